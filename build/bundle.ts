@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { type BuildOptions, build as esbuild, type Plugin } from 'esbuild'
 import { type Rolldown, build as vite } from 'vite'
 import packageFile from '../package.json' with { type: 'json' }
-import { collectLicenses, formatLicenses } from './licences.ts'
+import { collectLicenses, formatLicenses } from './licenses.ts'
 import { root } from './root.ts'
 
 const dist = join(root, 'dist')

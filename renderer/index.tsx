@@ -3,7 +3,7 @@ import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { startStores } from './platform/live/index.ts'
 import { startNavigation } from './routing/index.ts'
-import { ErrorBoundary, reportRendererError } from './shell/Fault.tsx'
+import { ErrorBoundary, reportRendererError } from './shell/ErrorBoundary.tsx'
 import { Shell } from './shell/Shell.tsx'
 
 // Must run first, to remove the token from the URL before anything else reads it.

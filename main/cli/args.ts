@@ -1,5 +1,5 @@
 import type { Command, Option } from 'commander'
-import { UsageError } from './ending.ts'
+import { UsageError } from './exit.ts'
 import { collect, findOption, repeated } from './flags.ts'
 
 /** A flag with its value, or any other argument. */

@@ -10,13 +10,13 @@ import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { AuditGroup, AuditTotals, AuditView } from '#shared/ipc/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
-import { engineGaps, toSarifLevel } from '#shared/policy/audit/files.ts'
+import { engineGaps, toSarifLevel } from '#shared/policy/audit/export.ts'
 import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
 import { groupByOwner } from '#shared/policy/audit/owners.ts'
 import { sumTotals } from '#shared/policy/audit/tally.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EngineResults, loadEngineResults } from './auditEngines.ts'
-import { ExitError, UsageError } from './ending.ts'
+import { ExitError, UsageError } from './exit.ts'
 import {
   hasInput,
   type InputObject,

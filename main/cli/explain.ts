@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { type GroupVersionKind, parseApiVersion, visibleText } from '#shared/kube/index.ts'
-import { UsageError } from './ending.ts'
+import { UsageError } from './exit.ts'
 import { explainText } from './explainText.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'

@@ -11,7 +11,7 @@ import {
 import { assertNever } from '#shared/errors/index.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { findingsJson, findingsSarif, gapsOfFindings } from '#shared/policy/findings/files.ts'
-import { ExitError } from './ending.ts'
+import { ExitError } from './exit.ts'
 import { includedChecks } from './includedFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander'
 import type { ImpersonationOverride } from '#main/cluster/kubeconfig/index.ts'
-import { UsageError } from './ending.ts'
+import { UsageError } from './exit.ts'
 
 /** What the global flags add to the options of every command. */
 export interface GlobalOptions {

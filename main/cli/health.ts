@@ -4,7 +4,7 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError, isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
 import { canHaveHealth, healthOf } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
-import { ExitError, UsageError } from './ending.ts'
+import { ExitError, UsageError } from './exit.ts'
 import { collect } from './flags.ts'
 import {
   type HealthItem,

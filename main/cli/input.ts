@@ -7,9 +7,9 @@ import { type ManifestFile, readManifests } from '#main/features/writes/text/fol
 import { isAppError } from '#shared/errors/index.ts'
 import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
 import { type LocatedObject, readObjects } from '#shared/manifest/objects.ts'
-import { findPathPosition } from '#shared/manifest/place.ts'
+import { findPathPosition } from '#shared/manifest/pathRange.ts'
 import { findOversized } from '#shared/manifest/syntax/stream.ts'
-import { UsageError } from './ending.ts'
+import { UsageError } from './exit.ts'
 import { repeated } from './flags.ts'
 import { buildKustomization } from './kustomize.ts'
 

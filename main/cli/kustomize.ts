@@ -3,7 +3,7 @@ import { promisify } from 'node:util'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
-import { UsageError } from './ending.ts'
+import { UsageError } from './exit.ts'
 
 const builders = [
   ['kustomize', 'build'],

@@ -2,7 +2,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ReadonlyObservable } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { ContextEntry, ContextList } from '#shared/ipc/index.ts'
-import { UsageError } from './ending.ts'
+import { UsageError } from './exit.ts'
 
 /**
  * Resolves context names or IDs. Defaults to the current context, or to the sample cluster if there is no

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { pods, ScriptedServer, TestApi, TestSession } from '#test/support/watch/index.ts'
 import { parseOutput } from './output.ts'
-import { RowPrinter } from './printed.ts'
+import { RowPrinter } from './rowPrinter.ts'
 import { readRows } from './rows.ts'
 
 async function print(server: ScriptedServer, format: string, name?: string): Promise<string> {

@@ -1,7 +1,7 @@
 import type { Engine } from '#main/engine/engine.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { UsageError } from './ending.ts'
+import { UsageError } from './exit.ts'
 
 /**
  * Registers the paths as a temporary snapshot context.

@@ -3,7 +3,7 @@ import type { WatchTarget } from '#main/cluster/watch/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { JsonPath } from '#shared/printing/jsonPath.ts'
-import { UsageError } from './ending.ts'
+import { UsageError } from './exit.ts'
 import type { GlobalOptions } from './flags.ts'
 import type { Output } from './output.ts'
 

@@ -9,7 +9,7 @@ import type { Fields } from '#shared/kube/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
 import { readObjects } from '#shared/manifest/objects.ts'
-import { findPathPosition } from '#shared/manifest/place.ts'
+import { findPathPosition } from '#shared/manifest/pathRange.ts'
 import { readSuite } from '#shared/policy/tests/read.ts'
 import {
   type BuiltIns,
@@ -18,7 +18,7 @@ import {
   SuiteError,
   type Validation,
 } from '#shared/policy/tests/suite.ts'
-import { UsageError } from './ending.ts'
+import { UsageError } from './exit.ts'
 
 export interface Diagnostic {
   readonly file: string

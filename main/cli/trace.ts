@@ -7,7 +7,7 @@ import {
 import { isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { ExitError, UsageError } from './ending.ts'
+import { ExitError, UsageError } from './exit.ts'
 import { repeated } from './flags.ts'
 import {
   hasInput,
@@ -20,9 +20,9 @@ import {
 import { findKind } from './kinds.ts'
 import { declaredNamespace, defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
 import { startProgress } from './progress.ts'
-import { buildTraceQuery, type TraceQueryOptions, toUsageError } from './questions.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { type TracedRequest, traceJson, traceText } from './traced.ts'
+import { type TracedRequest, traceJson, traceText } from './traceOutput.ts'
+import { buildTraceQuery, type TraceQueryOptions, toUsageError } from './traceQuery.ts'
 
 export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOptions {
   readonly old?: string

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { AuditView, OpenState, TraceQuery, TraceView } from '#shared/ipc/index.ts'
-import { engineGaps } from '#shared/policy/audit/files.ts'
+import { engineGaps } from '#shared/policy/audit/export.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 let folder: string

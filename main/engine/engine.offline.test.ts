@@ -6,7 +6,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { at, textAt } from '#shared/kube/index.ts'
 import { type CaseRequest, readCases } from '#test/admission/case.ts'
-import { getRequestObject } from '#test/admission/sending.ts'
+import { getRequestObject } from '#test/admission/send.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'offline-'))

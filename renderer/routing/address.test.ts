@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { type Address, addressOf, formatAddress, parseAddress, withoutSecrets } from './address.ts'
+import { defaultAdmissionQuery } from './admissionQuery.ts'
 import { defaultListQuery } from './listQuery.ts'
-import { defaultLogDisplay, defaultLogFilter, defaultLogOptions } from './logPlace.ts'
-import { defaultAdmissionQuery } from './question.ts'
+import { defaultLogDisplay, defaultLogFilter, defaultLogOptions } from './logParams.ts'
 
 const arn = 'arn:aws:eks:eu-central-1:1234:cluster/shop#/home/me/.kube/config'
 const pods = { group: '', version: 'v1', resource: 'pods' }

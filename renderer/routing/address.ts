@@ -5,12 +5,12 @@ import {
   defaultAuditParams,
   defaultPlaygroundParams,
   type PlaygroundParams,
-} from './admissionPlaces.ts'
-import { type CompareParams, defaultCompareParams } from './comparePlace.ts'
-import { defaultExplorerParams, type ExplorerParams } from './explorerPlace.ts'
+} from './admissionParams.ts'
+import { type AdmissionQuery, defaultAdmissionQuery } from './admissionQuery.ts'
+import { type CompareParams, defaultCompareParams } from './compareParams.ts'
+import { defaultExplorerParams, type ExplorerParams } from './explorerParams.ts'
 import { defaultListQuery, type ListQuery } from './listQuery.ts'
-import { defaultLogDisplay, defaultLogFilter, defaultLogOptions, type LogParams } from './logPlace.ts'
-import { type AdmissionQuery, defaultAdmissionQuery } from './question.ts'
+import { defaultLogDisplay, defaultLogFilter, defaultLogOptions, type LogParams } from './logParams.ts'
 import { contextPath, type Route } from './route.ts'
 import { type AccessParams, defaultDiagnosticsTab, defaultObjectTab, routes } from './routes.ts'
 

@@ -8,10 +8,11 @@ export {
   registerRoute,
   withoutSecrets,
 } from './address.ts'
-export type { AuditParams, PlaygroundParams } from './admissionPlaces.ts'
-export type { ComparedObject, CompareParams } from './comparePlace.ts'
-export type { ExplorerParams } from './explorerPlace.ts'
-export { getDefaultListUrl, getDefaultNamespaces } from './firstList.ts'
+export type { AuditParams, PlaygroundParams } from './admissionParams.ts'
+export { type AdmissionQuery, defaultAdmissionQuery } from './admissionQuery.ts'
+export type { ComparedObject, CompareParams } from './compareParams.ts'
+export { getDefaultListUrl, getDefaultNamespaces } from './defaultList.ts'
+export type { ExplorerParams } from './explorerParams.ts'
 export type { ListQuery } from './listQuery.ts'
 export {
   defaultLogDisplay,
@@ -23,7 +24,7 @@ export {
   type LogTimeFormat,
   logTargetKey,
   logTimeFormats,
-} from './logPlace.ts'
+} from './logParams.ts'
 export {
   currentAddress,
   getHistoryAvailability,
@@ -33,6 +34,5 @@ export {
   useAddress,
 } from './navigation.ts'
 export { ContextOpener, useContextOpener } from './opener.ts'
-export { type AdmissionQuery, defaultAdmissionQuery } from './question.ts'
 export { contextRoute, type Route } from './route.ts'
 export { type AccessParams, type NetworkParams, routes } from './routes.ts'

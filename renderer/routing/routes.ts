@@ -4,12 +4,12 @@ import {
   formatPlaygroundParams,
   parseAuditParams,
   parsePlaygroundParams,
-} from './admissionPlaces.ts'
-import { formatCompareParams, parseCompareParams } from './comparePlace.ts'
-import { formatExplorerParams, parseExplorerParams } from './explorerPlace.ts'
+} from './admissionParams.ts'
+import { type AdmissionQuery, formatAdmissionQuery, parseAdmissionQuery } from './admissionQuery.ts'
+import { formatCompareParams, parseCompareParams } from './compareParams.ts'
+import { formatExplorerParams, parseExplorerParams } from './explorerParams.ts'
 import { formatListQuery, parseListQuery } from './listQuery.ts'
-import { formatLogParams, logTargetKey, parseLogParams } from './logPlace.ts'
-import { type AdmissionQuery, formatAdmissionQuery, parseAdmissionQuery } from './question.ts'
+import { formatLogParams, logTargetKey, parseLogParams } from './logParams.ts'
 import { contextRoute, encode, type Route } from './route.ts'
 import { coverageParams, formatViolation, parseViolation, policyParams, webhookParams } from './selections.ts'
 

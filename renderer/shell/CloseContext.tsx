@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react'
-import { clearCloseRequest, useCloseRequest } from '#renderer/components/panels/closing.ts'
+import { clearCloseRequest, useCloseRequest } from '#renderer/components/panels/closeRequest.ts'
 import { ConfirmDialog } from '#renderer/components/ui/index.ts'
 import {
   useContextEntry,

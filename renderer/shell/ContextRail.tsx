@@ -1,5 +1,5 @@
 import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
-import { requestClose } from '#renderer/components/panels/closing.ts'
+import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import { useProblemBadge } from '#renderer/components/problems/badge.ts'
 import {
   announce,
@@ -16,9 +16,9 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { callContextMethod } from './actions.ts'
 import styles from './ContextRail.module.css'
 import { moveOnRail, type RailItem, useRail } from './rail.ts'
-import { getTileStatus } from './railWords.ts'
 import { getContextUrl } from './tabStore.ts'
 import { joinParts } from './tabTitles.ts'
+import { getTileStatus } from './tileStatus.ts'
 
 /** Open contexts as tiles, with home above and settings below. */
 export const ContextRail = memo(function ContextRail({ current }: { readonly current: Address }) {

@@ -5,9 +5,9 @@ import { navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { useRail } from './rail.ts'
-import { getTileStatus } from './railWords.ts'
 import styles from './TopBar.module.css'
 import { getContextUrl } from './tabStore.ts'
+import { getTileStatus } from './tileStatus.ts'
 
 export interface ContextSwitcherProps {
   readonly context: ContextId

@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { closeOperation, useOperationDialog } from '#renderer/components/panels/operationQuestion.ts'
+import { closeOperation, useOperationDialog } from '#renderer/components/panels/operationDialog.ts'
 
 const OperationDialog = lazy(async () => ({
   default: (await import('#renderer/features/operations/index.ts')).OperationDialog,

@@ -6,9 +6,9 @@ import { findDenials } from '#shared/admission/trace/denials.ts'
 import styles from './Palette.module.css'
 import type { PaletteItem } from './palette.ts'
 import { SearchStatus } from './SearchStatus.tsx'
-import { requestViewFocus } from './useFocusAsLeft.ts'
 import { usePalette } from './usePalette.ts'
 import type { PaletteSource } from './usePaletteItems.ts'
+import { requestViewFocus } from './useRestoreFocus.ts'
 
 export interface PaletteProps extends PaletteSource {
   readonly onClose: () => void

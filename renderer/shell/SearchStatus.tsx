@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { StatusIcon } from '#renderer/components/ui/index.ts'
-import { formatNameList } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import type { SkippedResource } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Palette.module.css'

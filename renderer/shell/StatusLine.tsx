@@ -19,7 +19,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { toggleDock } from './dock/dockFocus.ts'
 import { countActiveForwards, countActiveTerminals } from './dock/dockTitles.ts'
-import { showInDock } from './dock/useDockKeeping.ts'
+import { showInDock } from './dock/useDockSync.ts'
 import styles from './StatusLine.module.css'
 
 /** Shows the current list's watch status, row count and change rate, and connection statistics. */

@@ -1,5 +1,5 @@
 import { memo, useState } from 'react'
-import { requestClose } from '#renderer/components/panels/closing.ts'
+import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import { Button, Chip, Icon, KeyHint, keyLabel, type Meaning, Menu } from '#renderer/components/ui/index.ts'
 import { ContextOptionsDialog } from '#renderer/features/contexts/index.ts'
 import { useContextEntry, useEngineConnection, useSession } from '#renderer/platform/live/index.ts'

@@ -11,12 +11,12 @@ import {
 import { type Address, addressOf, getTabIdentity, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { closeContext } from './actions.ts'
-import { ErrorBoundary } from './Fault.tsx'
-import { useCachedViews } from './keptViews.ts'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Loading, lazyView } from './lazyView.tsx'
 import { closeAllTabs, keepTabOpen, useOpenIdentities } from './tabStore.ts'
-import { useRestoreFocus } from './useFocusAsLeft.ts'
+import { useRestoreFocus } from './useRestoreFocus.ts'
 import styles from './ViewHost.module.css'
+import { useCachedViews } from './viewCache.ts'
 import { viewOf } from './viewRegistry.ts'
 
 /** Renders the active view, and keeps recently used views mounted but hidden. */

@@ -17,7 +17,7 @@ import {
   tabIdentity,
   visit,
 } from './tabs.ts'
-import { requestViewFocus } from './useFocusAsLeft.ts'
+import { requestViewFocus } from './useRestoreFocus.ts'
 import { onLayoutRepaired, saveLayout, useSavedLayout } from './windowLayout.ts'
 
 interface TabState {

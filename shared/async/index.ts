@@ -1,8 +1,9 @@
 /** Async utilities such as observables and backoff. Clocks and randomness are injected for testing. */
-export { mapConcurrent } from './atOnce.ts'
+
 export { type Backoff, backoffDelays } from './backoff.ts'
 export { bisect } from './bisect.ts'
 export { type Clock, systemClock, type Timer } from './clock.ts'
+export { mapConcurrent } from './mapConcurrent.ts'
 export { Observable, type ReadonlyObservable, type Unsubscribe } from './observable.ts'
 export { once } from './once.ts'
 export { pause } from './pause.ts'

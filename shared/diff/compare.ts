@@ -1,6 +1,6 @@
 import { isMapping, type PathElement } from '#shared/kube/index.ts'
 import { type DefaultRule, isDefaulted } from './defaults.ts'
-import { canonical, isEquivalentScalar } from './normal.ts'
+import { canonical, isEquivalentScalar } from './normalize.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 import { definedKeys, sortFieldNames } from './yaml.ts'

@@ -2,7 +2,7 @@ import { type KubeObject, ownValue, type Resource } from '#shared/kube/index.ts'
 import { compare, type DiffNode } from './compare.ts'
 import { getDefaultRules } from './defaults.ts'
 import { withoutIgnored } from './ignore.ts'
-import { withoutServerFields } from './normal.ts'
+import { withoutServerFields } from './normalize.ts'
 import { type Shape, unknownShape } from './shape.ts'
 
 export interface IgnoreOptions {

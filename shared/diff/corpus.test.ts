@@ -7,7 +7,7 @@ import { listChanges } from './changes.ts'
 import { compare } from './compare.ts'
 import { getDefaultRules } from './defaults.ts'
 import { diffLines, foldUnchanged } from './lines.ts'
-import { withoutServerFields } from './normal.ts'
+import { withoutServerFields } from './normalize.ts'
 import { printYaml, yamlLines } from './yaml.ts'
 
 const sharedDir = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../shared')

@@ -1,4 +1,4 @@
-import { canonical } from './normal.ts'
+import { canonical } from './normalize.ts'
 import type { Shape } from './shape.ts'
 
 /**

@@ -5,7 +5,7 @@ import { type Change, listChanges } from './changes.ts'
 import { compare } from './compare.ts'
 import { getDefaultRules } from './defaults.ts'
 import { diffLines, foldUnchanged } from './lines.ts'
-import { withoutServerFields } from './normal.ts'
+import { withoutServerFields } from './normalize.ts'
 import { shapeFromSchema } from './shape.ts'
 import { printYaml } from './yaml.ts'
 

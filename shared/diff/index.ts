@@ -28,7 +28,7 @@ export {
   foldUnchanged,
 } from './lines.ts'
 export { type MergeResult, mergeThreeWay } from './merge.ts'
-export { withoutServerFields, withoutServerMetadata } from './normal.ts'
+export { withoutServerFields, withoutServerMetadata } from './normalize.ts'
 export { pairItems } from './pairing.ts'
 export { dereference, type SchemaSet, type Shape, shapeFromSchema, unknownShape } from './shape.ts'
 export { unifiedDiff } from './unified.ts'

@@ -6,7 +6,7 @@ import {
   ownValue,
   type PathElement,
 } from '#shared/kube/index.ts'
-import { isEquivalentScalar } from './normal.ts'
+import { isEquivalentScalar } from './normalize.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 

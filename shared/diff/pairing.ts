@@ -1,6 +1,6 @@
 import { elementKey, getItemKey, isMapping, isScalar, type PathElement } from '#shared/kube/index.ts'
 import { alignSequences } from './align.ts'
-import { canonical } from './normal.ts'
+import { canonical } from './normalize.ts'
 import type { ListPairing } from './shape.ts'
 
 export interface ItemPair {

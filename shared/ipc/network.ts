@@ -1,7 +1,7 @@
 import type { SourceNote } from '#shared/kube/index.ts'
 import type { NetworkProblem } from '#shared/network/checks.ts'
 import type { Connection, NamespaceMatrix, Reach } from '#shared/network/connections.ts'
-import type { ReachabilityResult } from '#shared/network/question.ts'
+import type { ReachabilityResult } from '#shared/network/reachability.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import { stateStream } from './define.ts'
 import { contextId, z } from './schemas.ts'

@@ -1,9 +1,9 @@
 /** Health for every view: `healthOf` for objects and `rowHealthOf` for Table rows. The two must agree. */
 import { at, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { generalHealth } from './healthGeneral.ts'
+import { polarityOf } from './healthKeywords.ts'
 import { findHealthOverride } from './healthOverrides.ts'
 import { health, withDetails } from './healthRules.ts'
-import { polarityOf } from './healthWords.ts'
 import { isBuiltInGroup, kindInfo } from './info.ts'
 import type { KindName } from './lookup.ts'
 import type { CellText, Health, HealthState, KindInfo } from './types.ts'

@@ -13,8 +13,8 @@ import {
   stringOf,
   textAt,
 } from '#shared/kube/index.ts'
+import { classifyText, type KeywordClass, polarityOf } from './healthKeywords.ts'
 import { hasStatus, health, statusOf, withDetails } from './healthRules.ts'
-import { classifyText, type KeywordClass, polarityOf } from './healthWords.ts'
 import type { Health, HealthState } from './types.ts'
 
 interface Signal {

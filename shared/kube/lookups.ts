@@ -1,5 +1,5 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { getListError, type ObjectListState } from './known.ts'
+import { getListError, type ObjectListState } from './listState.ts'
 import { identityOf } from './meta.ts'
 import type { KubeObject } from './object.ts'
 

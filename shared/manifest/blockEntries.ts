@@ -1,6 +1,6 @@
 import { doubleQuoted, yamlKey, yamlLines } from '#shared/diff/index.ts'
 import { applyEdits } from './applyEdits.ts'
-import type { Addition, EditableEntry, EditCollector, ReorderedItem } from './parts.ts'
+import type { Addition, EditableEntry, EditCollector, ReorderedItem } from './editTypes.ts'
 
 /** Edits the entries of a block-style mapping or list. */
 export class BlockEntries {

@@ -7,7 +7,7 @@ import { applyEdits } from './applyEdits.ts'
 import { computeEdits } from './edits.ts'
 import { decodeText, encodeText } from './encoding.ts'
 import { parseManifest } from './parse.ts'
-import { findPathRange } from './place.ts'
+import { findPathRange } from './pathRange.ts'
 
 const sharedDir = process.env.GATEHOUSE_SHARED ?? path.join(import.meta.dirname, '../../../shared')
 const folder = path.join(sharedDir, 'corpus')

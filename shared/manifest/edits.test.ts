@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { applyEdits } from './applyEdits.ts'
 import { computeEdits } from './edits.ts'
 import { parseManifest } from './parse.ts'
-import { findPathRange } from './place.ts'
+import { findPathRange } from './pathRange.ts'
 
 type MutableDocument = Record<string, unknown> & { [name: string]: never }
 

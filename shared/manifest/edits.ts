@@ -1,7 +1,7 @@
 import { compare, type Shape, unknownShape } from '#shared/diff/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { applyEdits } from './applyEdits.ts'
-import { EditBuilder } from './change.ts'
+import { EditBuilder } from './editBuilder.ts'
 import { fillEmptyLabels } from './emptyLabels.ts'
 import { type ParsedText, parseTextCached } from './parse.ts'
 import type { TextEdit } from './problems.ts'

@@ -1,6 +1,6 @@
 import { applyEdits } from './applyEdits.ts'
-import { formatFlowEntry, formatFlowValue } from './flowText.ts'
-import type { Addition, EditableEntry, EditCollector, ReorderedItem } from './parts.ts'
+import type { Addition, EditableEntry, EditCollector, ReorderedItem } from './editTypes.ts'
+import { formatFlowEntry, formatFlowValue } from './flowFormat.ts'
 import type { ListNode, MapNode } from './tree.ts'
 
 /** Edits the entries of a flow-style mapping or list. */

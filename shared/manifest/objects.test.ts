@@ -4,7 +4,7 @@ import { computeEdits } from './edits.ts'
 import { manifestLimits } from './limits.ts'
 import { readObjects } from './objects.ts'
 import { parseManifest } from './parse.ts'
-import { findPathPosition } from './place.ts'
+import { findPathPosition } from './pathRange.ts'
 
 const stream = `# a comment
 metadata:

@@ -1,10 +1,10 @@
 import { RE2JS } from 're2js'
 import { isMapping } from '#shared/kube/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
-import { isLikelyTypo } from './near.ts'
 import type { ProblemList } from './problems.ts'
 import type { FieldSchema } from './schema.ts'
 import type { ListNode, MapEntry, MapNode, ScalarNode, TreeNode } from './tree.ts'
+import { isLikelyTypo } from './typo.ts'
 
 /** Bounds the work, since aliases can cause nodes to be visited repeatedly. */
 const maxNodes = 1_000_000

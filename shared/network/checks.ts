@@ -4,8 +4,8 @@ import { resolveRulePorts } from './decide.ts'
 import type { NetworkModel } from './model.ts'
 import type { NetworkPolicy, PeerSelector } from './policies.ts'
 import { formatPorts, portRange, toPorts } from './ports.ts'
-import { isHeadless, serviceTargets, type Target } from './question.ts'
 import { overlaps, type Ranges } from './ranges.ts'
+import { isHeadless, serviceTargets, type Target } from './reachability.ts'
 import { type NetworkRef, refId } from './refs.ts'
 
 export interface NetworkProblem {

@@ -4,8 +4,8 @@ import { networkProblems } from './checks.ts'
 import { changedConnections, namespaceMatrix } from './connections.ts'
 import { NetworkModel } from './model.ts'
 import { formatPorts, portRange } from './ports.ts'
-import { explain, findTargets } from './question.ts'
 import { intersect, subtract, union } from './ranges.ts'
+import { explain, findTargets } from './reachability.ts'
 import { workloadFacts } from './workloads.ts'
 
 const object = (apiVersion: string, kind: string, id: string, rest: object) => {

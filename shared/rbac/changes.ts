@@ -1,10 +1,10 @@
 /** Compares the permissions of subjects in two states of a cluster. */
 
-import { breakDownRule, ruleCovers } from './heldRules.ts'
 import { type AccessModel, type Binding, type BoundRule, masters } from './model.ts'
 import { maxPermissions, permissionCount } from './permissions.ts'
 import type { Subject } from './request.ts'
 import { identityOfSubject, type RbacSubject, subjectKey } from './subjects.ts'
+import { breakDownRule, ruleCovers } from './userRules.ts'
 
 type Rules = readonly BoundRule[]
 

@@ -1,11 +1,11 @@
 /** What a subject can do, as single permissions that can be listed and compared. */
 
 import type { KubeObject } from '#shared/kube/index.ts'
-import { breakDownRule } from './heldRules.ts'
 import { type AccessModel, allows, type Binding, type Grant, masters, toGrant } from './model.ts'
 import type { Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 import type { AccessRequest, RbacSubject } from './subjects.ts'
+import { breakDownRule } from './userRules.ts'
 
 /** A rule in a namespace, or cluster-wide if it is empty. `grant` is null if the source is unknown. */
 export interface ScopedRule {

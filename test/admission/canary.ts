@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { toApiPath } from './address.ts'
+import { toApiPath } from './apiPath.ts'
 import { fieldsOf } from './json.ts'
 import type { ApiServer, ApiServerResponse } from './server.ts'
-import { until, type Writer } from './writing.ts'
+import { until, type Writer } from './writer.ts'
 
 /** Each admission kind targets a different resource, so the canaries do not interfere. */
 const targets = {

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readManifest } from '#main/features/admission/trace/manifest.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
-import { locateObject, splitApiVersion } from './address.ts'
+import { locateObject, splitApiVersion } from './apiPath.ts'
 import type { CaseRequest } from './case.ts'
 import { fieldsOf, textOf } from './json.ts'
 

@@ -5,8 +5,8 @@
  */
 import { differences, getAdmissionExpectation } from './expectation.ts'
 import { findDisagreements } from './fuzz/compare.ts'
-import { simulateRequest, traceRecorded } from './librarySide.ts'
 import { readRecording } from './recording.ts'
+import { simulateRequest, traceRecorded } from './simulate.ts'
 
 const [name = 'cases', only = ''] = process.argv.slice(2)
 const { base, requests } = readRecording(name)

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { createLargeStore } from '#main/offline/sample/index.ts'
 import type { SnapshotPhase } from '#shared/ipc/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
-import { isLive, tableViewParams } from '../live/running.ts'
+import { isLive, tableViewParams } from '../live/runningApp.ts'
 import { report } from './figures.ts'
 import { startMeasured, withFolder } from './product.ts'
 

@@ -1,5 +1,5 @@
 import { connectClient } from '../client/index.ts'
-import { isLive, tableViewParams } from '../live/running.ts'
+import { isLive, tableViewParams } from '../live/runningApp.ts'
 import { pause } from './browser.ts'
 import { report } from './figures.ts'
 import { processorSeconds, residentBytes } from './process.ts'

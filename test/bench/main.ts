@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { type Client, connectClient } from '../client/index.ts'
-import { isLive, mapOptions, tableViewParams } from '../live/running.ts'
+import { isLive, mapOptions, tableViewParams } from '../live/runningApp.ts'
 import { pause } from './browser.ts'
 import { largeDefinition } from './corpus.ts'
 import { report, reportSpread } from './figures.ts'

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import type { ResourceMap } from '#shared/ipc/index.ts'
-import { mapOptions, startGatehouse } from '../live/running.ts'
+import { mapOptions, startGatehouse } from '../live/runningApp.ts'
 import { kindLink, lastInput, launchBrowser, openContext, openPage, pageHeap, pause } from './browser.ts'
 import { report, reportSpread } from './figures.ts'
 import { type Crowd, startCrowd, startMeasured, withFolder } from './product.ts'

@@ -1,5 +1,5 @@
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../cluster/harness/index.ts'
-import { isLive, startGatehouse, tableViewParams } from '../live/running.ts'
+import { isLive, startGatehouse, tableViewParams } from '../live/runningApp.ts'
 import { pause } from './browser.ts'
 import { report } from './figures.ts'
 

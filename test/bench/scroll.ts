@@ -1,5 +1,5 @@
 import type { Browser, Page } from '@playwright/test'
-import { measureGrid, renderBaselineGrid } from './bare.ts'
+import { measureGrid, renderBaselineGrid } from './baselineGrid.ts'
 import { launchBrowser, openPage, pause, showPods } from './browser.ts'
 import { percentile, report } from './figures.ts'
 import { type Folder, startCrowd, startMeasured, withFolder } from './product.ts'

@@ -15,7 +15,7 @@ import {
   userSubject,
 } from '#shared/rbac/subjects.ts'
 import { ApiServer } from '../admission/server.ts'
-import { inParallel, until } from '../admission/writing.ts'
+import { inParallel, until } from '../admission/writer.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'

@@ -7,7 +7,7 @@ import type { PolicyInventory } from '#shared/admission/inventory/policyInventor
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { reportBudget } from '../support/budget.ts'
-import { type RunningApp, startGatehouse } from './running.ts'
+import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster

@@ -12,13 +12,13 @@ import {
   toCreateRequest,
   toServedVersion,
 } from '../admission/corpus.ts'
-import { checkExplanations } from '../admission/corpusExplained.ts'
+import { checkExplanations } from '../admission/corpusExplanations.ts'
 import { customObjects, findInstallableCrds } from '../admission/corpusKinds.ts'
 import { findDisagreements, findPartialDisagreements } from '../admission/fuzz/compare.ts'
 import { type RecordedRequest, type Recording, saveRecording } from '../admission/recording.ts'
-import { send, statusOf } from '../admission/sending.ts'
+import { send, statusOf } from '../admission/send.ts'
 import { ApiServer } from '../admission/server.ts'
-import { inParallel, Writer } from '../admission/writing.ts'
+import { inParallel, Writer } from '../admission/writer.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'

@@ -5,7 +5,7 @@ import { type CelQuery, diffResults, evaluateInOracle, evaluateLocally } from '.
 import { evaluateOn, getEnvironment } from './celEnvironment.ts'
 import { ExpressionGenerator } from './celRandom.ts'
 import { reportFigure } from './figures.ts'
-import { oraclePath, requireOracle } from './needs.ts'
+import { oraclePath, requireOracle } from './prerequisites.ts'
 
 /** The upstream CEL environment, built by `node test/cluster/build.mjs cel`. */
 const binary = oraclePath('cel')

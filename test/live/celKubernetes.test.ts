@@ -9,7 +9,7 @@ import {
   readKubernetesCases,
 } from './celKubernetes.ts'
 import { reportFigure } from './figures.ts'
-import { oraclePath, requireOracle } from './needs.ts'
+import { oraclePath, requireOracle } from './prerequisites.ts'
 
 /** Built by `node test/cluster/build.mjs cel`. */
 const binary = oraclePath('cel')

@@ -5,9 +5,9 @@ import { beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { seedCluster } from './content.ts'
 import { reportFigure } from './figures.ts'
-import { diffTables, parseTable } from './printed.ts'
+import { diffTables, parseTable } from './kubectlTable.ts'
+import { seedCluster } from './listFixtures.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { encodeText } from '#shared/manifest/encoding.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { reportFigure } from './figures.ts'
-import { type RunningApp, startGatehouse } from './running.ts'
+import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster

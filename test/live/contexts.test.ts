@@ -2,8 +2,8 @@
 import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster({
-  contacts: () => import('./contacts.suite.ts'),
+  contacts: () => import('./lazyConnections.suite.ts'),
   compare: () => import('./compare.suite.ts'),
-  many: () => import('./many.suite.ts'),
+  many: () => import('./manyContexts.suite.ts'),
   rbac: () => import('./rbac.suite.ts'),
 })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { fromEdge, policy, routeObjects } from '../support/routeObjects.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { mapOptions, startGatehouse } from './running.ts'
+import { mapOptions, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()

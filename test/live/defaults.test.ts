@@ -16,8 +16,8 @@ import {
 } from './defaultsOracle.ts'
 import { ObjectGenerator } from './defaultsRandom.ts'
 import { reportFigure } from './figures.ts'
-import { oraclePath, requireOracle } from './needs.ts'
 import { runOracle } from './oracleCache.ts'
+import { oraclePath, requireOracle } from './prerequisites.ts'
 
 /** The upstream Go types, built by `node test/cluster/build.mjs defaults`. */
 const binary = oraclePath('defaults')

@@ -12,9 +12,9 @@ import {
 } from '../cluster/harness/index.ts'
 import { reportBudget } from '../support/budget.ts'
 import { reportFigure } from './figures.ts'
-import { countLiveObjects, countOpenFiles, eventually, heapProbeEnv } from './leftovers.ts'
-import { type WatchedView, waitUntilEqual, watchView } from './printed.ts'
-import { isLive, type RunningApp, startGatehouse, tableViewParams } from './running.ts'
+import { type WatchedView, waitUntilEqual, watchView } from './kubectlTable.ts'
+import { countLiveObjects, countOpenFiles, eventually, heapProbeEnv } from './leaks.ts'
+import { isLive, type RunningApp, startGatehouse, tableViewParams } from './runningApp.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy

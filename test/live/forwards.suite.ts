@@ -16,7 +16,7 @@ import { TestCa } from '../support/session/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'
 import { countSockets, getJson, portOf, randomBytes, sendEcho, startEchoServer } from './forwarding.ts'
-import { type RunningApp, startGatehouse } from './running.ts'
+import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Cluster, ClusterUser } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { isLive, startGatehouse, tableViewParams } from './running.ts'
+import { isLive, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()

@@ -7,7 +7,7 @@ import { readValues } from '#shared/manifest/objects.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { realistic, runHelm, upgradeRelease } from '../support/realistic/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
-import { type RunningApp, startGatehouse } from './running.ts'
+import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 type Release = { readonly namespace: string; readonly name: string }

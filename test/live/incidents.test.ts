@@ -6,7 +6,7 @@ import type { ClusterProblem, ClusterProblems } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { canInstallRealistic, runHelm } from '../support/realistic/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { mapOptions, type RunningApp, startGatehouse } from './running.ts'
+import { mapOptions, type RunningApp, startGatehouse } from './runningApp.ts'
 
 const runCli = warmCli()
 const pollOptions = { timeout: 90_000, interval: 300 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { kindInfo, resourceInfo, starterManifest } from '#shared/kinds/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { type RunningApp, startGatehouse, tableViewParams } from './running.ts'
+import { type RunningApp, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { seededRandom } from '#main/offline/sample/life.ts'
+import { seededRandom } from '#main/offline/sample/activity.ts'
 import { type MeasuredApp, startMeasured } from '../bench/product.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'

@@ -4,9 +4,9 @@ import type { Operation, Run } from '#shared/ipc/index.ts'
 import { operation as operationSchema } from '#shared/ipc/operations.ts'
 import { at, type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kube/index.ts'
 import { reportFigure } from './figures.ts'
+import { defineEdgeCaseTests } from './operationsEdgeCases.ts'
 import { connectEngine, type EngineUnderTest, eventually } from './operationsEngine.ts'
 import { binary, buildCsrManifests, operationObjects, texts, widget } from './operationsObjects.ts'
-import { defineEdgeCaseTests } from './operationsRules.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let harness: EngineUnderTest

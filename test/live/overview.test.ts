@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Overview, Tally } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { type RunningApp, startGatehouse } from './running.ts'
+import { type RunningApp, startGatehouse } from './runningApp.ts'
 
 let cluster: Cluster
 let admin: RunningApp

@@ -4,7 +4,7 @@ import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { canInstallRealistic, upgradeRelease } from '../support/realistic/index.ts'
 import { namespaces, pastedErrorObjects } from './pastedErrorObjects.ts'
-import { type RunningApp, startGatehouse, startWithCluster } from './running.ts'
+import { type RunningApp, startGatehouse, startWithCluster } from './runningApp.ts'
 
 const pollOptions = { timeout: 40_000, interval: 200 }
 let cluster: Cluster

@@ -4,10 +4,9 @@ import { describe, expect, it } from 'vitest'
 import { sameJson } from '#shared/apiserver/go/index.ts'
 import { mergeApplyConfiguration } from '#shared/apiserver/patch/apply.ts'
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
-import { readCustomKind } from '#shared/apiserver/schema/definition.ts'
+import { readCustomKind } from '#shared/apiserver/schema/crd.ts'
 import { generateValue, mutateValue, randomCrdSchema } from './customRandom.ts'
 import { reportFigure } from './figures.ts'
-import { oraclePath, requireOracle } from './needs.ts'
 import {
   mergeRoot,
   mergeSchemas,
@@ -17,6 +16,7 @@ import {
   SeededRandom,
   type Value,
 } from './patchRandom.ts'
+import { oraclePath, requireOracle } from './prerequisites.ts'
 
 /** Built by `node test/cluster/build.mjs patch`. */
 const binary = oraclePath('patch')

@@ -8,8 +8,8 @@ import type { JsonObject } from '#shared/kube/index.ts'
 import { decideByRbac } from '#shared/rbac/authorize.ts'
 import { createClusterState, createRequest } from '../support/admission/pluginCluster.ts'
 import { reportFigure } from './figures.ts'
-import { oraclePath, requireOracle } from './needs.ts'
 import { PodGenerator } from './podRandom.ts'
+import { oraclePath, requireOracle } from './prerequisites.ts'
 import { randomAccess } from './rbacRandom.ts'
 
 /** The upstream admission code, built by `node test/cluster/build.mjs podsecurity`. */

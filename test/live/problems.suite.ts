@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { admissionSetup, failureCases, namespace } from './plantedFailures.ts'
-import { mapOptions, type RunningApp, startGatehouse } from './running.ts'
+import { admissionSetup, failureCases, namespace } from './failureCases.ts'
+import { mapOptions, type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()

@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { type RunningApp, startGatehouse, tableViewParams } from './running.ts'
+import { type RunningApp, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster

@@ -4,7 +4,7 @@ import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { referenceOperations } from './apiReference.ts'
 import { reportFigure } from './figures.ts'
-import { type RunningApp, startGatehouse, tableViewParams } from './running.ts'
+import { type RunningApp, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster

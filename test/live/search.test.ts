@@ -7,7 +7,7 @@ import type { SearchResults } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import type { CliResult } from '../support/cli.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { type RunningApp, startGatehouse } from './running.ts'
+import { type RunningApp, startGatehouse } from './runningApp.ts'
 
 const runCli = warmCli()
 let cluster: Cluster

@@ -8,9 +8,9 @@ import type { DebugTarget, Terminal } from '#shared/ipc/index.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'
-import { countLiveObjects, countOpenFiles, eventually, heapProbeEnv } from './leftovers.ts'
-import { watchView } from './printed.ts'
-import { isLive, type RunningApp, startGatehouse, tableViewParams } from './running.ts'
+import { watchView } from './kubectlTable.ts'
+import { countLiveObjects, countOpenFiles, eventually, heapProbeEnv } from './leaks.ts'
+import { isLive, type RunningApp, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 import {
   createRandom,

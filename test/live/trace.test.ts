@@ -7,7 +7,7 @@ import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { reportFigure } from './figures.ts'
-import { type RunningApp, startWithCluster } from './running.ts'
+import { type RunningApp, startWithCluster } from './runningApp.ts'
 import { group, policies, policy, selector } from './tracedPolicies.ts'
 
 const runCli = warmCli()

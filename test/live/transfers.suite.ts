@@ -11,8 +11,8 @@ import type { OpenStream } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'
-import { countOpenFiles, eventually } from './leftovers.ts'
-import { type RunningApp, startGatehouse } from './running.ts'
+import { countOpenFiles, eventually } from './leaks.ts'
+import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { ClusterUsage } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
+import { type FakePrometheus, serveMetrics, setMetrics, startPrometheus } from './fakeMetrics.ts'
 import { reportFigure } from './figures.ts'
-import { type FakePrometheus, serveMetrics, setMetrics, startPrometheus } from './metricsOnCluster.ts'
-import { type RunningApp, startGatehouse, tableViewParams } from './running.ts'
+import { type RunningApp, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster

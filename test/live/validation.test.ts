@@ -9,7 +9,7 @@ import { isSoak, sampled } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { corpusQueries, hasCorpus, sampleQueries } from './defaultsCorpus.ts'
 import { reportFigure } from './figures.ts'
-import { ManifestMutator } from './validationMistakes.ts'
+import { ManifestMutator } from './manifestMutator.ts'
 import { type Comparison, TraceComparer } from './validationServer.ts'
 
 const runCli = warmCli()

@@ -6,7 +6,7 @@ import type { Cluster } from '../cluster/harness/index.ts'
 import { builtCli, isolatedEnv } from '../support/cli.ts'
 import { bufferBody, dropBookmarks, passThrough, type Relay, startGateway } from '../support/gateways.ts'
 import { findTool } from '../support/tools.ts'
-import { mapOptions, startGatehouse, tableViewParams } from './running.ts'
+import { mapOptions, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }

@@ -4,7 +4,7 @@ import { rootCertificates } from 'node:tls'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import type { WebhookTest } from '#shared/admission/health/types.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { type RunningApp, startGatehouse } from './running.ts'
+import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const resource = {

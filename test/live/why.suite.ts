@@ -8,7 +8,7 @@ import type { HelmResources, HelmRevision } from '#shared/ipc/index.ts'
 import { runHelm } from '../support/realistic/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { type RunningApp, startGatehouse } from './running.ts'
+import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()

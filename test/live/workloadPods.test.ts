@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { at, listAt, objectOf, textAt } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { admissionSetup } from './plantedFailures.ts'
+import { admissionSetup } from './failureCases.ts'
 
 const runCli = warmCli()
 interface TraceJson {

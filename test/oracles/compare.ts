@@ -9,7 +9,7 @@ import { causeOfStep, withChildren } from '#shared/admission/trace/children.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { isEqual, textsAt } from '#shared/kube/index.ts'
-import { createTestCluster, createTestRequest } from '#shared/policy/tests/world.ts'
+import { createTestCluster, createTestRequest } from '#shared/policy/tests/testCluster.ts'
 import type { OracleRecording, OracleResponse } from './record.ts'
 import { seededRequests } from './requests.ts'
 

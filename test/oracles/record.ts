@@ -14,7 +14,7 @@ import {
   textAt,
   textsAt,
 } from '#shared/kube/index.ts'
-import { toApiPath } from '../admission/address.ts'
+import { toApiPath } from '../admission/apiPath.ts'
 import { ApiServer } from '../admission/server.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { startGatekeeper, startKyverno } from './controllers.ts'

@@ -3,9 +3,9 @@
  * `npm run soak -- --fuzz [--requests 5000] [--seed N]`
  */
 import { parseArgs } from 'node:util'
-import { toCaseYaml } from '../admission/fuzz/asCase.ts'
+import { toCaseYaml } from '../admission/fuzz/caseYaml.ts'
 import { findDisagreements } from '../admission/fuzz/compare.ts'
-import { Fuzzer } from '../admission/fuzz/fuzz.ts'
+import { Fuzzer } from '../admission/fuzz/fuzzer.ts'
 import { ApiServer } from '../admission/server.ts'
 import { startCluster } from '../cluster/harness/index.ts'
 import { reportFigure } from '../live/figures.ts'

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect } from 'vitest'
 import { createSampleStore, sampleWebhooks } from '#main/offline/sample/index.ts'
 import { createSnapshotServer, type SnapshotServer } from '#main/offline/simulator/server/server.ts'
 import { type SendOptions, sendRequest } from '#main/offline/simulator/server/testClient.ts'
-import { getSocketPath } from '#main/offline/simulator/server/underTest.ts'
+import { getSocketPath } from '#main/offline/simulator/server/testServer.ts'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 

@@ -7,7 +7,7 @@ import { pack } from 'tar-stream'
 import { afterEach, beforeEach } from 'vitest'
 import type { Limits } from '#main/offline/snapshot/reading/limits.ts'
 import { Problems } from '#main/offline/snapshot/reading/problems.ts'
-import { type ReadSnapshotResult, readSnapshot } from '#main/offline/snapshot/reading/readDump.ts'
+import { type ReadSnapshotResult, readSnapshot } from '#main/offline/snapshot/reading/readSnapshot.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
 export interface TestReadResult extends ReadSnapshotResult {

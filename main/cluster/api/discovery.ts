@@ -6,7 +6,7 @@ import type { Discovery, DiscoveryFailure } from '#shared/ipc/index.ts'
 import { aggregatedAccept, type DiscoveryResult, isAggregated, readAggregated } from './aggregated.ts'
 import { apiServicesPath, withConditions } from './apiServices.ts'
 import { getRequestBudget } from './budget.ts'
-import { readLegacyDiscovery } from './grouped.ts'
+import { readLegacyDiscovery } from './legacyDiscovery.ts'
 import { markPreferred } from './preferred.ts'
 
 /** Polling covers servers on which the user cannot watch CRDs. */

@@ -1,9 +1,9 @@
 import { type BigIntStats, realpathSync, statSync } from 'node:fs'
 import { realpath, stat } from 'node:fs/promises'
 import type { ContextId } from '#shared/kube/index.ts'
-import type { TimeoutFileSystem } from './disk.ts'
+import type { TimeoutFileSystem } from './fileSystem.ts'
 import { formatContextId, parseContextId } from './id.ts'
-import type { JoinedContext } from './islands.ts'
+import type { JoinedContext } from './joinContexts.ts'
 
 interface FileIdentity {
   readonly realPath: string

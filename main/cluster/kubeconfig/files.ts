@@ -3,9 +3,14 @@ import path from 'node:path'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
 import { decodeText } from './decode.ts'
-import { FileTimeoutError, FileTooLargeError, NotRegularFileError, type TimeoutFileSystem } from './disk.ts'
+import {
+  FileTimeoutError,
+  FileTooLargeError,
+  NotRegularFileError,
+  type TimeoutFileSystem,
+} from './fileSystem.ts'
 import { parseKubeconfigSteps } from './parse.ts'
-import { runSliced } from './turns.ts'
+import { runSliced } from './steps.ts'
 import type { ParsedKubeconfig } from './types.ts'
 
 export type KubeconfigSource = KubeconfigFile['from']

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import type { TimeoutFileSystem } from './disk.ts'
+import type { TimeoutFileSystem } from './fileSystem.ts'
 import { absolutePath, resolveFile, type SearchPaths } from './files.ts'
 
 /**

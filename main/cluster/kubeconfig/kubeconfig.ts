@@ -5,7 +5,7 @@ import { type Clock, Observable, type ReadonlyObservable, type Unsubscribe } fro
 import { AppError } from '#shared/errors/index.ts'
 import type { ContextEntry, ContextList } from '#shared/ipc/index.ts'
 import { ContextAliases } from './aliases.ts'
-import { NotRegularFileError, TimeoutFileSystem } from './disk.ts'
+import { NotRegularFileError, TimeoutFileSystem } from './fileSystem.ts'
 import {
   absolutePath,
   describeReadError,
@@ -16,11 +16,11 @@ import {
 } from './files.ts'
 import { getWatchedFolders } from './folders.ts'
 import { parseContextId } from './id.ts'
-import { type JoinedContext, joinContexts, type LoadedFile } from './islands.ts'
+import { type JoinedContext, joinContexts, type LoadedFile } from './joinContexts.ts'
 import { applyContextSettings, buildEntries, findCurrentContext, toKubeconfigFile } from './list.ts'
 import { savePastedKubeconfig } from './paste.ts'
 import { resolveContext } from './resolve.ts'
-import { runSliced } from './turns.ts'
+import { runSliced } from './steps.ts'
 import type { ImpersonationOverride, Kubeconfig, ResolvedContext } from './types.ts'
 import { FolderWatcher } from './watcher.ts'
 

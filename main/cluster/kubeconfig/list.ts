@@ -1,9 +1,9 @@
 import { type ContextEntry, getContextIds, type KubeconfigFile, type Settings } from '#shared/ipc/index.ts'
 import { matchesContextName, ownValue } from '#shared/kube/index.ts'
 import { withDisplayNames } from './displayNames.ts'
-import type { JoinedContext, LoadedFile } from './islands.ts'
+import type { JoinedContext, LoadedFile } from './joinContexts.ts'
+import type { Steps } from './steps.ts'
 import { withTiles } from './tiles.ts'
-import type { Steps } from './turns.ts'
 import { getSignInMethod } from './user.ts'
 
 /** Applies the user's settings to contexts of any origin. */

@@ -3,8 +3,8 @@ import { parse as parseYaml } from 'yaml'
 import { reportBudget } from '#test/support/budget.ts'
 import { decodeText } from './decode.ts'
 import { parseKubeconfig } from './parse.ts'
-import { parseSimpleYaml } from './regular.ts'
-import { runSync } from './turns.ts'
+import { parseSimpleYaml } from './simpleYaml.ts'
+import { runSync } from './steps.ts'
 
 const plain = `apiVersion: v1
 kind: Config

@@ -3,11 +3,11 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import { at, isMapping, listOf } from '#shared/kube/index.ts'
 import { extractBlobs, restoreBlobs } from './blobs.ts'
 import { replaceBareCr } from './decode.ts'
-import { parseSimpleYaml } from './regular.ts'
 import { scalarText } from './scalars.ts'
-import { runSync, type Steps } from './turns.ts'
+import { parseSimpleYaml } from './simpleYaml.ts'
+import { runSync, type Steps } from './steps.ts'
 import type { NamedEntry, ParsedKubeconfig, YamlTree } from './types.ts'
-import { describePasteError, describeYamlError } from './yamlWords.ts'
+import { describePasteError, describeYamlError } from './yamlErrors.ts'
 
 /** Allows normal use of anchors while preventing alias bombs. */
 const maxAliases = 100

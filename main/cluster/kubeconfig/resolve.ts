@@ -1,6 +1,6 @@
 import { AppError } from '#shared/errors/index.ts'
 import type { Cluster } from './cluster.ts'
-import type { JoinedContext } from './islands.ts'
+import type { JoinedContext } from './joinContexts.ts'
 import type { Authentication, Impersonation, ImpersonationOverride, ResolvedContext } from './types.ts'
 
 /** @param cluster the context's cluster, already validated */

@@ -1,7 +1,7 @@
 import { type FSWatcher, watch } from 'node:fs'
 import path from 'node:path'
 import type { Clock, Timer } from '#shared/async/index.ts'
-import type { TimeoutFileSystem } from './disk.ts'
+import type { TimeoutFileSystem } from './fileSystem.ts'
 
 /** Editors and tools write a file in several steps. */
 const debounceMs = 80

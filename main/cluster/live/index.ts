@@ -4,9 +4,9 @@
  * cluster-wide list is forbidden.
  */
 export { ComputedState } from './computedState.ts'
-export { CrdSummaryWatch, liveViewWithCrdSummaries } from './definitions.ts'
+export { CrdSummaryWatch, liveViewWithCrdSummaries } from './crdSummaries.ts'
 export { FactStore, factStores } from './factStore.ts'
-export { KindWatch, type KindWatchOptions } from './followed.ts'
+export { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 export { getListSource, type ListedObjects } from './listedObjects.ts'
 export { createSources, liveView, type Sources } from './liveView.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'

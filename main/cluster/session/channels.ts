@@ -5,7 +5,7 @@ import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { connect } from './connect.ts'
 import type { Link, Route } from './link.ts'
 import type { ChannelRequest, ChannelSocket } from './types.ts'
-import { assertChannelAllowed } from './writes.ts'
+import { assertChannelAllowed } from './writeGuard.ts'
 
 interface ChannelsOptions {
   readonly context: string

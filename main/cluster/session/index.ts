@@ -31,4 +31,4 @@ export {
   explainNoDryRun,
   readOnlyContextError,
   supportsDryRun,
-} from './writes.ts'
+} from './writeGuard.ts'

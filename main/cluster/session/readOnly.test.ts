@@ -5,7 +5,6 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import { getSideEffect } from '#test/support/session/acts.ts'
 import {
   createTestContext,
   json,
@@ -13,9 +12,10 @@ import {
   TestServer,
   waitForState,
 } from '#test/support/session/index.ts'
+import { getSideEffect } from '#test/support/session/sideEffects.ts'
 import { consentTo } from './consent.ts'
 import type { ApiRequest, OpenedSession } from './types.ts'
-import { dryRunDeleteBody } from './writes.ts'
+import { dryRunDeleteBody } from './writeGuard.ts'
 
 let folder: string
 let settings: SettingsStore

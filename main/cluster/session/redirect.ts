@@ -1,5 +1,5 @@
 import type { Dispatcher } from 'undici'
-import { isConnectPath } from './places.ts'
+import { isConnectPath } from './apiPath.ts'
 import type { ApiRequest } from './types.ts'
 
 type Response = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'>

@@ -4,7 +4,7 @@ import type { Route } from './link.ts'
 import { maxRedirects, safeRedirect } from './redirect.ts'
 import { userAgent } from './transport.ts'
 import type { ApiRequest } from './types.ts'
-import { assertRequestAllowed, isReview } from './writes.ts'
+import { assertRequestAllowed, isReview } from './writeGuard.ts'
 
 /** The API server gives a request 60 seconds and then reports the timeout itself. */
 const defaultIdleTimeoutMs = 70_000

@@ -18,7 +18,7 @@ import {
   waitForState,
 } from '#test/support/session/index.ts'
 import type { OpenedSession } from './types.ts'
-import { dryRunDeleteBody } from './writes.ts'
+import { dryRunDeleteBody } from './writeGuard.ts'
 
 let folder: string
 let settings: SettingsStore

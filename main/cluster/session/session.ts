@@ -5,22 +5,21 @@ import type { ConnectionStats, SessionDegradation, SessionPhase, SessionState } 
 import { ownValue } from '#shared/kube/index.ts'
 import { Channels } from './channels.ts'
 import { isConnectionLost, networkFailure } from './failure.ts'
-import { RequestStats } from './figures.ts'
 import type { Grant } from './grant.ts'
 import { Link, type Route } from './link.ts'
 import { createPluginPath } from './loginShell.ts'
 import type { SessionOptions } from './options.ts'
 import { orAborted } from './orAborted.ts'
 import { isReachable, readUserName, readVersion } from './probe.ts'
-import { isReadOnly } from './protection.ts'
-import { explainUnauthorized } from './refusal.ts'
+import { isReadOnly } from './readOnly.ts'
 import { flatHeaders, isUnexpectedHtml, readLimitedText, toResponse, webPageError } from './response.ts'
 import { retryDelay, waitToRetry } from './retry.ts'
 import { isSafeToRetry, send } from './send.ts'
+import { ServerErrorTracker } from './serverErrorTracker.ts'
+import { assertProxyAllowed, toProxiedError } from './serviceProxy.ts'
 import { SignIns } from './signIns.ts'
+import { RequestStats } from './stats.ts'
 import { statusError } from './statusError.ts'
-import { assertProxyAllowed, toProxiedError } from './through.ts'
-import { ServerErrorTracker } from './trouble.ts'
 import type {
   ApiRequest,
   ApiResponse,
@@ -29,8 +28,9 @@ import type {
   OpenedSession,
   SessionTarget,
 } from './types.ts'
+import { explainUnauthorized } from './unauthorized.ts'
 import { describeValidity, formatUtcDate } from './validity.ts'
-import { isProxiedRequest } from './writes.ts'
+import { isProxiedRequest } from './writeGuard.ts'
 
 const reconnectBackoff: Backoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
 /** Minimum delay before a response triggers an early reconnect. The response may come from a proxy. */

@@ -1,6 +1,6 @@
 import type { Clock } from '#shared/async/index.ts'
 import type { DeliveryMonitor } from './delivery.ts'
-import type { Heartbeat } from './pulse.ts'
+import type { Heartbeat } from './heartbeat.ts'
 import type { Slicer } from './slicer.ts'
 
 /** Messages must never include object content. */

@@ -10,7 +10,6 @@
  */
 
 export { Decoder, isTable } from './decode.ts'
-export { watchApiExtensions } from './followKinds.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
 export { diagnosisSlicer, Slicer } from './slicer.ts'
@@ -27,4 +26,5 @@ export type {
   WatchStore,
   WatchTarget,
 } from './types.ts'
+export { watchApiExtensions } from './watchApiExtensions.ts'
 export { createWatches } from './watches.ts'

@@ -1,7 +1,6 @@
 import { type ApiClient, getRequestBudget } from '#main/cluster/api/index.ts'
 import { backoffDelays, type ReadonlyObservable, type Unsubscribe } from '#shared/async/index.ts'
 import type { SessionPhase, SourcePhase } from '#shared/ipc/index.ts'
-import { WakeSignal } from './bell.ts'
 import { CollectionReader } from './collection.ts'
 import {
   type Decision,
@@ -12,9 +11,10 @@ import {
   type Step,
 } from './decisions.ts'
 import type { WatchEnvironment } from './environment.ts'
-import { PhaseTracker } from './phases.ts'
+import { PhaseTracker } from './phaseTracker.ts'
 import { describeTarget } from './target.ts'
 import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
+import { WakeSignal } from './wakeSignal.ts'
 
 /** A request this recent was sent after the wake-up, so it is not restarted. */
 const minInterruptAgeMs = 200

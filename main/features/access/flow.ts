@@ -10,7 +10,7 @@ import {
 } from '#shared/kube/index.ts'
 import { classifyRequest, orderFlowSchemas } from '#shared/rbac/flowControl.ts'
 import { isLoading } from './inputs.ts'
-import { type AccessQueryInput, noSubjectMessage, resolveIdentity } from './question.ts'
+import { type AccessQueryInput, noSubjectMessage, resolveIdentity } from './queryInput.ts'
 
 export const flowGroup = 'flowcontrol.apiserver.k8s.io'
 

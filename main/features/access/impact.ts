@@ -12,7 +12,7 @@ import {
   rbacGroup,
   rbacKinds,
 } from './inputs.ts'
-import { currentUser } from './question.ts'
+import { currentUser } from './queryInput.ts'
 
 const isRbac = (object: KubeObject | null): boolean =>
   object !== null &&

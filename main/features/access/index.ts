@@ -6,7 +6,7 @@ import type { AccessQuery, AccessState, HandlersOf, OpenState } from '#shared/ip
 import { type ContextId, itemsOf } from '#shared/kube/index.ts'
 import { evaluateFlowControl, flowGroup } from './flow.ts'
 import { type AccessDependencies, isLoading, RbacReader } from './inputs.ts'
-import { type AccessQueryInput, buildRequests, currentUser, maxVerbs } from './question.ts'
+import { type AccessQueryInput, buildRequests, currentUser, maxVerbs } from './queryInput.ts'
 import { RiskReader } from './risks.ts'
 import { checkAccess, listPermissions } from './subject.ts'
 import { whoCan } from './whoCan.ts'

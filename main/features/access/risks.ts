@@ -13,7 +13,7 @@ import { bindingProblems } from '#shared/rbac/bindingChecks.ts'
 import type { AccountUses, EscalationPath } from '#shared/rbac/escalation.ts'
 import type { AccountUse } from '#shared/rbac/escalationRules.ts'
 import { createAccessWorker, isLoading, type Rbac } from './inputs.ts'
-import { isSystemComponent } from './question.ts'
+import { isSystemComponent } from './queryInput.ts'
 import type { EscalationJob } from './worker.ts'
 
 const podStores = factStores('objects', ({ namespace, name, object }): AccountUse | null =>

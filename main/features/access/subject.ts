@@ -20,7 +20,7 @@ import {
   resolveIdentity,
   reviewAccess,
   webhookNote,
-} from './question.ts'
+} from './queryInput.ts'
 
 const maxRules = 5000
 const maxNearest = 10

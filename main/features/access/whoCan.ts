@@ -16,7 +16,7 @@ import {
   isSystemComponent,
   reviewAccess,
   webhookNote,
-} from './question.ts'
+} from './queryInput.ts'
 
 const maxReviews = 50
 const skipped: AccessReview = { state: 'skipped', reason: '' }

@@ -1,6 +1,6 @@
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { toSnapshotSources } from './dump.ts'
+import { toSnapshotSources } from './snapshotSources.ts'
 
 export interface SnapshotChecks {
   readonly fromSnapshot: (context: ContextId) => boolean

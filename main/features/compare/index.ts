@@ -10,7 +10,7 @@ import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { DriftRun } from './drift.ts'
-import { exportDrift } from './driftFile.ts'
+import { exportDrift } from './exportDrift.ts'
 import { KindRun } from './kind.ts'
 
 export { expandHome } from './drift.ts'

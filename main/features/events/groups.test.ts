@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { normalizeMessage } from './family.ts'
 import { filterGroups, groupEvents } from './groups.ts'
+import { normalizeMessage } from './normalizeMessage.ts'
 import { type EventSummary, eventStores } from './record.ts'
 
 const api = { findKind: () => null } as unknown as ApiClient

@@ -8,7 +8,7 @@ import {
 } from '#shared/ipc/index.ts'
 import { type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
-import { normalizeMessage } from './family.ts'
+import { normalizeMessage } from './normalizeMessage.ts'
 import type { EventSummary } from './record.ts'
 
 const maxFacets = 100

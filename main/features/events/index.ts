@@ -13,7 +13,7 @@ import type {
   OpenState,
   ParamsOf,
 } from '#shared/ipc/index.ts'
-import { EventWatcher } from './followed.ts'
+import { EventWatcher } from './eventWatcher.ts'
 import { filterGroups, groupEvents } from './groups.ts'
 import type { EventSummary } from './record.ts'
 

@@ -4,7 +4,7 @@ import { Observable, type ReadonlyObservable } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { ApiCatalog, ApiOperation, ApiOperationSummary } from '#shared/ipc/index.ts'
 import { fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
-import { discoveredOperations, nonResourceOperations } from './discovered.ts'
+import { discoveredOperations, nonResourceOperations } from './discoveryOperations.ts'
 import { parseOperations } from './operations.ts'
 
 /** Each document is several MB, and the server generates them on demand. */

@@ -2,9 +2,9 @@ import { describe, expect, it, vi } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
 import type { ApiCall, ApiOperation } from '#shared/ipc/index.ts'
 import { shellQuote, toCurlCommand, toKubectlCommand } from './commands.ts'
-import { ResponseStream } from './follow.ts'
 import { parseOperations } from './operations.ts'
 import { buildRequest, formatQuery } from './request.ts'
+import { ResponseStream } from './responseStream.ts'
 
 const query = (name: string, type = 'string') => ({ name, in: 'query', schema: { type } })
 const inPath = (name: string) => ({ name, in: 'path', required: true, schema: { type: 'string' } })

@@ -4,7 +4,7 @@ import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Forward } from '#shared/ipc/index.ts'
 import type { Candidate } from './candidates.ts'
-import { pipeConnection } from './join.ts'
+import { pipeConnection } from './pipeConnection.ts'
 
 export interface ConnectionsOptions {
   readonly clock: Clock

@@ -9,8 +9,8 @@ import { openPort, type PortTarget } from '#main/cluster/channels/portforward.ts
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { observeState } from '#shared/async/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
+import { assertCanForward } from './assertCanForward.ts'
 import { getForwardChoices, readPods } from './choices.ts'
-import { assertCanForward } from './refuse.ts'
 import { ForwardRegistry, type ForwardsOptions } from './registry.ts'
 import { readTarget } from './target.ts'
 

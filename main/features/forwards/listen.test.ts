@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
-import { parseListeningSockets } from './holder.ts'
 import { findFreePort, type Listener, listen } from './listen.ts'
+import { parseListeningSockets } from './portOwner.ts'
 
 const resources: { close(): void }[] = []
 afterEach(() => {

@@ -1,6 +1,6 @@
 import { createServer, type Server, type Socket } from 'node:net'
 import { AppError } from '#shared/errors/index.ts'
-import { findPortOwner } from './holder.ts'
+import { findPortOwner } from './portOwner.ts'
 
 /** Per port. High enough for a load test. */
 const maxConnections = 2000

@@ -13,11 +13,11 @@ import {
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry, Forward, ForwardList } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { assertCanForward } from './assertCanForward.ts'
 import { readPods } from './choices.ts'
 import { RunningForward } from './forward.ts'
 import { resolveRequestedPort } from './ports.ts'
-import { assertCanForward } from './refuse.ts'
-import { type SavedForward, toSavedForward, toStoppedForward, upsertForward } from './remembered.ts'
+import { type SavedForward, toSavedForward, toStoppedForward, upsertForward } from './savedForwards.ts'
 import { readTarget, targetName } from './target.ts'
 
 export interface ForwardsOptions {

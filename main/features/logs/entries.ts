@@ -2,8 +2,8 @@ import type { LogEntry, LogSpan, PodLogLine } from '#shared/ipc/index.ts'
 import type { PlainLine } from '#shared/logs/ansi.ts'
 import { jsonFields } from '#shared/logs/fields.ts'
 import { type Block, levelName, markCode } from './block.ts'
+import { decodeLine, maxSearchBytes, toSearchText } from './decodeLine.ts'
 import { type LineStore, maxLineBytes } from './lineStore.ts'
-import { decodeLine, maxSearchBytes, toSearchText } from './text.ts'
 
 /** Display limit per line, in UTF-16 code units. `logs.line` returns the full line. */
 const maxLineLength = 4000

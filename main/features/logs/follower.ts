@@ -3,11 +3,6 @@ import type { Slicer } from '#main/cluster/watch/index.ts'
 import { type Backoff, backoffDelays, type Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { LogMark, LogOptions, LogSource } from '#shared/ipc/index.ts'
-import type { ContainerRecord } from './pods.ts'
-import { type LogQuery, type ReadLogResult, readLog } from './reading.ts'
-import { SeenLines } from './seenLines.ts'
-import type { TailInput } from './tailMerge.ts'
-import { type LineTime, TimestampParser } from './times.ts'
 import {
   type ContainerRef,
   classifyLogError,
@@ -16,7 +11,12 @@ import {
   podDeletedMessage,
   restartMessage,
   waitingError,
-} from './words.ts'
+} from './messages.ts'
+import type { ContainerRecord } from './pods.ts'
+import { type LogQuery, type ReadLogResult, readLog } from './readLog.ts'
+import { SeenLines } from './seenLines.ts'
+import type { TailInput } from './tailMerge.ts'
+import { type LineTime, TimestampParser } from './times.ts'
 
 /** Receives a follower's lines, markers and phase changes. */
 export interface SourceSink {

@@ -3,10 +3,10 @@ import { Slicer, type Watches } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
+import { exportLog, getClipboardText, getFullLine } from './exportLog.ts'
 import { type StoreLimits, storeLimits } from './lineStore.ts'
-import { saveText } from './saving.ts'
+import { saveText } from './saveText.ts'
 import { LogSession } from './session.ts'
-import { exportLog, getClipboardText, getFullLine } from './texts.ts'
 
 export interface LogsOptions {
   readonly contexts: OpenContexts

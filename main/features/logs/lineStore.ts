@@ -1,6 +1,6 @@
 import type { LogMark } from '#shared/ipc/index.ts'
 import { Block, blockBytes } from './block.ts'
-import { detectLevelCode } from './text.ts'
+import { detectLevelCode } from './decodeLine.ts'
 
 export interface StoreLimits {
   readonly bytes: number

@@ -7,8 +7,8 @@ import { NetworkModel } from '#shared/network/model.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import { type NetworkRef, refId, refOf } from '#shared/network/refs.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { incompleteReasons } from './answers.ts'
 import type { NetworkInputs } from './inputs.ts'
+import { incompleteReasons } from './queries.ts'
 
 export interface PlannedChange {
   readonly before: KubeObject | null

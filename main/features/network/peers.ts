@@ -2,7 +2,7 @@ import type { NetworkPeers, PeerGroup } from '#shared/ipc/index.ts'
 import { connections, type PeerRef } from '#shared/network/connections.ts'
 import type { NetworkModel, Workload } from '#shared/network/model.ts'
 import { formatPorts } from '#shared/network/ports.ts'
-import { findTargets } from '#shared/network/question.ts'
+import { findTargets } from '#shared/network/reachability.ts'
 import { type NetworkRef, refId } from '#shared/network/refs.ts'
 import { pluralize } from '#shared/text/index.ts'
 

@@ -1,8 +1,8 @@
 import { serveJobs } from '#main/platform/workers/serveJobs.ts'
 import { once } from '#shared/async/index.ts'
-import { createQueryHandler } from './answers.ts'
 import { computeNetworkChanges } from './changes.ts'
 import type { NetworkInputs } from './inputs.ts'
+import { createQueryHandler } from './queries.ts'
 import type { NetworkJob } from './session.ts'
 
 let current:

@@ -1,6 +1,6 @@
 import type { V1ObjectMeta } from '@kubernetes/client-node'
 import { resourcePath } from '#main/cluster/api/index.ts'
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import { kindInfo } from '#shared/kinds/index.ts'
 import { at, dnsSubdomainErrors, isMapping, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'

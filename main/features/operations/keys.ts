@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { KeyValue, Operation } from '#shared/ipc/index.ts'

@@ -1,4 +1,4 @@
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'

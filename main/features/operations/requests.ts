@@ -1,5 +1,5 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Executor, PlannedRequest } from '#main/features/writes/types.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Consequence, Plan } from '#shared/ipc/index.ts'

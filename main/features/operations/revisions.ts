@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
-import { formatWorkloadSelector } from './reading.ts'
+import { formatWorkloadSelector } from './selector.ts'
 import { type OperationContext, operationError, type Target } from './targets.ts'
 
 export interface WorkloadRevision {

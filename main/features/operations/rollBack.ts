@@ -1,4 +1,4 @@
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { at, textsAt } from '#shared/kube/index.ts'

@@ -1,4 +1,4 @@
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'

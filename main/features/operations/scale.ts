@@ -1,5 +1,5 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'

@@ -1,6 +1,6 @@
 import type { V1BoundObjectReference } from '@kubernetes/client-node'
 import { tokenRequest } from '#main/cluster/session/index.ts'
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'

@@ -10,11 +10,11 @@ import { type Clock, observeState } from '#shared/async/index.ts'
 import { AppError, assertNever } from '#shared/errors/index.ts'
 import type { HandlersOf, TerminalTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { createAttachSource } from './attachOrigin.ts'
+import { createAttachSource } from './attachSource.ts'
 import { createDebugging } from './debug/index.ts'
-import type { TerminalSource } from './origin.ts'
 import { TerminalRegistry } from './registry.ts'
-import { createShellSource } from './shellOrigin.ts'
+import { createShellSource } from './shellSource.ts'
+import type { TerminalSource } from './terminalSource.ts'
 
 export interface TerminalsOptions {
   readonly contexts: OpenContexts

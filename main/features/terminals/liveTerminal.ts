@@ -2,8 +2,8 @@ import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, errorMessage, isAppError } from '#shared/errors/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
-import type { Size, TerminalSource } from './origin.ts'
 import { OutputRing } from './outputRing.ts'
+import type { Size, TerminalSource } from './terminalSource.ts'
 
 interface LiveTerminalOptions {
   readonly id: string

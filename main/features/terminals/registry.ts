@@ -3,7 +3,7 @@ import { type Clock, Observable } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { LeftoverPod, TerminalList } from '#shared/ipc/index.ts'
 import { LiveTerminal } from './liveTerminal.ts'
-import type { Size, TerminalSource } from './origin.ts'
+import type { Size, TerminalSource } from './terminalSource.ts'
 
 interface RegistryOptions {
   readonly clock: Clock

@@ -10,9 +10,9 @@ import { type Clock, observeState } from '#shared/async/index.ts'
 import type { ContextEntry, HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { LocalPaths } from './local/paths.ts'
-import { assertCanTransfer, normalizeContainerPath } from './refuse.ts'
 import { TransferRegistry } from './registry.ts'
 import { readFolder } from './remote/folder.ts'
+import { assertCanTransfer, normalizeContainerPath } from './validation.ts'
 
 export interface TransfersOptions {
   readonly contexts: OpenContexts

@@ -6,8 +6,8 @@ import type { Contract, ParamsOf, Transfer } from '#shared/ipc/index.ts'
 import { copyFromContainer } from './copies/fromContainer.ts'
 import { copyToContainer } from './copies/toContainer.ts'
 import type { LocalPaths } from './local/paths.ts'
-import { normalizeContainerPath } from './refuse.ts'
 import { RunningTransfer } from './transfer.ts'
+import { normalizeContainerPath } from './validation.ts'
 
 type TransferRequest = ParamsOf<Contract['transfers.start']>
 

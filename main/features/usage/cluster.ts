@@ -1,6 +1,6 @@
 import { ComputedState, KindWatch } from '#main/cluster/live/index.ts'
 import type { ClusterUsage, MetricsState, NamespaceUsage, PodUsage, QuotaEntry } from '#shared/ipc/index.ts'
-import { nodeResourceStores, type PodResources, podResourceStores, quotaResourceStores } from './facts.ts'
+import { nodeResourceStores, type PodResources, podResourceStores, quotaResourceStores } from './resources.ts'
 import type { UsageSetup } from './rows.ts'
 import { addToTally, emptyTally, type Tally, toNodeUsage, toPodUsage, toUsageValues } from './tallies.ts'
 

@@ -13,9 +13,9 @@ import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { watchClusterUsage } from './cluster.ts'
 import { MetricsFeeds } from './metricsFeed.ts'
 import { watchObjectUsage } from './object.ts'
-import { type MetricWatch, watchUsageColumn } from './order.ts'
 import { prometheusHandlers } from './prometheus/handlers.ts'
 import { RowUsageStream, type UsageSetup } from './rows.ts'
+import { type MetricWatch, watchUsageColumn } from './usageColumn.ts'
 
 interface Usage {
   readonly handlers: HandlersOf<'usage'>

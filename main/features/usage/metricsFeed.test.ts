@@ -3,7 +3,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type Clock, Observable } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { MetricsFeed } from './metricsFeed.ts'
-import { watchUsageColumn } from './order.ts'
+import { watchUsageColumn } from './usageColumn.ts'
 
 class ManualClock implements Clock {
   time = 1_000_000

@@ -4,7 +4,7 @@ import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { MetricsState } from '#shared/ipc/index.ts'
 import { parseApiVersion } from '#shared/kube/index.ts'
-import { MetricsStore } from './measured.ts'
+import { MetricsStore } from './metricsStore.ts'
 import { Timeline } from './series.ts'
 
 /** Metrics servers scrape about every 15 seconds. */

@@ -7,11 +7,11 @@ import type {
   ParamsOf,
   UsageSeries,
 } from '#shared/ipc/index.ts'
-import { addNullable, type CpuMemory, unsetCpuMemory } from './amounts.ts'
 import { worstMetricsState } from './cluster.ts'
-import { type NodeResources, nodeResourceStores, type PodDetail, podDetailStores } from './facts.ts'
-import type { MetricsHistory } from './measured.ts'
 import type { Scope } from './metricsFeed.ts'
+import type { MetricsHistory } from './metricsStore.ts'
+import { addNullable, type CpuMemory, unsetCpuMemory } from './quantities.ts'
+import { type NodeResources, nodeResourceStores, type PodDetail, podDetailStores } from './resources.ts'
 import type { UsageSetup } from './rows.ts'
 import { addToTally, emptyTally, isListComplete, toNodeUsage, toPodUsage, toUsageValues } from './tallies.ts'
 

@@ -3,10 +3,10 @@ import { KindWatch } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { Contract, OpenState, ParamsOf, RowsUsage, RowUsage, UpdateOf } from '#shared/ipc/index.ts'
-import { type CpuMemory, unsetCpuMemory } from './amounts.ts'
-import { type NodeResources, nodeResourceStores, type PodResources, podResourceStores } from './facts.ts'
-import type { MetricsHistory } from './measured.ts'
 import type { MetricsFeed, MetricsSubscription } from './metricsFeed.ts'
+import type { MetricsHistory } from './metricsStore.ts'
+import { type CpuMemory, unsetCpuMemory } from './quantities.ts'
+import { type NodeResources, nodeResourceStores, type PodResources, podResourceStores } from './resources.ts'
 
 /** As many points as fit in a row's sparkline. */
 const maxPoints = 24

@@ -1,7 +1,7 @@
 import type { ComputeUsage, NodeUsage, OverviewSource, PodUsage, ResourceUsage } from '#shared/ipc/index.ts'
-import { addCpuMemory, type CpuMemory, unsetCpuMemory } from './amounts.ts'
-import type { NodeResources, PodResources } from './facts.ts'
-import type { MetricsHistory } from './measured.ts'
+import type { MetricsHistory } from './metricsStore.ts'
+import { addCpuMemory, type CpuMemory, unsetCpuMemory } from './quantities.ts'
+import type { NodeResources, PodResources } from './resources.ts'
 
 /** Summed requests, limits and usage of a set of Pods. */
 export interface Tally {

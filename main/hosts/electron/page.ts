@@ -1,4 +1,4 @@
-import { type StaticResponse, serveStaticFile } from '../files.ts'
+import { type StaticResponse, serveStaticFile } from '../staticFiles.ts'
 import { isAppUrl } from './origin.ts'
 
 /** Responds to an `app://gatehouse/…` request with a renderer asset or a plain-text error. */

@@ -4,8 +4,8 @@ import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { type Connection, connect, type RouterLog } from '#main/platform/ipc/router.ts'
 import type { Handlers } from '#shared/ipc/index.ts'
-import { serveStaticFile } from '../files.ts'
-import { Authenticator } from './keys.ts'
+import { serveStaticFile } from '../staticFiles.ts'
+import { Authenticator } from './authenticator.ts'
 
 export interface ServeOptions {
   readonly handlers: Handlers

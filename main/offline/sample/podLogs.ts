@@ -1,8 +1,8 @@
 import { containerStatusOf, type LogRequest, type PodLogs } from '#main/offline/simulator/server/index.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
-import { seededRandom } from './life.ts'
-import { getLogProfile, type LogProfile } from './voices.ts'
+import { seededRandom } from './activity.ts'
+import { getLogProfile, type LogProfile } from './logProfiles.ts'
 
 interface Line {
   /** Milliseconds since the epoch. */

@@ -1,6 +1,6 @@
 /** Kyverno and Gatekeeper: their CRDs, controllers, settings and webhooks. The webhooks match only `labs`. */
 import type { SampleBuilder } from './builder.ts'
-import { addCrd, anyObject } from './definitions.ts'
+import { addCrd, anyObject } from './crds.ts'
 import { kinds, type SampleKindName } from './kinds.ts'
 import { appliedBy } from './managedFields.ts'
 import { days, makeObject } from './objects.ts'

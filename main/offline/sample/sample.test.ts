@@ -9,10 +9,10 @@ import {
 } from '#shared/kube/index.ts'
 import { classifyRequest, orderFlowSchemas } from '#shared/rbac/flowControl.ts'
 import { accessRequest, identityOfSubject, userSubject } from '#shared/rbac/subjects.ts'
+import { startSampleActivity } from './activity.ts'
 import { createSampleStore, sampleObjects } from './build.ts'
 import { createCertificate } from './certificates.ts'
 import { getStoredResource, kinds } from './kinds.ts'
-import { startSampleActivity } from './life.ts'
 import { days, minutes } from './objects.ts'
 
 function required<T>(value: T | null | undefined): T {

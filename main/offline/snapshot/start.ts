@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { spawnWorker } from '#main/platform/workers/spawn.ts'
 import { createPrivateAddress } from './address.ts'
-import { defaultWorkerUrl, type SnapshotWorkerData, type SnapshotWorkerMessage } from './threads.ts'
+import { defaultWorkerUrl, type SnapshotWorkerData, type SnapshotWorkerMessage } from './workerProtocol.ts'
 
 export interface SampleOptions {
   /** Parent of the socket's private folder. Defaults to the system temp directory. */

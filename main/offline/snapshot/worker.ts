@@ -1,7 +1,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { systemClock } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
-import type { SnapshotWorkerData, SnapshotWorkerMessage } from './threads.ts'
+import type { SnapshotWorkerData, SnapshotWorkerMessage } from './workerProtocol.ts'
 
 // Serves the sample cluster or one snapshot until the worker is terminated.
 const port = parentPort

@@ -10,7 +10,7 @@ import type {
   ProcessStats,
   SessionState,
 } from '#shared/ipc/index.ts'
-import { Anonymizer } from './hideNames.ts'
+import { Anonymizer } from './anonymizer.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
 import { redact, redactText } from './redact.ts'
 

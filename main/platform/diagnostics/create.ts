@@ -8,10 +8,10 @@ import { type BundleContext, bundleEntries } from './bundleContent.ts'
 import { diagnosticsHandlers } from './handlers.ts'
 import { KnownSecrets } from './knownSecrets.ts'
 import { createLog, type Log } from './log.ts'
-import { LogBuffer } from './logMemory.ts'
-import { findSecretsInEnv } from './looksSecret.ts'
-import { ProcessMonitor } from './processFigures.ts'
+import { LogBuffer } from './logBuffer.ts'
+import { ProcessMonitor } from './processMonitor.ts'
 import { Recorder } from './recorder.ts'
+import { findSecretsInEnv } from './secretDetection.ts'
 
 /** Accessors through which diagnostics read the engine's current state. */
 export interface DiagnosticsProviders {

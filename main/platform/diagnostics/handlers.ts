@@ -11,9 +11,9 @@ import type {
 import type { ContextId } from '#shared/kube/index.ts'
 import type { SupportBundles } from './bundle.ts'
 import type { Log } from './log.ts'
-import type { LogBuffer } from './logMemory.ts'
+import type { LogBuffer } from './logBuffer.ts'
 import { writeNewFile } from './newFile.ts'
-import type { ProcessMonitor } from './processFigures.ts'
+import type { ProcessMonitor } from './processMonitor.ts'
 import type { Recorder } from './recorder.ts'
 
 interface DiagnosticsSources {

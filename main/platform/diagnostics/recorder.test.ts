@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
 import { KnownSecrets } from './knownSecrets.ts'
-import { LogBuffer } from './logMemory.ts'
+import { LogBuffer } from './logBuffer.ts'
 import { describeOperation, formatRequestPath } from './operation.ts'
 import { Recorder } from './recorder.ts'
 import { quantile } from './summary.ts'

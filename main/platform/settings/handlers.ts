@@ -1,9 +1,9 @@
 import { observeState } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import { type HandlersOf, layoutPatch } from '#shared/ipc/index.ts'
-import { readLicenses } from './licences.ts'
+import { readLicenses } from './licenses.ts'
+import { clearLog, clearPasted, clearWriteData, getStorageUsage, type StoragePaths } from './storage.ts'
 import type { SettingsStore } from './store.ts'
-import { clearLog, clearPasted, clearWriteData, getStorageUsage, type StoragePaths } from './stored.ts'
 
 export function settingsHandlers(settings: SettingsStore, paths: StoragePaths): HandlersOf<'settings'> {
   return {

@@ -1,6 +1,6 @@
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete'
 import { type CompletionSources, getCelSuggestions } from './completion.ts'
-import type { ExpressionLocation } from './places.ts'
+import type { ExpressionLocation } from './locations.ts'
 
 /** Fields rank above variables, and variables above functions. */
 const boosts = { field: 2, variable: 1, function: 0 } as const

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { validateManifest } from '#renderer/components/yaml/reading.ts'
+import { validateManifest } from '#renderer/components/yaml/validation.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { applyEdits } from '#shared/manifest/applyEdits.ts'
 

@@ -6,7 +6,7 @@ import { describeIssue } from '#shared/policy/authoring/issues.ts'
 import { checkExpressions, type ExpressionIssue, expressionGroups } from '#shared/policy/playground/index.ts'
 import { nearestName } from '#shared/text/index.ts'
 import { type CompletionSources, getCelSuggestions } from './completion.ts'
-import { type ExpressionLocation, findDocumentExpressions, issueRange } from './places.ts'
+import { type ExpressionLocation, findDocumentExpressions, issueRange } from './locations.ts'
 import { type CelScope, type CelSetup, type KindName, matchedKinds } from './targets.ts'
 
 /** Undefined while the schema is loading, and null if there is none. */

@@ -1,8 +1,8 @@
 import type { ClusterUsage } from '#shared/ipc/index.ts'
-import { formatShare, formatUsage, formatUsageWithUnit, type Unit } from './amounts.ts'
 import styles from './CapacityTotals.module.css'
-import { levelOf } from './figure.ts'
+import { formatShare, formatUsage, formatUsageWithUnit, type Unit } from './format.ts'
 import { ShareBar } from './ShareBar.tsx'
+import { levelOf } from './usageDisplay.ts'
 
 /** The allocatable CPU and memory of all nodes, with usage, requests and limits. */
 export function CapacityTotals({ usage }: { readonly usage: ClusterUsage }) {

@@ -1,5 +1,5 @@
-import type { Level } from './figure.ts'
 import styles from './ShareBar.module.css'
+import type { Level } from './usageDisplay.ts'
 
 export interface ShareBarProps {
   /** 1 or more fills the bar. Null leaves it empty. */

@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { formatTimestamp } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { formatUsage, formatUsageWithUnit } from './amounts.ts'
-import { onThemeChange } from './colours.ts'
+import { onThemeChange } from './colors.ts'
+import { formatUsage, formatUsageWithUnit } from './format.ts'
 import type { ChartData, Plot } from './plot.ts'
 import styles from './TimeChart.module.css'
 

@@ -1,7 +1,7 @@
 import type { ResourceUsage } from '#shared/ipc/index.ts'
-import type { Unit } from './amounts.ts'
-import { type BoundLabel, toUsageDisplay } from './figure.ts'
+import type { Unit } from './format.ts'
 import styles from './UsageBar.module.css'
+import { type BoundLabel, toUsageDisplay } from './usageDisplay.ts'
 
 export interface UsageBarProps {
   readonly unit: Unit

@@ -1,7 +1,7 @@
 import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
-import { formatUsage, type Unit } from './amounts.ts'
-import { lineToken, resolveColor } from './colours.ts'
+import { lineToken, resolveColor } from './colors.ts'
+import { formatUsage, type Unit } from './format.ts'
 
 /** A data series. Null values are gaps. */
 export interface ChartLine {

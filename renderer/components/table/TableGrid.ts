@@ -1,8 +1,9 @@
 import { startTransition } from 'react'
 import type { Row } from '#shared/ipc/index.ts'
+import type { RowRenderOptions } from './cellModel.ts'
 import { type DisplayColumn, fitWidths } from './columns.ts'
 import { type Cursor, type CursorEvent, type CursorResult, TableCursor } from './cursor.ts'
-import type { RowRenderOptions } from './drawing.ts'
+import { areSameCells, type CustomCell } from './customCells.ts'
 import {
   type ColumnLayout,
   getPageSize,
@@ -10,8 +11,7 @@ import {
   getVisibleRange,
   layOutColumns,
 } from './layout.ts'
-import { areSameCells, type CustomCell } from './ownCells.ts'
-import { fadeStepMs } from './PaintedRow.ts'
+import { fadeStepMs } from './RowRenderer.ts'
 import { RowPool } from './rowPool.ts'
 import { emptySnapshot, type LiveRows, rowAt, type TableSnapshot } from './snapshot.ts'
 import { planWindow, type RowWindow } from './window.ts'

@@ -1,6 +1,6 @@
 import type { Cell, Column } from '#shared/ipc/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
-import type { CellMetric } from './figures.ts'
+import type { CellMetric } from './metrics.ts'
 import type { Sort } from './TableHead.tsx'
 
 /** A row of an in-memory table. */

@@ -1,6 +1,6 @@
-import type { RowRenderOptions } from './drawing.ts'
+import type { RowRenderOptions } from './cellModel.ts'
 import type { RowRange } from './layout.ts'
-import { RowRenderer } from './PaintedRow.ts'
+import { RowRenderer } from './RowRenderer.ts'
 
 /**
  * The rendered rows, by index. Recycling rows that scroll out of view is much cheaper than creating new

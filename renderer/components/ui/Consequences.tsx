@@ -1,7 +1,7 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import styles from './Consequences.module.css'
-import { StatusIcon } from './MeaningMark.tsx'
+import { StatusIcon } from './StatusIcon.tsx'
 
 const severityOrder = { danger: 0, warning: 1, info: 2 } as const
 /** Objects beyond this count are collapsed. */

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from 'react-aria-components'
 import { Button, type ButtonProps } from './Button.tsx'
 import styles from './Overlay.module.css'
-import { getPortalProps } from './overlayPlace.ts'
+import { getPortalProps } from './portalProps.ts'
 
 export interface DialogProps {
   readonly title: string

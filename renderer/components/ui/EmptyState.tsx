@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import styles from './EmptyState.module.css'
-import { StatusIcon } from './MeaningMark.tsx'
 import type { Meaning } from './meaning.ts'
+import { StatusIcon } from './StatusIcon.tsx'
 import { visibleNode } from './visibleNode.ts'
 
 export interface EmptyStateProps {

@@ -2,7 +2,7 @@ import type { ReactElement, ReactNode } from 'react'
 import { Menu as AriaMenu, MenuItem, MenuTrigger, Popover } from 'react-aria-components'
 import { KeyHint } from './KeyHint.tsx'
 import styles from './Overlay.module.css'
-import { getPortalProps } from './overlayPlace.ts'
+import { getPortalProps } from './portalProps.ts'
 
 export interface MenuEntry {
   readonly id: string

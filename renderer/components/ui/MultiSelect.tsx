@@ -3,7 +3,7 @@ import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import styles from './Overlay.module.css'
-import { getPortalProps } from './overlayPlace.ts'
+import { getPortalProps } from './portalProps.ts'
 import type { Option } from './Select.tsx'
 import { TextField } from './TextField.tsx'
 import { Tick } from './Tick.tsx'

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { visibleText } from '#shared/kube/index.ts'
-import { commonPrefix } from './commonStart.ts'
+import { commonPrefix } from './commonPrefix.ts'
 import styles from './PathField.module.css'
 
 export interface PathFieldProps {

@@ -4,7 +4,7 @@ import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import { focusFirstOption } from './MultiSelect.tsx'
 import styles from './Overlay.module.css'
-import { getPortalProps } from './overlayPlace.ts'
+import { getPortalProps } from './portalProps.ts'
 import { type SearchOption, searchOptions } from './searchOptions.ts'
 import { TextField } from './TextField.tsx'
 

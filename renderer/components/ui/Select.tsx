@@ -2,7 +2,7 @@ import { Select as AriaSelect, ListBox, ListBoxItem, Popover, SelectValue, Text 
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import styles from './Overlay.module.css'
-import { getPortalProps } from './overlayPlace.ts'
+import { getPortalProps } from './portalProps.ts'
 
 export interface Option {
   readonly id: string

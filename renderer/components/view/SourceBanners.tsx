@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Age, Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
-import { formatNameList } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ContextId, SourceNote } from '#shared/kube/index.ts'
 

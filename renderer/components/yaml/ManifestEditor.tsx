@@ -6,8 +6,8 @@ import type { TextEdit } from '#shared/manifest/problems.ts'
 import styles from './ManifestEditor.module.css'
 import { type EditorProblem, ManifestView } from './manifestView.ts'
 import { ProblemList } from './ProblemList.tsx'
-import type { SchemaLoader } from './reader.ts'
-import type { TextForm } from './reading.ts'
+import type { TextForm } from './validation.ts'
+import type { SchemaLoader } from './validator.ts'
 
 export interface ManifestEditorHandle {
   /**

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
-import { YamlTextEditor } from './writer.ts'
 import styles from './YamlEditor.module.css'
+import { YamlTextEditor } from './yamlTextEditor.ts'
 
 export interface YamlEditorProps {
   readonly label: string

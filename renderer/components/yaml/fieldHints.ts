@@ -2,9 +2,9 @@ import { autocompletion, type CompletionContext, type CompletionResult } from '@
 import type { Extension, Text } from '@codemirror/state'
 import { EditorView, hoverTooltip, type Tooltip } from '@codemirror/view'
 import { completeCel, findExpressionAtCursor } from '#renderer/components/cel/completionSource.ts'
-import { findDocumentExpressions, maxParsedLength } from '#renderer/components/cel/places.ts'
+import { findDocumentExpressions, maxParsedLength } from '#renderer/components/cel/locations.ts'
 import type { CelScope, CelSetup, KindName } from '#renderer/components/cel/targets.ts'
-import { completionStyles } from './look.ts'
+import { completionStyles } from './appearance.ts'
 import { getFieldHint, getSuggestions, type SchemaLookup } from './suggest.ts'
 
 interface CelHints {

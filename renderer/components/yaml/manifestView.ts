@@ -8,10 +8,12 @@ import type { CelScope, CelSetup } from '#renderer/components/cel/targets.ts'
 import { announce } from '#renderer/components/ui/index.ts'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import type { TextEdit } from '#shared/manifest/problems.ts'
+import { createAppearance } from './appearance.ts'
+import { baseYamlExtensions } from './baseExtensions.ts'
+import { editingExtensions } from './editingExtensions.ts'
 import { fieldHints } from './fieldHints.ts'
-import { normalizeLineEndings, restoreLineEndings, toNormalizedOffset } from './lineEnds.ts'
-import { createAppearance } from './look.ts'
-import { getMixedEndings, mixedEndingsField, setMixedEndings } from './oddEnds.ts'
+import { normalizeLineEndings, restoreLineEndings, toNormalizedOffset } from './lineEndings.ts'
+import { getMixedEndings, mixedEndingsField, setMixedEndings } from './mixedLineEndings.ts'
 import {
   goToProblem,
   type ProblemRange,
@@ -19,11 +21,9 @@ import {
   problemMarks,
   showProblems,
 } from './problemMarks.ts'
-import { ManifestValidator, type SchemaLoader } from './reader.ts'
-import type { TextForm, ValidationResult } from './reading.ts'
 import { computeReplacement } from './replacement.ts'
-import { editingExtensions } from './writing.ts'
-import { baseYamlExtensions } from './yamlLook.ts'
+import type { TextForm, ValidationResult } from './validation.ts'
+import { ManifestValidator, type SchemaLoader } from './validator.ts'
 
 /** Line and column are 1-based. */
 export interface EditorProblem {

@@ -1,7 +1,7 @@
 import { createBirpc } from 'birpc'
 import type { CelSetup } from '#renderer/components/cel/targets.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { type TextForm, type ValidationResult, validateManifest } from './reading.ts'
+import { type TextForm, type ValidationResult, validateManifest } from './validation.ts'
 
 const schemas = new Map<string, SchemaSet | null>()
 let cel: CelSetup | null = null

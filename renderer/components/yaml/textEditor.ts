@@ -1,7 +1,7 @@
 import { Compartment, EditorState, type Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import type { EditorSettings } from '#shared/ipc/index.ts'
-import { createAppearance } from './look.ts'
+import { createAppearance } from './appearance.ts'
 import { computeReplacement } from './replacement.ts'
 
 /** A CodeMirror view that follows the editor settings. `onChange` reports the user's edits, not `setText`. */

@@ -12,7 +12,7 @@ import { Check } from './Check.tsx'
 import { FlowControl } from './FlowControl.tsx'
 import { Permissions } from './Permissions.tsx'
 import { readVerbs, type TabProps } from './parts.tsx'
-import { QueryBar } from './QuestionBar.tsx'
+import { QueryBar } from './QueryBar.tsx'
 import { Risks } from './Risks.tsx'
 import { WhoCan } from './WhoCan.tsx'
 

@@ -1,10 +1,10 @@
 import type { MatrixHeader } from '#renderer/components/matrix/Matrix.tsx'
 import type { PermissionsResult } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { ruleCovers } from '#shared/rbac/heldRules.ts'
 import { expandPermissions, type Permission, type ScopedRule } from '#shared/rbac/permissions.ts'
 import { apiVerbs, scopeOf } from '#shared/rbac/scope.ts'
 import { resourceText } from '#shared/rbac/subjects.ts'
+import { ruleCovers } from '#shared/rbac/userRules.ts'
 
 export interface PermissionRow extends MatrixHeader {
   readonly target: Omit<Permission, 'verb' | 'grants'>

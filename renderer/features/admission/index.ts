@@ -1,10 +1,10 @@
 /** The admission views: Policies and its tabs, Webhooks, Trace, Findings, and the Admission tab of an object. */
 export { AuditView } from './audit/AuditView.tsx'
-export { ClustersView } from './clusters/FleetView.tsx'
+export { ClustersView } from './clusters/ClustersView.tsx'
 export { CoverageView } from './coverage/CoverageView.tsx'
 export { NamespaceCoverage } from './coverage/NamespaceCoverage.tsx'
 export { FindingsView } from './findings/FindingsView.tsx'
-export { PlaygroundView } from './playground/ScratchpadView.tsx'
+export { PlaygroundView } from './playground/PlaygroundView.tsx'
 export { PoliciesView } from './policies/PoliciesView.tsx'
 export { AdmissionTab } from './trace/AdmissionTab.tsx'
 export { PodAdmission } from './trace/PodAdmission.tsx'

@@ -17,8 +17,8 @@ import { pluralize } from '#shared/text/index.ts'
 import { ChangeList } from './ChangeList.tsx'
 import styles from './Compare.module.css'
 import { changeRows } from './changeRows.ts'
-import { reportSaveErrors } from './OverlookedBar.tsx'
-import { setIgnoredPaths, useIgnoreOptions, useIgnoreRules } from './overlooked.ts'
+import { reportSaveErrors } from './IgnoreOptionsBar.tsx'
+import { setIgnoredPaths, useIgnoreOptions, useIgnoreRules } from './ignoreOptions.ts'
 
 export interface ComparisonProps {
   /** The context whose schema is used to match list items. */

@@ -3,10 +3,10 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSnapshot, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionDegradation, SessionState } from '#shared/ipc/index.ts'
-import { SnapshotBanner } from './DumpProblems.tsx'
 import { EntryBanner } from './EntryBanner.tsx'
-import { OpenDialog, useOpenContext } from './opening.tsx'
+import { SnapshotBanner } from './SnapshotProblems.tsx'
 import { SnapshotView } from './SnapshotView.tsx'
+import { OpenDialog, useOpenContext } from './useOpenContext.tsx'
 
 export interface ConnectionViewProps {
   readonly entry: ContextEntry

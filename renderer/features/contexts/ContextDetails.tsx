@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { requestClose } from '#renderer/components/panels/closing.ts'
+import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import {
   Age,
   Button,

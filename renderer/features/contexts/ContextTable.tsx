@@ -15,7 +15,7 @@ import { ContextDetails } from './ContextDetails.tsx'
 import { ContextOptionsDialog } from './ContextOptions.tsx'
 import styles from './Contexts.module.css'
 import { type ContextActionOptions, contextActions } from './contextActions.ts'
-import type { ContextListProps } from './parts.ts'
+import type { ContextListProps } from './props.ts'
 import { contextColumns, contextRows, withRemovedOpenContexts } from './rows.ts'
 
 const noop = () => undefined

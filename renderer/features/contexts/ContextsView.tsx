@@ -3,13 +3,13 @@ import { focusRows } from '#renderer/components/table/index.ts'
 import { Banner, Button, FilterField, Icon, useMinWidth } from '#renderer/components/ui/index.ts'
 import { useContextList } from '#renderer/platform/live/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { showAddDialog } from './addDialogStore.ts'
 import styles from './Contexts.module.css'
 import { ContextTable } from './ContextTable.tsx'
-import { showAddDialog } from './doors.ts'
 import { FileDrop } from './FileDrop.tsx'
 import { FileProblems } from './FileProblems.tsx'
-import { OpenDialog, useOpenContext } from './opening.tsx'
-import type { ContextListProps } from './parts.ts'
+import type { ContextListProps } from './props.ts'
+import { OpenDialog, useOpenContext } from './useOpenContext.tsx'
 
 /** The minimum window width, in pixels, for showing the details beside the table. */
 const minDetailsWidth = 1180

@@ -6,7 +6,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { ContextEntry, EntryChange, SessionState } from '#shared/ipc/index.ts'
 import { entryChangeText } from './entryChangeText.ts'
-import { OpenDialog, useOpenContext } from './opening.tsx'
+import { OpenDialog, useOpenContext } from './useOpenContext.tsx'
 
 /** The changes that the user has dismissed, keyed by context and time. */
 const useDismissed = create<{ readonly dismissed: ReadonlySet<string> }>()(() => ({ dismissed: new Set() }))

@@ -1,7 +1,7 @@
 import { type DragEvent, type ReactNode, useState } from 'react'
 import { announce } from '#renderer/components/ui/index.ts'
 import { getFilePath } from '#renderer/platform/bridge/index.ts'
-import { showAddDialog } from './doors.ts'
+import { showAddDialog } from './addDialogStore.ts'
 import { getDroppedPaths } from './droppedPaths.ts'
 import styles from './FileDrop.module.css'
 

@@ -3,9 +3,9 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry, Snapshot, SnapshotPhase } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { closeContext, removeSnapshot } from './contextActions.ts'
-import styles from './Dump.module.css'
-import { SnapshotProblemsButton } from './DumpProblems.tsx'
-import { formatFileSize } from './dumpText.ts'
+import styles from './Snapshot.module.css'
+import { SnapshotProblemsButton } from './SnapshotProblems.tsx'
+import { formatFileSize } from './snapshotText.ts'
 
 export interface SnapshotViewProps {
   readonly entry: ContextEntry

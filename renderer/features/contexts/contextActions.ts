@@ -1,4 +1,4 @@
-import { requestClose } from '#renderer/components/panels/closing.ts'
+import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import { copyLink } from '#renderer/components/panels/copyLink.ts'
 import { announce, announceError, copyText, type MenuEntry } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'

@@ -4,7 +4,7 @@ import type { OperationSummary, RequestTiming } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
-import { formatCount, formatMs, getRequestOutcome } from './figures.ts'
+import { formatCount, formatMs, getRequestOutcome } from './format.ts'
 
 const initialOperationCount = 12
 

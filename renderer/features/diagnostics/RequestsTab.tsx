@@ -4,7 +4,7 @@ import { useContextLabels, useStream } from '#renderer/platform/live/index.ts'
 import type { ContextTimings, ProcessStats, Timings } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
-import { formatCount, formatMs } from './figures.ts'
+import { formatCount, formatMs } from './format.ts'
 import { Operations, Requests, Streams } from './RequestTables.tsx'
 
 /** Shows process statistics and the request timings of a context. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { LogLine } from '#shared/ipc/index.ts'
-import { formatMs } from './figures.ts'
+import { formatMs } from './format.ts'
 import { appendFrame, emptyLog, filterLogLines, formatLogLine } from './logLines.ts'
 
 const line = (id: number, overrides: Partial<LogLine> = {}): LogLine => ({

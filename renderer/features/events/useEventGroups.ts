@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { useIsRecentlyVisible } from '#renderer/components/charts/useLooked.ts'
+import { useIsRecentlyVisible } from '#renderer/components/charts/useVisibleStream.ts'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'

@@ -14,7 +14,7 @@ import type { FieldVersion, SchemaField } from '#shared/ipc/index.ts'
 import styles from './Explorer.module.css'
 import { formatSchemaPath } from './FieldSummary.tsx'
 import { fieldPath } from './fieldKey.ts'
-import type { ContextKindRef } from './kindPlace.ts'
+import type { ContextKindRef } from './kindRef.ts'
 
 /** Shows the schema of a field, or of the kind itself if the path is empty. */
 export function FieldDetail({

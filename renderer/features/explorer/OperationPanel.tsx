@@ -2,12 +2,12 @@ import { type KeyboardEvent, useState } from 'react'
 import { Button, EmptyState, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { ResponsePane } from './Answer.tsx'
 import { CallForm } from './CallForm.tsx'
 import styles from './Explorer.module.css'
 import { RequestHeader } from './RequestText.tsx'
+import { ResponsePane } from './ResponsePane.tsx'
 import { useDraftCall } from './useDraftCall.ts'
-import { useRequestSender } from './useSending.ts'
+import { useRequestSender } from './useRequestSender.ts'
 
 interface OperationPanelProps {
   readonly context: ContextId

@@ -12,7 +12,7 @@ import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
 import type { ApiOperation, RequestPreview } from '#shared/ipc/index.ts'
 import styles from './Explorer.module.css'
 import { MethodMark } from './MethodMark.tsx'
-import type { RequestSender } from './useSending.ts'
+import type { RequestSender } from './useRequestSender.ts'
 
 interface RequestProps {
   readonly operation: ApiOperation

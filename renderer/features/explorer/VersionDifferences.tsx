@@ -3,7 +3,7 @@ import { Chip, Section, Select } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import styles from './Explorer.module.css'
 import { formatSchemaPath } from './FieldSummary.tsx'
-import type { ContextKindRef } from './kindPlace.ts'
+import type { ContextKindRef } from './kindRef.ts'
 
 interface VersionDifferencesProps {
   readonly kindRef: ContextKindRef

@@ -5,7 +5,7 @@ import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { FieldSummary } from './FieldSummary.tsx'
 import { fieldKey, fieldPath } from './fieldKey.ts'
-import type { ContextKindRef } from './kindPlace.ts'
+import type { ContextKindRef } from './kindRef.ts'
 import type { TreeRow } from './Tree.tsx'
 
 export interface FieldTree {

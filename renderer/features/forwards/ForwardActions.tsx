@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { announce, announceError, Button, copyText } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Forward } from '#shared/ipc/index.ts'
-import { canStop, getBrowserUrl, getConnectAddress } from './words.ts'
+import { canStop, getBrowserUrl, getConnectAddress } from './format.ts'
 
 export interface ForwardActionsProps {
   readonly forward: Forward

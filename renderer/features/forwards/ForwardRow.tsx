@@ -6,7 +6,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 import { ForwardActions } from './ForwardActions.tsx'
 import styles from './Forwards.module.css'
-import { formatHostPort, formatRemotePort, getBrowserUrl, getForwardStatus, isListening } from './words.ts'
+import { formatHostPort, formatRemotePort, getBrowserUrl, getForwardStatus, isListening } from './format.ts'
 
 export interface ForwardRowsProps {
   readonly forward: Forward

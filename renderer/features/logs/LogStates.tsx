@@ -4,7 +4,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getEmptyState } from './emptyState.ts'
 import styles from './Logs.module.css'
-import type { LogViewerProps } from './parts.ts'
+import type { LogViewerProps } from './props.ts'
 
 interface LogStatesProps extends LogViewerProps {
   readonly context: ContextId

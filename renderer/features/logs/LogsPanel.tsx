@@ -2,7 +2,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { LogsBody } from './LogsBody.tsx'
-import { savePanelParams, usePanelParams } from './panelPlaces.ts'
+import { savePanelParams, usePanelParams } from './panelParams.ts'
 
 export interface LogsPanelProps {
   readonly context: ContextId

@@ -3,7 +3,7 @@ import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import { addressOf, type LogParams, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { LogsBody } from './LogsBody.tsx'
-import { savePanelParams } from './panelPlaces.ts'
+import { savePanelParams } from './panelParams.ts'
 
 export interface LogsViewProps {
   readonly context: ContextId

@@ -5,7 +5,7 @@ import { formatBytes, pluralize } from '#shared/text/index.ts'
 import type { LogStats } from './feed/LogFeed.ts'
 import styles from './Logs.module.css'
 import type { SourceTag } from './lines/sources.ts'
-import type { LogViewerProps } from './parts.ts'
+import type { LogViewerProps } from './props.ts'
 import type { LogActions } from './useLogActions.ts'
 
 type Phase = LogSource['phase']

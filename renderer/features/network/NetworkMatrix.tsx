@@ -14,7 +14,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import type { Reach } from '#shared/network/connections.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Network.module.css'
-import type { NetworkTabProps } from './QuestionBar.tsx'
+import type { NetworkTabProps } from './QueryBar.tsx'
 
 interface NetworkMatrixProps extends NetworkTabProps {
   /** The two namespaces whose workloads are shown, or null for all namespaces. */

@@ -7,12 +7,12 @@ import { useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, type NetworkParams, navigate } from '#renderer/routing/index.ts'
 import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
-import { ConnectionResult } from './Answer.tsx'
+import { ConnectionResult } from './ConnectionResult.tsx'
 import styles from './Network.module.css'
 import { NetworkMatrix } from './NetworkMatrix.tsx'
 import { PeerGraph } from './PeerGraph.tsx'
 import { Problems } from './Problems.tsx'
-import { QueryBar } from './QuestionBar.tsx'
+import { QueryBar } from './QueryBar.tsx'
 
 interface NetworkViewProps {
   readonly context: ContextId

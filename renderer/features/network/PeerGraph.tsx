@@ -6,7 +6,7 @@ import { EmptyState, SearchSelect } from '#renderer/components/ui/index.ts'
 import type { NetworkPeers, PeerGroup } from '#shared/ipc/index.ts'
 import { refId } from '#shared/network/refs.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { type NetworkTabProps, toSearchOptions } from './QuestionBar.tsx'
+import { type NetworkTabProps, toSearchOptions } from './QueryBar.tsx'
 import { refLabel } from './RefLink.tsx'
 
 interface PeerGraphProps extends NetworkTabProps {

@@ -1,7 +1,7 @@
 import { Button, TextField } from '#renderer/components/ui/index.ts'
 import { at, isMapping, listAt, textAt, visibleText } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
-import { normalizeLineEndings, restoreLineEndings } from './lineEnds.ts'
+import { normalizeLineEndings, restoreLineEndings } from './lineEndings.ts'
 import styles from './Operations.module.css'
 import { emptyPair, usePair } from './PairFields.tsx'
 

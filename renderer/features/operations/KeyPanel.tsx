@@ -5,12 +5,12 @@ import { errorBody } from '#shared/errors/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { decodeUtf8, formatHex } from '#shared/text/index.ts'
 import { FileButton } from './FileButton.tsx'
-import { type DataKeyRef, SaveKeyForm } from './KeySave.tsx'
 import keyStyles from './Keys.module.css'
 import type { KeyBytes } from './keyBytes.ts'
 import type { KeyLine } from './keyEdits.ts'
-import { normalizeLineEndings, restoreLineEndings } from './lineEnds.ts'
+import { normalizeLineEndings, restoreLineEndings } from './lineEndings.ts'
 import styles from './Operations.module.css'
+import { type DataKeyRef, SaveKeyForm } from './SaveKeyForm.tsx'
 
 export interface KeyPanelProps {
   readonly keyRef: DataKeyRef

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react'
-import type { OperationDialogRequest } from '#renderer/components/panels/operationQuestion.ts'
+import type { OperationDialogRequest } from '#renderer/components/panels/operationDialog.ts'
 import { openReview, useReview, useSelectedRun } from '#renderer/components/panels/review.ts'
 import {
   Banner,
@@ -17,7 +17,7 @@ import { type KubeObject, visibleText } from '#shared/kube/index.ts'
 import { describeMissingInput, formlessTypes, initialOperation } from './draft.ts'
 import { OperationForm } from './OperationForm.tsx'
 import styles from './Operations.module.css'
-import { getOperationTitle } from './words.ts'
+import { getOperationTitle } from './operationTitle.ts'
 
 export interface OperationDialogProps {
   readonly request: OperationDialogRequest

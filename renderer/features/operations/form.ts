@@ -1,4 +1,4 @@
-import type { OperationDialogRequest } from '#renderer/components/panels/operationQuestion.ts'
+import type { OperationDialogRequest } from '#renderer/components/panels/operationDialog.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 

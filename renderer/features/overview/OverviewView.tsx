@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { CapacityTotals } from '#renderer/components/charts/CapacityTotals.tsx'
-import { useIsRecentlyVisible, useVisibleStream } from '#renderer/components/charts/useLooked.ts'
+import { useIsRecentlyVisible, useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { useForegroundProblems, useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { ClockSkewNotice } from '#renderer/components/table/index.ts'
 import { Age, Banner } from '#renderer/components/ui/index.ts'

@@ -3,7 +3,7 @@ import { getTargetIndex, rowKeyTargetProps } from '#renderer/components/table/in
 import { Button, Chip, StatusIcon } from '#renderer/components/ui/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import { formatNameList } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ClusterProblems, Coverage } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'

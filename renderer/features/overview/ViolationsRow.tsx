@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { useVisibleStream } from '#renderer/components/charts/useLooked.ts'
+import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'

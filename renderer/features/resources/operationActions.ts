@@ -1,4 +1,4 @@
-import { openOperation } from '#renderer/components/panels/operationQuestion.ts'
+import { openOperation } from '#renderer/components/panels/operationDialog.ts'
 import { announce } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, OperationType } from '#shared/ipc/index.ts'
 import { type ActionId, inapplicableToPod, resourceInfo, summarizePod } from '#shared/kinds/index.ts'

@@ -1,7 +1,7 @@
 import { Section } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
-import { RadioGroup } from './Choice.tsx'
+import { RadioGroup } from './RadioGroup.tsx'
 import { save } from './save.ts'
 
 const themes = [

@@ -3,11 +3,11 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSettings, useSnapshots } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
+import { ImportExport } from './ImportExport.tsx'
 import { Note, SettingsList, SettingsRow } from './parts.tsx'
 import styles from './SettingsView.module.css'
 import { StoredFiles } from './StoredFiles.tsx'
 import { save } from './save.ts'
-import { ImportExport } from './Transfer.tsx'
 
 /** Shows the data stored on this machine and lets the user delete it. */
 export function Storage() {

@@ -6,7 +6,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import { SettingsList, SettingsRow } from './parts.tsx'
 import styles from './SettingsView.module.css'
 import { clear } from './save.ts'
-import { formatStorageUsage, type StorageCounts } from './storedText.ts'
+import { formatStorageUsage, type StorageCounts } from './storageUsage.ts'
 
 interface StorageLabels {
   readonly title: string

@@ -14,8 +14,8 @@ import { type DebugPlan, type DebugTarget, defaultSettings } from '#shared/ipc/i
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
 import { DebugFields, type DebugOptions } from './DebugFields.tsx'
 import { DebugPlanView } from './DebugPlanView.tsx'
-import { LeftoverPods } from './LeftPods.tsx'
-import { openDebugTerminal } from './opening.ts'
+import { LeftoverPods } from './LeftoverPods.tsx'
+import { openDebugTerminal } from './openTerminal.ts'
 import styles from './Terminal.module.css'
 
 export interface DebugDialogProps {

@@ -17,7 +17,7 @@ import {
   useStream,
 } from '#renderer/platform/live/index.ts'
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
-import { openTerminal } from './opening.ts'
+import { openTerminal } from './openTerminal.ts'
 import styles from './Terminal.module.css'
 
 export interface ShellDialogProps {

@@ -1,6 +1,6 @@
 import type { TerminalOutput } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
-import { OutputDecoder } from './outputText.ts'
+import { OutputDecoder } from './outputDecoder.ts'
 
 /** The stream is throttled while more characters than this are waiting to be rendered. */
 const maxPendingChars = 256 * 1024

@@ -4,12 +4,12 @@ import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import { Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
-import { onThemeChange } from '#renderer/components/charts/colours.ts'
+import { onThemeChange } from '#renderer/components/charts/colors.ts'
 import { hasMod, shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { shouldBypassTerminal } from '#renderer/platform/keys/terminalKeys.ts'
-import { blockUnsafeSequences } from './inertParser.ts'
-import { openWithCsp } from './policyStyles.ts'
-import { getSearchColors, getTerminalTheme } from './terminalColours.ts'
+import { openWithCsp } from './cspStyles.ts'
+import { blockUnsafeSequences } from './escapeFilter.ts'
+import { getSearchColors, getTerminalTheme } from './terminalColors.ts'
 
 export interface ScreenListener {
   /** Keyboard input, or mouse reports if the program has enabled them. */

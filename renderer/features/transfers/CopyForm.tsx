@@ -2,7 +2,7 @@ import { Button, PathField, StatusIcon } from '#renderer/components/ui/index.ts'
 import { usePathCompletions } from '#renderer/platform/live/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Transfers.module.css'
-import type { TransferStarter } from './useStart.ts'
+import type { TransferStarter } from './useStartTransfer.ts'
 
 export interface CopyFormProps {
   readonly direction: 'fromContainer' | 'toContainer'

@@ -4,11 +4,11 @@ import { Button, Icon } from '#renderer/components/ui/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { Browser } from './Browser.tsx'
 import { CopyForm } from './CopyForm.tsx'
+import type { ContainerTarget } from './containerTarget.ts'
 import { joinPath } from './paths.ts'
-import type { ContainerTarget } from './place.ts'
 import styles from './Transfers.module.css'
 import { useFolder } from './useFolder.ts'
-import { useStartTransfer } from './useStart.ts'
+import { useStartTransfer } from './useStartTransfer.ts'
 
 export interface FilesProps {
   readonly target: ContainerTarget

@@ -4,9 +4,9 @@ import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { formatRate, formatTransferred, getTransferStatus } from './format.ts'
 import { TransferActions } from './TransferActions.tsx'
 import styles from './Transfers.module.css'
-import { formatRate, formatTransferred, getTransferStatus } from './words.ts'
 
 export interface TransferRowsProps {
   readonly transfer: Transfer

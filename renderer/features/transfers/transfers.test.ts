@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ContainerFile, Transfer } from '#shared/ipc/index.ts'
+import { formatRate, formatTransferred, getTransferStatus } from './format.ts'
 import { basename, dirname, joinPath, sortFiles } from './paths.ts'
-import { formatRate, formatTransferred, getTransferStatus } from './words.ts'
 
 it.each([
   ['/', 'etc', '/etc', '/', ''],

@@ -2,8 +2,8 @@ import { useMemo, useState } from 'react'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContainerFile } from '#shared/ipc/index.ts'
+import type { ContainerTarget } from './containerTarget.ts'
 import { basename, dirname, isFolder, joinPath, sortFiles } from './paths.ts'
-import type { ContainerTarget } from './place.ts'
 
 /** The current folder in a container, and its active entry. */
 export interface FolderBrowser {

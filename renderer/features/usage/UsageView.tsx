@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { CapacityTotals } from '#renderer/components/charts/CapacityTotals.tsx'
 import { MetricsNote } from '#renderer/components/charts/MetricsNote.tsx'
-import { useVisibleStream } from '#renderer/components/charts/useLooked.ts'
+import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { filterRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, Chip, EmptyState, FilterField, Tabs, useDelay } from '#renderer/components/ui/index.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'

@@ -1,5 +1,5 @@
-import { formatShare, formatUsage, type Unit } from '#renderer/components/charts/amounts.ts'
-import { type BoundLabel, toUsageDisplay } from '#renderer/components/charts/figure.ts'
+import { formatShare, formatUsage, type Unit } from '#renderer/components/charts/format.ts'
+import { type BoundLabel, toUsageDisplay } from '#renderer/components/charts/usageDisplay.ts'
 import { type CellMetric, column, type LocalRow } from '#renderer/components/table/index.ts'
 import type { ComputeUsage, NamespaceUsage, NodeUsage, PodUsage, QuotaEntry } from '#shared/ipc/index.ts'
 

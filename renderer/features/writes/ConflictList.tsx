@@ -1,9 +1,9 @@
 import type { Ref } from 'react'
 import { Button, Chip } from '#renderer/components/ui/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import type { Decision, OwnershipConflict } from './contested.ts'
+import { formatConflictValue } from './format.ts'
+import type { Decision, OwnershipConflict } from './ownershipConflicts.ts'
 import styles from './Writes.module.css'
-import { formatConflictValue } from './words.ts'
 
 export interface ConflictListProps {
   readonly conflicts: readonly OwnershipConflict[]

@@ -4,13 +4,13 @@ import { Button, Chip, Consequences, EmptyState } from '#renderer/components/ui/
 import { diffTexts } from '#shared/diff/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
+import { getStepStatus } from './format.ts'
 import { ImpactSection } from './ImpactSection.tsx'
 import { PatchMenu } from './PatchMenu.tsx'
 import { Steps } from './StepTable.tsx'
 import { getMainStep, getSendableSteps, listedSteps } from './sendable.ts'
 import type { DraftState } from './useDraft.ts'
 import styles from './Writes.module.css'
-import { getStepStatus } from './words.ts'
 
 export interface EditDiffProps {
   readonly draftState: DraftState

@@ -1,9 +1,9 @@
 import { Banner, Button } from '#renderer/components/ui/index.ts'
 import type { Draft, FieldConflict } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import type { LiveMerge } from './useMerging.ts'
+import { formatConflictValue } from './format.ts'
+import type { LiveMerge } from './useLiveMerge.ts'
 import styles from './Writes.module.css'
-import { formatConflictValue } from './words.ts'
 
 export interface EditNoticesProps {
   readonly draft: Draft | null

@@ -4,9 +4,9 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Plan, Run, RunStep } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { RunResponse } from './RunAnswer.tsx'
+import { formatProblem, stepPhaseLabels } from './format.ts'
+import { RunResponse } from './RunResponse.tsx'
 import styles from './Writes.module.css'
-import { formatProblem, stepPhaseLabels } from './words.ts'
 
 /** Shows the result of one request, with an Undo button. */
 export function RunResult({ run, step }: { readonly run: Run; readonly step: RunStep }) {

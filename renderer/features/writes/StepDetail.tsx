@@ -15,9 +15,9 @@ import {
 import type { AttributedChange, PlanStep } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { excerpt, formatCause, formatProblem } from './format.ts'
 import { PatchMenu } from './PatchMenu.tsx'
 import styles from './Writes.module.css'
-import { excerpt, formatCause, formatProblem } from './words.ts'
 
 export interface StepLinks {
   readonly context: ContextId

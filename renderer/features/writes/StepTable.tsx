@@ -4,10 +4,10 @@ import { Button, Checkbox, Chip, FilterField } from '#renderer/components/ui/ind
 import type { PlanStep } from '#shared/ipc/index.ts'
 import { refKey, visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { getStepStatus } from './format.ts'
 import { StepDetail, type StepLinks } from './StepDetail.tsx'
 import { findBlockers, getMainStep, getSendableSteps, listedSteps } from './sendable.ts'
 import styles from './Writes.module.css'
-import { getStepStatus } from './words.ts'
 
 interface StepSelection {
   /** Indices of the steps that will be sent. */

@@ -4,6 +4,6 @@
  */
 export { DraftsView } from './DraftsView.tsx'
 export { EditView } from './EditView.tsx'
-export { HistoryView } from './JournalView.tsx'
+export { HistoryView } from './HistoryView.tsx'
 export { PlanReview } from './PlanReview.tsx'
 export { RunsPanel } from './RunsPanel.tsx'

@@ -1,6 +1,6 @@
 /** The development counterpart of `jsx-runtime.ts`. */
 import { Fragment, type JSX, jsxDEV as reactJsx } from 'react/jsx-dev-runtime'
-import { sanitizeProps } from './visibleProps.ts'
+import { sanitizeProps } from './sanitizeProps.ts'
 
 export { Fragment, type JSX }
 

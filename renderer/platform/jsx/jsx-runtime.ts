@@ -4,7 +4,7 @@
  * layout cannot freeze the page.
  */
 import { Fragment, type JSX, jsx as reactJsx, jsxs as reactJsxs } from 'react/jsx-runtime'
-import { sanitizeProps } from './visibleProps.ts'
+import { sanitizeProps } from './sanitizeProps.ts'
 
 export { Fragment, type JSX }
 

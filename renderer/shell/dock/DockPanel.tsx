@@ -10,7 +10,7 @@ import {
 } from '#renderer/platform/live/index.ts'
 import { useContextOpener } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { ErrorBoundary } from '../Fault.tsx'
+import { ErrorBoundary } from '../ErrorBoundary.tsx'
 import { Loading } from '../lazyView.tsx'
 import styles from './Dock.module.css'
 import { panelId, tabId } from './DockTabs.tsx'

@@ -8,7 +8,7 @@ import {
   createEvaluationContext,
   requestNamespace,
   withNamespace,
-} from '#shared/admission/evaluation/surroundings.ts'
+} from '#shared/admission/evaluation/evaluationContext.ts'
 import type { LabelSelector, NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { type Fields, type JsonObject, type KubeObject, listOf, textAt } from '#shared/kube/index.ts'

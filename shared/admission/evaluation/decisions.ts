@@ -9,8 +9,8 @@ import {
   evaluateConditions,
   TracedGroup,
 } from './evaluate.ts'
-import { hiddenText } from './secrecy.ts'
-import { forConditions } from './surroundings.ts'
+import { forConditions } from './evaluationContext.ts'
+import { hiddenText } from './redaction.ts'
 
 export interface ValidationFailure {
   /** The validation's index, or 0 if the whole policy failed. */

@@ -17,7 +17,7 @@ import {
   type Outcome,
 } from '#shared/cel/kubernetes/index.ts'
 import { accessedFields } from './evidence.ts'
-import { createValueFormatter, type ValueFormatter } from './secrecy.ts'
+import { createValueFormatter, type ValueFormatter } from './redaction.ts'
 
 export interface EvaluationContext {
   readonly input: AdmissionInput

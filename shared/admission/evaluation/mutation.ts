@@ -16,7 +16,7 @@ import {
 } from '#shared/cel/kubernetes/index.ts'
 import { isJsonObject, type Json, type JsonObject } from '#shared/kube/index.ts'
 import { type EvaluationContext, TracedGroup } from './evaluate.ts'
-import { hiddenText } from './secrecy.ts'
+import { hiddenText } from './redaction.ts'
 
 export type MutationOutcome = (
   | { readonly type: 'mutated'; readonly object: JsonObject }

@@ -1,7 +1,7 @@
 import { entryFinding } from '#shared/admission/findings/entryFinding.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
-import { formatNameList } from '#shared/admission/model/words.ts'
 import { isCustomGroup, type ServedResources } from '#shared/apiserver/request/served.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 

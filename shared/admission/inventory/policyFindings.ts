@@ -2,10 +2,10 @@ import { entryFinding, unchecked } from '#shared/admission/findings/entryFinding
 import type { FindingId } from '#shared/admission/findings/ids.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { readsObjectUnguarded } from '#shared/admission/model/celTokens.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import type { ParamResolution } from '#shared/admission/model/params.ts'
 import type { Binding, Policy } from '#shared/admission/model/policies.ts'
 import { selectorQuery } from '#shared/admission/model/selectors.ts'
-import { formatNameList } from '#shared/admission/model/words.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 

@@ -1,4 +1,5 @@
 import { bySeverity, type EntryFinding } from '#shared/admission/findings/types.ts'
+import { describeResources, describeRules } from '#shared/admission/model/format.ts'
 import {
   buildParamQuery,
   type ParamLookup,
@@ -19,7 +20,6 @@ import {
   describeObjectSelector,
   isEmptySelector,
 } from '#shared/admission/model/selectors.ts'
-import { describeResources, describeRules } from '#shared/admission/model/words.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import { mapSteps, runSteps, type Steps } from '#shared/async/index.ts'
 import {

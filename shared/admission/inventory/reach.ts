@@ -1,3 +1,4 @@
+import { describeResources } from '#shared/admission/model/format.ts'
 import { matchesNamespaceKind, type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
 import {
   describeNamespaceSelector,
@@ -7,7 +8,6 @@ import {
   type LabelSelector,
   selectorMatches,
 } from '#shared/admission/model/selectors.ts'
-import { describeResources } from '#shared/admission/model/words.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import {

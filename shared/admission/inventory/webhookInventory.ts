@@ -6,6 +6,7 @@ import {
   getBundleExpiry,
   getBundleState,
 } from '#shared/admission/model/certificates.ts'
+import { describeRules } from '#shared/admission/model/format.ts'
 import { isEmptySelector, type Labels } from '#shared/admission/model/selectors.ts'
 import {
   readWebhooks,
@@ -13,7 +14,6 @@ import {
   type Webhook,
   type WebhookPhase,
 } from '#shared/admission/model/webhooks.ts'
-import { describeRules } from '#shared/admission/model/words.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import { mapSteps, runSteps, type Steps } from '#shared/async/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'

@@ -1,4 +1,4 @@
-import { findCrd } from '#shared/apiserver/request/customDefinition.ts'
+import { findCrd } from '#shared/apiserver/request/findCrd.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import { subresourceKind } from '#shared/apiserver/request/subresources.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'

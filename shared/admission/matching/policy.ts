@@ -1,6 +1,6 @@
 import type { Binding, MatchResources, Policy } from '#shared/admission/model/policies.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
-import { applySelectors } from './decide.ts'
+import { applySelectors } from './applySelectors.ts'
 import { getPolicyExemption } from './exempt.ts'
 import type { Match } from './result.ts'
 import { matchRules } from './rule.ts'

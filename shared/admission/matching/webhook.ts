@@ -1,7 +1,7 @@
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { apiVersionOf } from '#shared/kube/index.ts'
-import { applySelectors } from './decide.ts'
+import { applySelectors } from './applySelectors.ts'
 import { getWebhookExemption } from './exempt.ts'
 import type { Match } from './result.ts'
 import { matchRules, type RuleMatch } from './rule.ts'

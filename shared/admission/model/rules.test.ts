@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { describeResources, describeRules, ruleMatrix } from './format.ts'
 import { describePattern, expandRule, type Rule, readRules, resourceMatches, ruleMatches } from './rules.ts'
-import { describeResources, describeRules, ruleMatrix } from './words.ts'
 
 const rule = (resources: string[], overrides: Partial<Rule> = {}): Rule => ({
   operations: ['CREATE'],

@@ -1,10 +1,10 @@
 import { formatGvk } from '#shared/admission/model/statuses.ts'
 import { readClient } from '#shared/admission/model/webhooks.ts'
-import { findCrd } from '#shared/apiserver/request/customDefinition.ts'
+import { findCrd } from '#shared/apiserver/request/findCrd.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import { at, fieldsOf, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import type { Run } from './run.ts'
-import { findServiceError } from './serviceFault.ts'
+import { findServiceError } from './serviceError.ts'
 
 /** Calls the CRD's conversion webhook if the request's version differs from the stored one. */
 export function runConversion(run: Run): void {

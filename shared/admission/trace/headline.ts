@@ -1,5 +1,5 @@
 import type { Trace, Verdict } from '#shared/apiserver/request/types.ts'
-import { findPossibleDenial } from './refusal.ts'
+import { findPossibleDenial } from './possibleDenial.ts'
 
 /** The kind whose validation rules were neither modeled nor observed in a dry run, or null. */
 export function unmodeledKind({ steps }: Pick<Trace, 'steps'>): string | null {

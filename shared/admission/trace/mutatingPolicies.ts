@@ -1,12 +1,12 @@
 import { evaluateConditions, usesAny } from '#shared/admission/evaluation/evaluate.ts'
-import { mutate } from '#shared/admission/evaluation/mutation.ts'
 import {
   createEvaluationContext,
   forConditions,
   type RequestNamespace,
   requestNamespace,
   withNamespace,
-} from '#shared/admission/evaluation/surroundings.ts'
+} from '#shared/admission/evaluation/evaluationContext.ts'
+import { mutate } from '#shared/admission/evaluation/mutation.ts'
 import { convertObject, decodeMutated } from '#shared/admission/evaluation/versions.ts'
 import type { Policy } from '#shared/admission/model/policies.ts'
 import { formatGvk, internalError } from '#shared/admission/model/statuses.ts'
@@ -14,7 +14,7 @@ import { sameJson } from '#shared/apiserver/go/index.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { describeMutation } from './changeWords.ts'
+import { describeMutation } from './describeMutation.ts'
 import {
   type ConfigurationError,
   formatConfigurationError,

@@ -1,6 +1,6 @@
 import type { ClusterState, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import { isEqual, type JsonObject } from '#shared/kube/index.ts'
-import { templateStepKind, unknownMutators } from './refusal.ts'
+import { templateStepKind, unknownMutators } from './possibleDenial.ts'
 import { type TraceOptions, traceRequest } from './traceRequest.ts'
 import { createPodRequest, workloadTemplate } from './workloadPod.ts'
 

@@ -3,7 +3,7 @@ import { badRequest } from '#shared/admission/model/statuses.ts'
 import { sameJson } from '#shared/apiserver/go/index.ts'
 import { fieldsOf, type Json, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { prepareBuiltIn } from './builtInStrategy.ts'
-import { managedFieldsError } from './received.ts'
+import { managedFieldsError } from './requestObject.ts'
 import type { Run } from './run.ts'
 
 /**

@@ -11,7 +11,7 @@ import type {
 } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { type ClusterRecorder, createClusterRecorder } from './recording.ts'
+import { type ClusterRecorder, createClusterRecorder } from './clusterRecorder.ts'
 import { formatStaleWarning } from './stale.ts'
 import { Warnings } from './warnings.ts'
 

@@ -1,6 +1,6 @@
 import { resolveRequestKind } from '#shared/admission/evaluation/versions.ts'
 import { badRequest } from '#shared/admission/model/statuses.ts'
-import { validateAdmissionConfig } from '#shared/admission/validation/problems.ts'
+import { validateAdmissionConfig } from '#shared/admission/validation/validateAdmissionConfig.ts'
 import { validateCrd } from '#shared/apiserver/crd/problems.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { defaultsVersion } from '#shared/apiserver/defaults/table.ts'
@@ -18,7 +18,7 @@ import {
 import { validateKind } from '#shared/apiserver/validation/kinds.ts'
 import { podWarnings } from '#shared/apiserver/warnings/kinds.ts'
 import { fieldsOf, type JsonObject, stringOf } from '#shared/kube/index.ts'
-import { normalizeRequestObject } from './received.ts'
+import { normalizeRequestObject } from './requestObject.ts'
 import type { Run } from './run.ts'
 
 function isObjectWrite(run: Run): boolean {

@@ -8,7 +8,7 @@ import {
   createEvaluationContext,
   requestNamespace,
   withNamespace,
-} from '#shared/admission/evaluation/surroundings.ts'
+} from '#shared/admission/evaluation/evaluationContext.ts'
 import type { Policy } from '#shared/admission/model/policies.ts'
 import { forbidden, structJson } from '#shared/admission/model/statuses.ts'
 import type { Certainty, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'

@@ -12,7 +12,7 @@ import type {
 import type { JsonObject } from '#shared/kube/index.ts'
 import { allowedOutcome, predictWebhook } from './engineSteps.ts'
 import { branch, type Run } from './run.ts'
-import { findServiceError } from './serviceFault.ts'
+import { findServiceError } from './serviceError.ts'
 
 /**
  * The result of a webhook call, before its patch is applied. `hasResponse` is false if the result was

@@ -5,7 +5,7 @@ import {
   noVariables,
   usesAny,
 } from '#shared/admission/evaluation/evaluate.ts'
-import { createEvaluationContext, forConditions } from '#shared/admission/evaluation/surroundings.ts'
+import { createEvaluationContext, forConditions } from '#shared/admission/evaluation/evaluationContext.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
 import { forbiddenNamed } from '#shared/admission/model/statuses.ts'

@@ -2,10 +2,10 @@ import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import type { GoFields, GoValue } from '#shared/cel/kubernetes/index.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
 import { isMapping, type JsonObject, ownValue } from '#shared/kube/index.ts'
-import { formatShapeErrors, validateShape } from './conform.ts'
 import { mergeValues } from './merge.ts'
 import type { MergeResult } from './result.ts'
 import { type Shape, Shapes } from './shapes.ts'
+import { formatShapeErrors, validateShape } from './validateShape.ts'
 
 /** Parsing a schema costs more than a merge, and schema objects are stable across traces. */
 const shapeCache = new WeakMap<Readonly<Record<string, unknown>>, Shapes>()

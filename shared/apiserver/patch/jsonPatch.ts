@@ -7,7 +7,7 @@ import {
   PatchError,
   type PatchLocation,
   resolvePointer,
-} from './place.ts'
+} from './patchLocation.ts'
 import type { PatchOptions, PatchResult } from './result.ts'
 
 /** The API server's default limit on the total size of `copy` operations in one patch. */

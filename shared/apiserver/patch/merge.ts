@@ -1,8 +1,8 @@
 import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import { isMapping, type Json, ownValue } from '#shared/kube/index.ts'
-import { narrowShape } from './conform.ts'
 import { type ElementKey, getElementKey } from './elements.ts'
 import type { ListShape, MapShape, Shape } from './shapes.ts'
+import { narrowShape } from './validateShape.ts'
 
 /** `undefined` means absent, which is distinct from null. */
 type MergeValue = Json | undefined

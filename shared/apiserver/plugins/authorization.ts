@@ -8,7 +8,7 @@ import type {
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { decideByRbac, type RbacDecision } from '#shared/rbac/authorize.ts'
 import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
-import type { PluginResult } from './gate.ts'
+import type { PluginResult } from './admissionPlugin.ts'
 import { forbidden } from './statuses.ts'
 
 /**

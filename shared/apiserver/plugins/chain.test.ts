@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createClusterState, createRequest } from '#test/support/admission/pluginCluster.ts'
 import { lastGates, mutatingGates, validatingGates } from './chain.ts'
-import { getPluginAssumptions } from './otherPlugins.ts'
+import { getPluginAssumptions } from './unsimulatedPlugins.ts'
 
 const order = [
   'RBAC',

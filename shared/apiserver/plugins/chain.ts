@@ -1,5 +1,5 @@
+import type { AdmissionPlugin } from './admissionPlugin.ts'
 import { escalation } from './escalation.ts'
-import type { AdmissionPlugin } from './gate.ts'
 import { defaultIngressClass, defaultStorageClass } from './plugins/defaultClasses.ts'
 import { limitBounds, limitDefaults } from './plugins/limitRanger.ts'
 import { namespaceLifecycle } from './plugins/namespaceLifecycle.ts'
@@ -8,8 +8,8 @@ import { runtimeClass, runtimeClassOverhead } from './plugins/runtimeClass.ts'
 import { serviceAccount, serviceAccountSecrets } from './plugins/serviceAccount.ts'
 import { defaultTolerationSeconds, taintNodes } from './plugins/tolerations.ts'
 import { storageObjectInUse, volumeClaimResize } from './plugins/volumes.ts'
-import { podSecurity } from './podSecurity/gate.ts'
-import { resourceQuota } from './quota/gate.ts'
+import { podSecurity } from './podSecurity/podSecurity.ts'
+import { resourceQuota } from './quota/resourceQuota.ts'
 
 /**
  * Plugins that change objects, all before mutating policies and webhooks, in the order of the server. Source:

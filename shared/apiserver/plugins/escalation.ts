@@ -1,6 +1,8 @@
 import { sameJson } from '#shared/apiserver/go/index.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { fieldsOf, isSet, type JsonObject, objectOf, ownValue, stringOf, textAt } from '#shared/kube/index.ts'
+import type { AuthorizationQuestion } from '#shared/rbac/request.ts'
+import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
 import {
   authorizeRequest,
   findUncoveredRules,
@@ -8,10 +10,8 @@ import {
   referencedRules,
   resolveUserRules,
   type UserRules,
-} from '#shared/rbac/heldRules.ts'
-import type { AuthorizationQuestion } from '#shared/rbac/request.ts'
-import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
-import type { AdmissionPlugin, PluginResult } from './gate.ts'
+} from '#shared/rbac/userRules.ts'
+import type { AdmissionPlugin, PluginResult } from './admissionPlugin.ts'
 import { updateField } from './json.ts'
 import {
   denyForbidden,
@@ -20,7 +20,7 @@ import {
   notApplicable,
   passed,
   unknownResult,
-} from './plugin.ts'
+} from './pluginResults.ts'
 import { formatGroupResource } from './statuses.ts'
 
 const plugin = 'RBAC'

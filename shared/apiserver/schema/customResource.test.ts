@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createThing, createThingCrd, createThingKind } from '#test/support/admission/customKind.ts'
-import { convertCustomResource, readCustomKind } from './definition.ts'
+import { convertCustomResource, readCustomKind } from './crd.ts'
 import { toErrorStatus } from './problem.ts'
 
 const messages = (outcome: { readonly errors: readonly { readonly message: string }[] }): readonly string[] =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readCustomKind } from './definition.ts'
+import { readCustomKind } from './crd.ts'
 
 const createCrd = (...versions: readonly object[]) => ({
   spec: { group: 'g.example.com', names: { kind: 'Thing' }, versions },

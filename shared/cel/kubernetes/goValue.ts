@@ -1,6 +1,6 @@
 import { quoteGo } from '#shared/text/index.ts'
 import { ConcatList, isLiteralList, StringList } from '../values/containers.ts'
-import { goLiteral, goPlain, goPointer, goQuoted } from '../values/goText.ts'
+import { goLiteral, goPlain, goPointer, goQuoted } from '../values/goFormat.ts'
 import { goTypeName } from '../values/goTypes.ts'
 import {
   CelError,

@@ -10,7 +10,7 @@ export {
   type RequestAttributes,
   requestJson,
 } from './activation.ts'
-export { AuthorizationCache, toAccessReviewSpec } from './answers.ts'
+export { AuthorizationCache, toAccessReviewSpec } from './authorizationCache.ts'
 export { budgets, EvaluationGroup, type Outcome } from './evaluation.ts'
 export { escapeName, unescapeName } from './fieldNames.ts'
 export { type KnownFunction, listFunctions } from './functions.ts'

@@ -4,7 +4,7 @@ import {
   createEvaluationContext,
   requestNamespace,
   withNamespace,
-} from '#shared/admission/evaluation/surroundings.ts'
+} from '#shared/admission/evaluation/evaluationContext.ts'
 import { decodeMutated } from '#shared/admission/evaluation/versions.ts'
 import { type Policy, type PolicyFlavor, readPolicy } from '#shared/admission/model/policies.ts'
 import {

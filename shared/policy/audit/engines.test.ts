@@ -4,7 +4,7 @@ import { createEngineTestCluster, createObject, pod } from '#test/support/admiss
 import { resourceInfo } from '#test/support/admission/traceCluster.ts'
 import type { ObjectAuditResult } from './auditor.ts'
 import { type EngineAuditOptions, EngineAuditor } from './engines.ts'
-import { formatAuditJson, formatAuditSarif } from './files.ts'
+import { formatAuditJson, formatAuditSarif } from './export.ts'
 import { compareResults } from './impact.ts'
 import { AuditTally } from './tally.ts'
 import type { AuditFinding } from './types.ts'

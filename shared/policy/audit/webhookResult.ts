@@ -1,6 +1,6 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import { evaluateConditions } from '#shared/admission/evaluation/evaluate.ts'
-import { createEvaluationContext, forConditions } from '#shared/admission/evaluation/surroundings.ts'
+import { createEvaluationContext, forConditions } from '#shared/admission/evaluation/evaluationContext.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
 import type { Run } from '#shared/admission/trace/run.ts'
 import { DeclaredVariables } from '#shared/cel/kubernetes/index.ts'

@@ -1,13 +1,13 @@
 /** Whether a policy applies in a namespace, and why. */
 
 import { selectorError } from '#shared/admission/matching/selectorError.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import {
   describeRequirement,
   type LabelSelector,
   type NamespaceCondition,
   unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
-import { formatNameList } from '#shared/admission/model/words.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import type {
   CatalogBinding,

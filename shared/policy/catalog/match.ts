@@ -1,13 +1,13 @@
 /** The match fields that native policies, bindings and webhooks share. */
 
 import type { MatchCondition } from '#shared/admission/model/conditions.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import {
   isEmptySelector,
   type LabelSelector,
   type NamespaceCondition,
 } from '#shared/admission/model/selectors.ts'
 import type { Setting } from '#shared/admission/model/setting.ts'
-import { formatNameList } from '#shared/admission/model/words.ts'
 import type { Writer } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
 import type { Fact } from './types.ts'

@@ -6,8 +6,8 @@ import {
   type PolicyEntry,
   type PolicySnapshot,
 } from '#shared/admission/inventory/policyInventory.ts'
+import { describeResources, formatNameList } from '#shared/admission/model/format.ts'
 import type { Policy } from '#shared/admission/model/policies.ts'
-import { describeResources, formatNameList } from '#shared/admission/model/words.ts'
 import { getListError } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
 import { fact, managersFact, matchLimits, selectorCondition, settingFact } from './match.ts'

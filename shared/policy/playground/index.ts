@@ -1,8 +1,8 @@
 /** Evaluates playground expressions against a request, with subexpression values, costs and errors. */
 
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
-import { createValueFormatter, type ValueFormatter } from '#shared/admission/evaluation/secrecy.ts'
-import { toRequestAttributes } from '#shared/admission/evaluation/surroundings.ts'
+import { toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
+import { createValueFormatter, type ValueFormatter } from '#shared/admission/evaluation/redaction.ts'
 import { findNamespace } from '#shared/admission/matching/namespace.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import { matchPolicies } from '#shared/admission/trace/invocations.ts'

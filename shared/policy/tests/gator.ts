@@ -20,7 +20,7 @@ import {
   type TestCase,
   undetermined,
 } from './suite.ts'
-import { createTestCluster, createTestRequest, type TestCluster } from './world.ts'
+import { createTestCluster, createTestRequest, type TestCluster } from './testCluster.ts'
 
 export function readGatorSuite(root: Node, source: SuiteSource): Suite {
   const tests = root.rejectTypos('tests', 'skip').get('tests').requiredItems()

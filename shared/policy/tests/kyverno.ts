@@ -28,7 +28,7 @@ import {
   type TestCase,
   undetermined,
 } from './suite.ts'
-import { createTestCluster, createTestRequest, withDefaultNamespace } from './world.ts'
+import { createTestCluster, createTestRequest, withDefaultNamespace } from './testCluster.ts'
 
 /** The fields that Gatehouse reads. */
 const testKeys = [

@@ -23,7 +23,7 @@ import {
   undetermined,
   type Validation,
 } from './suite.ts'
-import { createTestCluster, createTestRequest, withDefaultNamespace } from './world.ts'
+import { createTestCluster, createTestRequest, withDefaultNamespace } from './testCluster.ts'
 
 export const nativeApiVersion = 'gatehouse/v1'
 const nativeKind = 'ValidatingAdmissionPolicy'

@@ -1,8 +1,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { WebhookAnswer } from '../../cluster/harness/index.ts'
 import type { CaseRequest } from '../case.ts'
-import { Random } from './dice.ts'
-import { generateAdmissionObject } from './faulty.ts'
+import { generateAdmissionObject } from './invalidObjects.ts'
 import { customGroup, type FuzzKind, generateLabels, generateObject, kinds } from './kinds.ts'
 import {
   type CellScope,
@@ -10,6 +9,7 @@ import {
   generateValidatingPolicy,
   generateWebhooks,
 } from './policies.ts'
+import { Random } from './random.ts'
 
 /** An isolated fuzz scenario: random objects, policies and webhooks, and the requests to send. */
 export interface Cell {

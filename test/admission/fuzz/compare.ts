@@ -1,8 +1,8 @@
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Observed, ObservedCall } from '../expectation.ts'
 import { fieldsOf } from '../json.ts'
-import { isIgnoredNotFound, mergeWarnings, toObserved, traceRecorded } from '../librarySide.ts'
 import type { BaseState, RecordedRequest } from '../recording.ts'
+import { isIgnoredNotFound, mergeWarnings, toObserved, traceRecorded } from '../simulate.ts'
 
 /** The valid outcomes of a request, given that evaluation order is nondeterministic. */
 interface PossibleOutcomes {

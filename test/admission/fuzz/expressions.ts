@@ -1,4 +1,4 @@
-import type { Random } from './dice.ts'
+import type { Random } from './random.ts'
 
 /** The CEL variables available to an expression. */
 export interface ExpressionScope {

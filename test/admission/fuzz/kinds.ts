@@ -1,5 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { Random } from './dice.ts'
+import type { Random } from './random.ts'
 
 /** A kind that the fuzzer sends requests for. */
 export interface FuzzKind {

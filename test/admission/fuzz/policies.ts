@@ -1,9 +1,9 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { WebhookAnswer } from '../../cluster/harness/index.ts'
 import { hookCaBundle, hookUrl } from '../case.ts'
-import type { Random } from './dice.ts'
 import { type ExpressionScope, generateCondition, generateStringExpression } from './expressions.ts'
 import { customGroup, type FuzzKind } from './kinds.ts'
+import type { Random } from './random.ts'
 import {
   confineToCell,
   generateNamedRules,

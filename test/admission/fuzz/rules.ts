@@ -1,5 +1,5 @@
-import type { Random } from './dice.ts'
 import type { FuzzKind } from './kinds.ts'
+import type { Random } from './random.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 

@@ -3,10 +3,16 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
+import { getNativeRecord, mockArgs, mockEnv, startOnMock } from '../../electron/mock.ts'
 import { smokeTest } from '../../electron/smoke.ts'
-import { getNativeRecord, mockArgs, mockEnv, startOnMock } from '../../electron/standIn.ts'
 import { openPods } from '../navigation.ts'
-import { clickMenuItem, getMessageBoxes, quitCleanly, stubMessageBoxes, withKubeconfig } from './journeys.ts'
+import {
+  clickMenuItem,
+  getMessageBoxes,
+  quitCleanly,
+  stubMessageBoxes,
+  withKubeconfig,
+} from './desktopTests.ts'
 
 test('passes the smoke test for packaged apps with --no-sandbox', async () => {
   test.skip(process.platform === 'win32', 'the mock cannot be closed through DevTools')

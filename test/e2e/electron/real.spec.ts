@@ -3,7 +3,7 @@ import { maxElectronMemoryMb } from '#main/platform/workers/spawn.ts'
 import { electronBinary } from '../../../build/electron.ts'
 import { startOnElectron } from '../../electron/real.ts'
 import { openPods } from '../navigation.ts'
-import { defineDesktopTests, quitCleanly } from './journeys.ts'
+import { defineDesktopTests, quitCleanly } from './desktopTests.ts'
 
 test.describe('real Electron', () => {
   test.skip(electronBinary() === null, 'the Electron binary has not been downloaded')

@@ -2,10 +2,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { startOnMock } from '../../electron/standIn.ts'
+import { startOnMock } from '../../electron/mock.ts'
 import { execUser, singleContext } from '../../support/session/kubeconfig.ts'
 import { TestServer } from '../../support/session/server.ts'
-import { clickMenuItem } from './journeys.ts'
+import { clickMenuItem } from './desktopTests.ts'
 
 test("uses the login shell's variables and opens only links printed by the credential plugin", async () => {
   test.skip(process.platform === 'win32', 'Windows has no login shell')

@@ -4,9 +4,15 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import type { Desktop } from '../../electron/desktop.ts'
-import { getNativeRecord, startOnMock } from '../../electron/standIn.ts'
+import { getNativeRecord, startOnMock } from '../../electron/mock.ts'
 import { json, TestServer } from '../../support/session/server.ts'
-import { clickMenuItem, getMessageBoxes, quitCleanly, stubMessageBoxes, withKubeconfig } from './journeys.ts'
+import {
+  clickMenuItem,
+  getMessageBoxes,
+  quitCleanly,
+  stubMessageBoxes,
+  withKubeconfig,
+} from './desktopTests.ts'
 
 test.skip(process.platform !== 'linux', 'AppImages exist only on Linux')
 

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import type { Desktop } from '../../electron/desktop.ts'
-import { getNativeRecord, startOnMock } from '../../electron/standIn.ts'
+import { getNativeRecord, startOnMock } from '../../electron/mock.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { goTo, goToView, openPods, openTabs } from '../navigation.ts'
-import { clickMenuItem, getMessageBoxes, quitCleanly, stubMessageBoxes } from './journeys.ts'
+import { clickMenuItem, getMessageBoxes, quitCleanly, stubMessageBoxes } from './desktopTests.ts'
 import { type ShellCluster, startShellCluster } from './shellCluster.ts'
 
 const test = base.extend<{ cluster: ShellCluster }>({

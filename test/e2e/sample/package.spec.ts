@@ -8,7 +8,7 @@ import { findExecutables, isDummy, validateFuses } from '../../../build/package/
 import { packWithDummyRuntime } from '../../../build/package/unpacked.ts'
 import { root } from '../../../build/root.ts'
 import { runCommand } from '../../cluster/harness/command.ts'
-import { mockArgs } from '../../electron/standIn.ts'
+import { mockArgs } from '../../electron/mock.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'

@@ -1,6 +1,6 @@
 import { request as httpRequest, type RequestOptions } from 'node:http'
-import { addScheme } from './addresses.ts'
 import { StrictEmitter, strict } from './strict.ts'
+import { addScheme } from './urls.ts'
 
 type ProtocolHandler = (request: Request) => Response | Promise<Response>
 interface RequestDetails {

@@ -1,9 +1,9 @@
-import { toBrowserUrl } from './addresses.ts'
 import type { Chromium } from './chromium.ts'
-import { WebContents } from './contents.ts'
 import { isGranted } from './network.ts'
 import { createEvent, StrictEmitter, strict } from './strict.ts'
 import { nativeTheme, screen } from './system.ts'
+import { toBrowserUrl } from './urls.ts'
+import { WebContents } from './webContents.ts'
 
 interface Bounds {
   readonly x: number

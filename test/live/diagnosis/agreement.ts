@@ -15,7 +15,7 @@ import {
   injectorWebhook,
   replicaLimit,
 } from '../../support/platform/objects.ts'
-import { mapOptions, tableViewParams } from '../running.ts'
+import { mapOptions, tableViewParams } from '../runningApp.ts'
 import { idOf, type ObjectName } from './expectations.ts'
 import type { Session } from './session.ts'
 

@@ -1,6 +1,6 @@
 /** Seeded faults on the platform fixture, with the API server as the oracle. See test/cluster/README.md. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { seededRandom } from '#main/offline/sample/life.ts'
+import { seededRandom } from '#main/offline/sample/activity.ts'
 import type { ClusterProblems } from '#shared/ipc/index.ts'
 import { retry } from '../../support/platform/api.ts'
 import { type Fault, inject, type Repair } from '../../support/platform/faults.ts'

@@ -15,7 +15,7 @@ import type { CliOptions } from '../../support/cli.ts'
 import { findTool } from '../../support/tools.ts'
 import { warmCli } from '../../support/warmCli.ts'
 import { SeededRandom } from '../patchRandom.ts'
-import { type RunningApp, startWithCluster } from '../running.ts'
+import { type RunningApp, startWithCluster } from '../runningApp.ts'
 import { trickyString } from './variations.ts'
 
 const runCli = warmCli()

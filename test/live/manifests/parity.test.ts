@@ -13,15 +13,15 @@ import { tmpdir } from 'node:os'
 import { basename, join, relative } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { Problems } from '#main/offline/snapshot/reading/problems.ts'
-import { readSnapshot } from '#main/offline/snapshot/reading/readDump.ts'
+import { readSnapshot } from '#main/offline/snapshot/reading/readSnapshot.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { applyEdits } from '#shared/manifest/applyEdits.ts'
 import { computeEdits } from '#shared/manifest/edits.ts'
 import { sharedFolder } from '../../support/sharedFolder.ts'
 import { isSoak, sampled } from '../../support/soak.ts'
-import { requireFile, requireOracle } from '../needs.ts'
 import { SeededRandom } from '../patchRandom.ts'
+import { requireFile, requireOracle } from '../prerequisites.ts'
 import {
   matchesKubectl,
   type Reader,

@@ -1,7 +1,7 @@
 /** Every CLI command has either a probe or a reason for its exemption. */
 import { at, listAt } from '#shared/kube/index.ts'
 import type { CliResult } from '../cli.ts'
-import { type ProbeResult, toFacts } from './answers.ts'
+import { type ProbeResult, toFacts } from './probeResult.ts'
 import { changeManifest, deniedPod, pastedError } from './streams.ts'
 
 export const exemptCommands: Readonly<Record<string, string>> = {

@@ -4,7 +4,7 @@ import type { Engine } from '#main/engine/engine.ts'
 import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, HelmRevisions, OpenState, ParamsOf, ValueOf } from '#shared/ipc/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
-import { type ProbeResult, toFacts } from './answers.ts'
+import { type ProbeResult, toFacts } from './probeResult.ts'
 
 export interface Target {
   readonly engine: Engine

@@ -1,6 +1,6 @@
 /** Objects of the platform fixture that do not come from upstream manifests. */
 import type { KubeObject } from '#shared/kube/index.ts'
-import { buildCrds } from '../realistic/definitions.ts'
+import { buildCrds } from '../realistic/crds.ts'
 
 export const admission = 'admissionregistration.k8s.io/v1'
 export const container = { name: 'app', image: 'registry.example.com/app:1' }

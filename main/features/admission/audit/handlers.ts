@@ -6,7 +6,7 @@ import type { Clock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
-import { AuditSession } from './auditing.ts'
+import { AuditSession } from './auditSession.ts'
 import type { OpenAudits } from './openAudits.ts'
 
 export interface AuditSources extends SnapshotChecks {

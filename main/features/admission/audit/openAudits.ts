@@ -1,7 +1,7 @@
 import { Observable } from '#shared/async/index.ts'
 import type { AuditRequest } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import type { AuditSession } from './auditing.ts'
+import type { AuditSession } from './auditSession.ts'
 
 /** The audits whose streams are open. */
 export class OpenAudits {

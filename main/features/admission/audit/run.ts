@@ -18,7 +18,7 @@ import {
   isEngineObject,
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
-import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/files.ts'
+import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
 import { compareResults, ImpactTally } from '#shared/policy/audit/impact.ts'
 import { withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'

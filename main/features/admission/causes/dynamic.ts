@@ -2,7 +2,7 @@
 
 import type { Sources } from '#main/cluster/live/index.ts'
 import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
-import { formatNameList } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { type Denial, isMalfunction } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import { at, itemsOf, listAt, textAt } from '#shared/kube/index.ts'

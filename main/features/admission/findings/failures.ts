@@ -13,7 +13,7 @@ import {
   matchesAnything,
   serviceDependency,
   toLinkedObject,
-} from './failureParts.ts'
+} from './failureDetails.ts'
 import { findUnverifiedWebhooks, webhookFailures } from './webhookFailures.ts'
 
 /** At high severity, these findings mean that the API server cannot evaluate the policy. */

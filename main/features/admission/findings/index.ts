@@ -11,12 +11,12 @@ import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { FailureReport, FindingsView, OpenState } from '#shared/ipc/index.ts'
 import { minorOf } from '#shared/kube/index.ts'
-import type { OpenPort } from '../health/presented.ts'
+import type { OpenPort } from '../health/certificateProber.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
+import { BackgroundSources } from './backgroundSources.ts'
 import { admissionFailures } from './failures.ts'
 import { type FindingsResult, findingSteps } from './read.ts'
-import { BackgroundSources } from './surroundings.ts'
-import { WorkerExpressions } from './threadExpressions.ts'
+import { WorkerExpressions } from './workerExpressions.ts'
 
 export { type FindingsResult, findingSteps, WorkerExpressions }
 

@@ -1,6 +1,6 @@
 import type { Sources } from '#main/cluster/live/index.ts'
 import { nameSelector } from '#main/cluster/watch/index.ts'
-import { detectEngines } from '#shared/admission/engines/engines.ts'
+import { detectEngines } from '#shared/admission/engines/detectEngines.ts'
 import type { Engine } from '#shared/admission/engines/types.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { Steps } from '#shared/async/index.ts'
@@ -13,7 +13,7 @@ import type { FindingsView } from '#shared/policy/findings/view.ts'
 import { engineSnapshot } from '../engines.ts'
 import { policySnapshot } from '../policies.ts'
 import { webhookSnapshot } from '../webhooks.ts'
-import type { BackgroundSources } from './surroundings.ts'
+import type { BackgroundSources } from './backgroundSources.ts'
 
 export interface FindingsSetup {
   readonly decode: (caBundle: string) => CertificateBundle

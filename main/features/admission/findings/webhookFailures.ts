@@ -13,7 +13,7 @@ import {
   matchesAnything,
   serviceDependency,
   toLinkedObject,
-} from './failureParts.ts'
+} from './failureDetails.ts'
 
 /** The findings that explain why calls fail. */
 const callErrorPattern =

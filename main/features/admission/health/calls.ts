@@ -4,8 +4,8 @@ import type { EventIndex } from '#shared/admission/health/events.ts'
 import type { CallEvidence, CallTarget, Observation } from '#shared/admission/health/types.ts'
 import { parseFailedWebhookName } from '#shared/admission/health/verdict.ts'
 import { type Clock, Observable, type Unsubscribe } from '#shared/async/index.ts'
-import { MetricsPoller } from './measures.ts'
-import { WarningEventPoller } from './warnings.ts'
+import { MetricsPoller } from './metricsPoller.ts'
+import { WarningEventPoller } from './warningEventPoller.ts'
 
 /** A controller that keeps failing retries at least every 1,000 s. */
 const maxEventAgeMs = 1_200_000

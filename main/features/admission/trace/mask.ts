@@ -1,6 +1,6 @@
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { isMapping, type KubeObject, tryParseJson } from '#shared/kube/index.ts'
-import { FragmentMatcher } from './valueParts.ts'
+import { FragmentMatcher } from './fragmentMatcher.ts'
 
 /** Masking shorter values would hide ordinary words. */
 const minValueLength = 4

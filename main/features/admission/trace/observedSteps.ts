@@ -5,7 +5,7 @@ import {
   formatAttribution,
   matchesAttribution,
 } from '#shared/admission/trace/attribution.ts'
-import { unknownMutators } from '#shared/admission/trace/refusal.ts'
+import { unknownMutators } from '#shared/admission/trace/possibleDenial.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunResponse } from './dryRun.ts'
 

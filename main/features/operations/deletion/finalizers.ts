@@ -1,4 +1,4 @@
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { at, formatAge, numberAt, ownersAt, readOwnership, textAt } from '#shared/kube/index.ts'
 import { type Listing, listIfReadable } from '../listing.ts'

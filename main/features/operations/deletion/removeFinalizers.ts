@@ -1,4 +1,4 @@
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import type { Consequence, Plan } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'

@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events'
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Executor, RunHandle } from '#main/features/writes/types.ts'
 import { backoffDelays } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
@@ -8,10 +8,10 @@ import { pluralize } from '#shared/text/index.ts'
 import { explainStuck } from '../deletion/stuck.ts'
 import { isCordoned } from '../nodes.ts'
 import { type OperationContext, operationError, readTarget, type Target } from '../targets.ts'
-import { Semaphore } from './places.ts'
-import { PodTracker } from './podsOfNodes.ts'
-import { nodeOf } from './sorting.ts'
-import { PdbGuard } from './verdicts.ts'
+import { nodeOf } from './filters.ts'
+import { PdbGuard } from './pdbGuard.ts'
+import { PodTracker } from './podTracker.ts'
+import { Semaphore } from './semaphore.ts'
 
 interface DrainSteps {
   readonly nodes: readonly Target[]

@@ -1,4 +1,4 @@
-import { formatObjectName } from '#main/features/writes/plan/place.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
@@ -11,6 +11,8 @@ import { createEvictionRequest, unmanagedPodWarnings } from '../pods.ts'
 import { consequence, formatTitle, type PlannedOperation } from '../requests.ts'
 import { refsOf } from '../rollouts.ts'
 import { type OperationContext, operationError, type Target, type Targets } from '../targets.ts'
+import { createDrainExecutor } from './execute.ts'
+import { getSkipReason, isNodeBound, nodeOf, type SkipReason } from './filters.ts'
 import {
   type EvictionVerdict,
   evaluateEviction,
@@ -18,9 +20,7 @@ import {
   getDisruptionsAllowed,
   loadPdbs,
   type PdbState,
-} from './budgets.ts'
-import { createDrainExecutor } from './execute.ts'
-import { getSkipReason, isNodeBound, nodeOf, type SkipReason } from './sorting.ts'
+} from './pdb.ts'
 
 type DrainOperation = Extract<Operation, { readonly type: 'drain' }>
 

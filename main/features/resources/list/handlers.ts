@@ -6,9 +6,9 @@ import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { copyRows } from './copy.ts'
 import { ViewFrames } from './frames.ts'
 import { fetchLabelTerms } from './labels.ts'
-import type { WatchMetric } from './numbers.ts'
 import { rowStores } from './rowStore.ts'
 import type { TableEnvironment } from './source.ts'
+import type { WatchMetric } from './viewMetrics.ts'
 import { YamlCopyStream } from './yaml.ts'
 
 /** Handlers for the `tables.*` methods. */

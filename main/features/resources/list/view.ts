@@ -4,12 +4,12 @@ import type { Column, Row, SourceStatus } from '#shared/ipc/index.ts'
 import { type ContextId, type Resource, resourceKey } from '#shared/kube/index.ts'
 import { ViewColumns } from './columns.ts'
 import { parseFilter } from './filter.ts'
-import { ViewMetrics, type WatchMetric } from './numbers.ts'
 import { Ordering } from './order.ts'
 import { Rate } from './rate.ts'
 import type { RowStore, StoredRow } from './rowStore.ts'
 import { createRowComparator, type Sort } from './sorting.ts'
 import { type SourceListener, type TableEnvironment, ViewSource } from './source.ts'
+import { ViewMetrics, type WatchMetric } from './viewMetrics.ts'
 
 export interface ViewSpec {
   readonly sources: readonly {

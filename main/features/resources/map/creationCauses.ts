@@ -1,6 +1,6 @@
 /** Explains why the API server rejects a workload's Pods. */
 
-import { formatNameList } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import { type KindName, kinds } from '#shared/kinds/index.ts'
 import { admissionGroup, explainBlockedRequest, findObject, withoutPrefix } from './blockedRequests.ts'

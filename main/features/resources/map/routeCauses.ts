@@ -11,7 +11,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { anyAddress, privateIpv4OrIpv6 } from '#shared/network/addresses.ts'
-import { findBlockingPolicy } from '#shared/network/cutOff.ts'
+import { findBlockingPolicy } from '#shared/network/blockingPolicy.ts'
 import { cached, isUnevaluatedKind, NetworkModel, policyKinds } from '#shared/network/model.ts'
 import { refId, refOf } from '#shared/network/refs.ts'
 import { workloadFacts } from '#shared/network/workloads.ts'

@@ -5,12 +5,12 @@ import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf, LeftoverPod } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { attachTo } from '../attachOrigin.ts'
-import type { TerminalSource } from '../origin.ts'
+import { attachTo } from '../attachSource.ts'
 import { parsePod, podPath, readPod } from '../pod.ts'
 import type { TerminalRegistry } from '../registry.ts'
+import type { TerminalSource } from '../terminalSource.ts'
 import { type PreparedDebug, planDebug } from './plan.ts'
-import { waitUntilRunning } from './waitRunning.ts'
+import { waitUntilRunning } from './waitUntilRunning.ts'
 
 interface DebuggingOptions {
   /** @throws AppError if the context is not open or is read-only */

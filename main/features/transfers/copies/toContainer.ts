@@ -7,9 +7,10 @@ import { resolveLocalPath } from '#main/platform/files/localPath.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { measureTree, packTree, streamFile } from '../local/tree.ts'
 import { readStderr, runCommand, startCommand } from '../remote/command.ts'
-import { probePaths, type RemotePathInfo } from '../remote/look.ts'
-import { noShellError, noTarError } from '../remote/missing.ts'
+import { noShellError, noTarError } from '../remote/errors.ts'
+import { probePaths, type RemotePathInfo } from '../remote/probe.ts'
 import { parseTarErrors } from '../remote/tarErrors.ts'
+import { cleanUpFailedUpload } from './cleanup.ts'
 import {
   type CopyRequest,
   commandError,
@@ -19,7 +20,6 @@ import {
   toLocalError,
   wrapLocalErrors,
 } from './copy.ts'
-import { cleanUpFailedUpload } from './draft.ts'
 
 /** Name of the uploaded file or folder inside the staging folder. */
 const stagedName = 'copy'

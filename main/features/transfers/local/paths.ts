@@ -2,7 +2,7 @@ import { access, constants, realpath, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { resolveLocalPath } from '#main/platform/files/localPath.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
-import { alreadyExistsError, getPathKind } from '../unpack/place.ts'
+import { alreadyExistsError, getPathKind } from '../unpack/moveIntoPlace.ts'
 
 export interface LocalPaths {
   /** The user's home folder. */

@@ -1,8 +1,8 @@
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ContainerFolder } from '#shared/ipc/index.ts'
 import { type CommandResult, type Container, isCommandUnavailable, runCommand } from './command.ts'
+import { noShellError } from './errors.ts'
 import { maxListedFiles, parseListing } from './listing.ts'
-import { noShellError } from './missing.ts'
 
 /** Enough for `maxListedFiles` entries with maximum-length names. */
 const maxOutputBytes = 4 * 1024 * 1024

@@ -3,7 +3,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Draft, DraftSummary } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { WatchedObject } from '../types.ts'
-import type { DraftMetadata } from './disk.ts'
+import type { DraftMetadata } from './storage.ts'
 
 export interface OpenDraft {
   metadata: DraftMetadata

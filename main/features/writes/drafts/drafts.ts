@@ -3,12 +3,12 @@ import { Observable } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { Draft, DraftSummary } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, refKey, withoutManagedFields } from '#shared/kube/index.ts'
-import { readLive } from '../plan/ask.ts'
-import { formatObjectName } from '../plan/place.ts'
+import { readLive } from '../plan/dryRun.ts'
+import { formatObjectName } from '../plan/request.ts'
 import type { WritesDependencies } from '../types.ts'
-import { type DraftMetadata, DraftStorage, type PendingRequest } from './disk.ts'
 import { type OpenDraft, toDraft, toDraftSummary, toEditableYaml } from './draft.ts'
 import { findSecretHints } from './secret.ts'
+import { type DraftMetadata, DraftStorage, type PendingRequest } from './storage.ts'
 
 interface OpenDraftParams extends Pick<DraftMetadata, 'source' | 'choices'> {
   readonly context: ContextId

@@ -1,11 +1,11 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { type KubeObject, type ObjectRef, withoutManagedFields } from '#shared/kube/index.ts'
-import { isObject } from '../plan/ask.ts'
-import { parseRequestPath } from '../plan/place.ts'
-import { isSecretRequest } from '../plan/shown.ts'
+import { isSecretRequest } from '../plan/display.ts'
+import { isObject } from '../plan/dryRun.ts'
+import { parseRequestPath } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
-import { maxUndoBytes, type StoredEntry, type UndoData } from './journal.ts'
+import { maxUndoBytes, type StoredEntry, type UndoData } from './writeHistory.ts'
 
 type Result =
   | {

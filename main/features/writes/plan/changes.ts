@@ -11,8 +11,8 @@ import {
   readOwnership,
 } from '#shared/kube/index.ts'
 import type { AdmissionChange } from '../types.ts'
+import { formatValue } from './display.ts'
 import { valueAt } from './fields.ts'
-import { formatValue } from './shown.ts'
 
 export interface Attribution {
   /** The requested object, or null if the request specifies no fields. */

@@ -4,9 +4,9 @@ import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { FieldConflict } from '#shared/ipc/index.ts'
 import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
+import { formatValue } from './display.ts'
 import { parseServerPath, valueAt } from './fields.ts'
-import { ownManager } from './place.ts'
-import { formatValue } from './shown.ts'
+import { ownManager } from './request.ts'
 
 /**
  * Message format from structured-merge-diff, merge/conflict.go, and apiserver,

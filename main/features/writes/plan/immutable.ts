@@ -3,8 +3,8 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PlanStep } from '#shared/ipc/index.ts'
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { isContained } from './changes.ts'
+import { formatValue } from './display.ts'
 import { parseServerPath, valueAt } from './fields.ts'
-import { formatValue } from './shown.ts'
 
 type Immutable = PlanStep['immutable']
 

@@ -10,7 +10,7 @@ import {
 import type { PlannedRequest } from '../types.ts'
 import { isSame } from './changes.ts'
 import { valueAt, withValue } from './fields.ts'
-import { applyBody, applyType, jsonPatchType } from './place.ts'
+import { applyBody, applyType, jsonPatchType } from './request.ts'
 import { concurrentChangeError } from './update.ts'
 
 /** Whether the API server will copy the request body into the last-applied annotation. */

@@ -1,7 +1,7 @@
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 import type { ObjectChange, PlannedChanges } from '#shared/policy/audit/types.ts'
-import { parseRequestBody, parseRequestPath } from './place.ts'
 import type { StoredPlan } from './plans.ts'
+import { parseRequestBody, parseRequestPath } from './request.ts'
 import type { PlannedStep } from './step.ts'
 
 export function plannedChanges({ plan, steps }: StoredPlan, indexes: readonly number[]): PlannedChanges {

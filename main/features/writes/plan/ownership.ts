@@ -1,6 +1,6 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
-import { jsonPatchType } from './place.ts'
+import { jsonPatchType } from './request.ts'
 
 /** Turns a request into a patch of `managedFields` alone. `reassign` runs again on the latest object before sending. */
 export function ownershipPatch(

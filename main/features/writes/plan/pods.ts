@@ -1,7 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type KubeObject, numberAt } from '#shared/kube/index.ts'
 import type { WritesDependencies } from '../types.ts'
-import { parseRequestBody, parseRequestPath } from './place.ts'
+import { parseRequestBody, parseRequestPath } from './request.ts'
 import type { PlannedStep } from './step.ts'
 
 /** Adds the predicted result for the Pods to every step that writes a workload. */

@@ -12,8 +12,7 @@ import type { FieldConflict, PlanStep } from '#shared/ipc/index.ts'
 import { formatPath, isMapping, type Json, type KubeObject, tryParseExact } from '#shared/kube/index.ts'
 import type { AdmissionChange, PlannedRequest, WritesDependencies } from '../types.ts'
 import { getShape } from '../work/jobs.ts'
-import { isLargeValue, type ManifestWorker } from '../work/work.ts'
-import { type DryRunResult, isDryRunRejection, readIfAllowed, sendDryRun } from './ask.ts'
+import { isLargeValue, type ManifestWorker } from '../work/manifestWorker.ts'
 import { isSame } from './changes.ts'
 import {
   formatConflictValues,
@@ -22,12 +21,13 @@ import {
   maxVersionRetries,
   parseConflicts,
 } from './conflicts.ts'
+import { formatBody, isSecretRequest, redactObject } from './display.ts'
+import { type DryRunResult, isDryRunRejection, readIfAllowed, sendDryRun } from './dryRun.ts'
 import { valueAt } from './fields.ts'
 import { findImmutableChanges, parseImmutableErrors } from './immutable.ts'
 import { expectedSecret, withoutOldSecretValues } from './lastApplied.ts'
-import { parseRequestBody, parseRequestPath } from './place.ts'
+import { parseRequestBody, parseRequestPath } from './request.ts'
 import type { SchemaLookup } from './schemas.ts'
-import { formatBody, isSecretRequest, redactObject } from './shown.ts'
 
 /** A step and its unredacted data, which must stay in the main process. */
 export interface PlannedStep {

@@ -2,7 +2,7 @@ import { kubectlManager, parseLastApplied } from '#shared/apiserver/apply/kubect
 import { appliedFields, createManagerLookup } from '#shared/apiserver/apply/owners.ts'
 import { type ManagedBy, managedBy } from '#shared/kinds/index.ts'
 import { type FieldPath, formatPath, type KubeObject } from '#shared/kube/index.ts'
-import { parseRequestPath } from './place.ts'
+import { parseRequestPath } from './request.ts'
 import type { PlannedStep } from './step.ts'
 
 /** Commands that fail on a field conflict, by field manager. Argo CD and Flux force their applies. */

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { type FieldPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { valueAt } from '../plan/fields.ts'
-import { parseRequestBody, parseRequestPath } from '../plan/place.ts'
+import { parseRequestBody, parseRequestPath } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { PlannedRequest } from '../types.ts'
 

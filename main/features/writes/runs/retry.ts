@@ -2,7 +2,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import type { Plans } from '../plan/plans.ts'
-import { getRetryableSteps, type LiveRun } from './live.ts'
+import { getRetryableSteps, type LiveRun } from './liveRun.ts'
 
 /**
  * Plans a run's remaining steps again, because the cluster may have changed since the original plan.

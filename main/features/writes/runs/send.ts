@@ -3,14 +3,14 @@ import { type ConsentedRequest, consentTo } from '#main/cluster/session/index.ts
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { type KubeObject, tryParseExact } from '#shared/kube/index.ts'
-import { readLive } from '../plan/ask.ts'
 import { isVersionConflict, maxVersionRetries } from '../plan/conflicts.ts'
+import { readLive } from '../plan/dryRun.ts'
 import { replacesLastApplied } from '../plan/lastApplied.ts'
-import { applyType } from '../plan/place.ts'
+import { applyType } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
+import { assertNoConcurrentChanges, type PreconditionField, withPrecondition } from './concurrentChanges.ts'
 import { canVerifyOutcome, getFieldDigests, inferOutcome, isOutcomeUnknown, type Outcome } from './outcome.ts'
-import { assertNoConcurrentChanges, type PreconditionField, withPrecondition } from './overtaken.ts'
-import { pause } from './usable.ts'
+import { pause } from './waitUntilReady.ts'
 
 export interface SendResult {
   readonly response: unknown

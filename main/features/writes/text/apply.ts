@@ -20,7 +20,7 @@ import {
 import { isOwnConflict } from '../plan/conflicts.ts'
 import { valueAt, withoutValue } from '../plan/fields.ts'
 import { ownershipPatch } from '../plan/ownership.ts'
-import { applyBody, applyType, jsonPatchType, ownManager } from '../plan/place.ts'
+import { applyBody, applyType, jsonPatchType, ownManager } from '../plan/request.ts'
 import { buildUpdate } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
 import type { Document } from './types.ts'

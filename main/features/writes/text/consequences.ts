@@ -4,7 +4,7 @@ import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { isSame } from '../plan/changes.ts'
 import { type Effect, groupEffects } from '../plan/consequences.ts'
 import { valueAt } from '../plan/fields.ts'
-import { parseRequestBody } from '../plan/place.ts'
+import { parseRequestBody } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 
 /** Side effects of writing a manifest. */

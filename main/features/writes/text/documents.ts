@@ -2,7 +2,7 @@ import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { isMapping, type ObjectMeta } from '#shared/kube/index.ts'
 import { expandLists, type ManifestObject } from '#shared/manifest/lists.ts'
 import { parseManifest, parsePatch } from '#shared/manifest/parse.ts'
-import { findPathRange } from '#shared/manifest/place.ts'
+import { findPathRange } from '#shared/manifest/pathRange.ts'
 import type { ManifestProblem } from '#shared/manifest/problems.ts'
 
 export interface LocatedObject extends Pick<ManifestObject, 'document' | 'path' | 'object'> {

@@ -5,7 +5,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
 import { countLineFeeds } from '#shared/manifest/lines.ts'
 import type { StoredPlan } from '../plan/plans.ts'
-import type { ManifestWorker } from '../work/work.ts'
+import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { type FilePosition, type FilesPlan, formatFileError } from './filePlan.ts'
 import type { ManifestFile } from './folders.ts'
 

@@ -1,6 +1,6 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { WriteMethod } from '#shared/ipc/index.ts'
-import { formatObjectName, ownManager } from '../plan/place.ts'
+import { formatObjectName, ownManager } from '../plan/request.ts'
 import { buildUpdate, concurrentChangeError } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
 import { buildApplyRequests } from './apply.ts'

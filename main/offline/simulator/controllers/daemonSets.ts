@@ -1,9 +1,9 @@
 import { at, type KubeObject } from '#shared/kube/index.ts'
 import { text } from '../tables/index.ts'
 import { type Cluster, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
-import { canRunDaemonPod, daemonTolerations } from './nodes.ts'
 import { adopt, isReady, podFromTemplate } from './replicas.ts'
 import { ensureCurrentRevision, hashOf } from './revisions.ts'
+import { canRunDaemonPod, daemonTolerations } from './scheduler.ts'
 
 const component = 'daemonset-controller'
 const nodeOf = (pod: KubeObject): string => text(at(pod, 'spec', 'nodeName'))

@@ -4,7 +4,7 @@ import { formatTimestamp } from '../lifecycle/deletion.ts'
 import type { Change, StoredResource } from '../store/index.ts'
 import { integer, text } from '../tables/index.ts'
 import { type Cluster, controllerOf, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
-import { chooseNode } from './nodes.ts'
+import { chooseNode } from './scheduler.ts'
 
 /** Caps the grace period, since simulated Pods have no processes to wait for. */
 export const maxTerminationMs = 2000

@@ -1,7 +1,7 @@
 import { at, type KubeObject, listOf } from '#shared/kube/index.ts'
 import { text } from '../tables/index.ts'
 import { type Cluster, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
-import { withoutFinalizer } from './garbage.ts'
+import { withoutFinalizer } from './garbageCollector.ts'
 
 /** Removes protection finalizers from unused PVCs and unbound volumes, and applies reclaim policies. */
 export function reconcileStorage(cluster: Cluster): void {

@@ -2,7 +2,7 @@ import { bisect } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import { type Collection, keyOf, type StoredObject, unpack } from '../store/index.ts'
-import { formatListItem, type ResponseFormat } from './form.ts'
+import { formatListItem, type ResponseFormat } from './format.ts'
 import { type ObjectPredicate, readCount, readVersion } from './query.ts'
 import { badRequest, continueExpired, invalidListOptions, versionTooLarge, versionTooOld } from './status.ts'
 

@@ -7,7 +7,7 @@ import { type LogRequest, type PodLogs, sendPodLog } from './podLog.ts'
 import { sendStatus } from './respond.ts'
 import { StatusError } from './status.ts'
 import { sendRequest } from './testClient.ts'
-import { pod } from './underTest.ts'
+import { pod } from './testServer.ts'
 
 const now = Date.parse('2026-01-02T03:04:05.678Z')
 const web = pod(

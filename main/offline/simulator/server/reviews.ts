@@ -110,7 +110,7 @@ const allowAllRules = {
 
 async function reviewRules({ spec }: Review, { cluster, user }: ReviewContext): Promise<object> {
   if (cluster === null) return { status: allowAllRules }
-  const { resolveUserRules } = await import('#shared/rbac/heldRules.ts')
+  const { resolveUserRules } = await import('#shared/rbac/userRules.ts')
   const rules = resolveUserRules(
     cluster,
     user,

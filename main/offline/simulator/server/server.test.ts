@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { getJson, sendRequest, tableMediaType } from './testClient.ts'
-import { pods, setUpTestServer } from './underTest.ts'
+import { pods, setUpTestServer } from './testServer.ts'
 
 const fixture = setUpTestServer()
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { PackedObject } from '../store/index.ts'
 import { openWatch, tableMediaType } from './testClient.ts'
-import { pod, pods, setUpTestServer } from './underTest.ts'
+import { pod, pods, setUpTestServer } from './testServer.ts'
 
 const fixture = setUpTestServer()
 

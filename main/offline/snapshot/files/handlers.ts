@@ -1,7 +1,7 @@
 import { observeState } from '#shared/async/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { completePath } from './completePath.ts'
-import type { SnapshotRegistry } from './dumps.ts'
+import type { SnapshotRegistry } from './snapshotRegistry.ts'
 
 /**
  * Handlers for the `snapshots.*` methods.

@@ -2,7 +2,7 @@ import { text } from 'node:stream/consumers'
 import { describe, expect, it } from 'vitest'
 import { createTar, createZip } from '#test/support/snapshotReader.ts'
 import { ForwardReader, tarHeaders, zipHeaders } from './archiveHeaders.ts'
-import { isHiddenEntry } from './fileUse.ts'
+import { isHiddenEntry } from './classifyFile.ts'
 
 /** The names need plain, prefixed and pax headers, and the zip's directory is larger than one read. */
 const files = Object.fromEntries(

@@ -9,8 +9,8 @@ import {
   zipEntries,
 } from './archives.ts'
 import { peek } from './bytes.ts'
+import { classifyFile, isHiddenEntry } from './classifyFile.ts'
 import { type DiskFile, LimitExceededError } from './files.ts'
-import { classifyFile, isHiddenEntry } from './fileUse.ts'
 import type { Limits } from './limits.ts'
 import { minArchivedLogs, parseLogPath } from './logFiles.ts'
 

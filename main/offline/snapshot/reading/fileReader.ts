@@ -11,13 +11,18 @@ import {
   zipEntries,
 } from './archives.ts'
 import { detectEncoding, isBinary, type PeekResult, peek, toUtf8 } from './bytes.ts'
+import {
+  classifyFile,
+  detectUnsupportedCompression,
+  isHiddenEntry,
+  looksLikeObjects,
+} from './classifyFile.ts'
 import { DocumentReader } from './documentReader.ts'
 import { type DiskFile, LimitExceededError } from './files.ts'
-import { classifyFile, detectUnsupportedCompression, isHiddenEntry, looksLikeObjects } from './fileUse.ts'
-import { type ObjectCollector, SnapshotTooLargeError } from './intake.ts'
 import { isKustomizationFile } from './kustomization.ts'
 import type { Limits } from './limits.ts'
 import type { LogFiles } from './logFiles.ts'
+import { type ObjectCollector, SnapshotTooLargeError } from './objectCollector.ts'
 import { parsePathHint } from './pathHint.ts'
 import { describeReadError, type Problems } from './problems.ts'
 import { JsonSplitter } from './splitJson.ts'

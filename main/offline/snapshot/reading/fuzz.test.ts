@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
+import { seededRandom } from '#main/offline/sample/activity.ts'
 import { sampleObjects } from '#main/offline/sample/index.ts'
-import { seededRandom } from '#main/offline/sample/life.ts'
 import { createTar, createZip, setUpTempFolder } from '#test/support/snapshotReader.ts'
 
 const folder = setUpTempFolder()

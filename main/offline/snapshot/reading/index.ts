@@ -2,4 +2,4 @@
  * Loads files, folders and archives into the in-memory server, in a worker thread. Input is streamed, so only
  * the objects stay in memory.
  */
-export { serveSnapshot } from './serveDump.ts'
+export { serveSnapshot } from './serveSnapshot.ts'

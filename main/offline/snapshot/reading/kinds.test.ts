@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { configMap, setUpTempFolder } from '#test/support/snapshotReader.ts'
-import { parseCrdKind } from './definitions.ts'
+import { parseCrdKind } from './crdKind.ts'
 import { parsePathHint } from './pathHint.ts'
 
 const folder = setUpTempFolder()

@@ -7,10 +7,10 @@ import {
   createZip,
   setUpTempFolder,
 } from '#test/support/snapshotReader.ts'
-import { SnapshotTooLargeError } from './intake.ts'
 import { defaultLimits } from './limits.ts'
+import { SnapshotTooLargeError } from './objectCollector.ts'
 import { Problems } from './problems.ts'
-import { readSnapshot } from './readDump.ts'
+import { readSnapshot } from './readSnapshot.ts'
 
 const folder = setUpTempFolder()
 const limits = {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { createTgz, setUpTempFolder } from '#test/support/snapshotReader.ts'
-import { createSnapshotPodLogs } from './dumpLogs.ts'
 import { LogFiles, parseLogPath } from './logFiles.ts'
+import { createSnapshotPodLogs } from './snapshotLogs.ts'
 
 const folder = setUpTempFolder()
 

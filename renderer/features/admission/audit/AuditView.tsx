@@ -7,8 +7,8 @@ import type { AuditRequest } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Audit.module.css'
 import { AuditResult } from './AuditResult.tsx'
+import { isAuditRunning } from './auditSummary.ts'
 import { DraftTools } from './DraftTools.tsx'
-import { isAuditRunning } from './groups.ts'
 import { cancelAudit, startAudit, useAuditRun } from './runs.ts'
 
 const YamlEditor = lazy(async () => ({

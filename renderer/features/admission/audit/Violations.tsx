@@ -9,7 +9,7 @@ import type { AuditView, ViolationQuery, ViolationScope, ViolationsView } from '
 import { formatViolationCap } from '#shared/policy/audit/labels.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Audit.module.css'
-import { allTotals, changeLabels, changes, draftText, effects } from './groups.ts'
+import { allTotals, changeLabels, changes, draftText, effects } from './auditSummary.ts'
 import { SaveMenu } from './SaveMenu.tsx'
 import { getDefaultSort, ViolationTable } from './ViolationTable.tsx'
 

@@ -2,7 +2,7 @@ import { useCallback, useSyncExternalStore } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { AuditRequest, AuditView } from '#shared/ipc/index.ts'
-import { isAuditRunning } from './groups.ts'
+import { isAuditRunning } from './auditSummary.ts'
 
 /** An audit and its results so far. It outlives the view that started it. */
 export interface AuditRun {

@@ -6,7 +6,7 @@ import type { Cell, Row, Violation, ViolationGroup, ViolationsView } from '#shar
 import type { ContextId } from '#shared/kube/index.ts'
 import { ruleLabel } from '#shared/policy/audit/labels.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { changeLabels } from './groups.ts'
+import { changeLabels } from './auditSummary.ts'
 
 function cell(index: number, name: string, description: string, rest: object = {}): DisplayColumn {
   return { type: 'cell', index, name, description, isNumber: false, ...rest }

@@ -6,7 +6,7 @@ import { addressOf } from '#renderer/routing/index.ts'
 import { compare, diffLines, withoutServerFields } from '#shared/diff/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
-import styles from './Fleet.module.css'
+import styles from './Clusters.module.css'
 import type { ComparisonCell, ComparisonRow } from './matrix.ts'
 import { useObjects } from './useObjects.ts'
 

@@ -1,4 +1,4 @@
-import { formatNameList } from '#shared/admission/model/words.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import type { SourceNote } from '#shared/kube/index.ts'

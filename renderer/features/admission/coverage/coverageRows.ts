@@ -1,7 +1,7 @@
 import type { WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
 import { addressOf, formatAddress } from '#renderer/routing/index.ts'
 import type { WebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
-import { describeResources } from '#shared/admission/model/words.ts'
+import { describeResources } from '#shared/admission/model/format.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { toListings } from '#shared/policy/catalog/catalog.ts'
 import { type Coverage, computeCoverage } from '#shared/policy/catalog/coverage.ts'

@@ -1,5 +1,5 @@
+import type { MatrixRow } from '#shared/admission/model/format.ts'
 import { describePattern, operations } from '#shared/admission/model/rules.ts'
-import type { MatrixRow } from '#shared/admission/model/words.ts'
 import styles from './RuleMatrix.module.css'
 
 export interface RuleMatrixProps {

@@ -7,7 +7,7 @@ import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { CodeText } from '../detail/CodeText.tsx'
 import styles from './Findings.module.css'
 import { FixLines } from './FixLines.tsx'
-import { getFindingSubject, getSeverityMeaning, severityLabels } from './shown.ts'
+import { getFindingSubject, getSeverityMeaning, severityLabels } from './findingsModel.ts'
 
 export interface FindingDetailProps {
   readonly context: ContextId

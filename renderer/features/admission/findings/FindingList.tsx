@@ -7,7 +7,12 @@ import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { Finding, FindingRow } from '#shared/admission/findings/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Findings.module.css'
-import { getFindingSubject, getSeverityMeaning, severityDescriptions, severityLabels } from './shown.ts'
+import {
+  getFindingSubject,
+  getSeverityMeaning,
+  severityDescriptions,
+  severityLabels,
+} from './findingsModel.ts'
 
 export interface FindingListProps {
   readonly findings: readonly FindingRow[]

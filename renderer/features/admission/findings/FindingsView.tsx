@@ -14,7 +14,6 @@ import { Engines } from './Engines.tsx'
 import { FindingDetail } from './FindingDetail.tsx'
 import { FindingList } from './FindingList.tsx'
 import styles from './Findings.module.css'
-import { ReadSecretsButton } from './ReadSecrets.tsx'
 import {
   countBySeverity,
   type FindingFilter,
@@ -26,7 +25,8 @@ import {
   noFilter,
   severities,
   severityLabels,
-} from './shown.ts'
+} from './findingsModel.ts'
+import { ReadSecretsButton } from './ReadSecretsButton.tsx'
 
 export interface FindingsViewProps {
   readonly context: ContextId

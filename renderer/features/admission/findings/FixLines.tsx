@@ -3,8 +3,8 @@ import { Button, copyText } from '#renderer/components/ui/index.ts'
 import type { FixDiff } from '#shared/admission/findings/types.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './FixLines.module.css'
-import { foldText, formatTextDiff, type TextLine, textDiff } from './lines.ts'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
+import { foldText, formatTextDiff, type TextLine, textDiff } from './textDiff.ts'
 
 /** Shows a suggested fix as a YAML diff that can be copied. */
 export function FixLines({ context, diff }: { readonly context: ContextId; readonly diff: FixDiff }) {

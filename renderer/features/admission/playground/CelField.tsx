@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { findExpressions, wholeTextLocation } from '#renderer/components/cel/places.ts'
+import { findExpressions, wholeTextLocation } from '#renderer/components/cel/locations.ts'
 import { useCall, useSettings } from '#renderer/platform/live/index.ts'
 import {
   defaultSettings,
@@ -9,9 +9,9 @@ import {
 } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { CelEditor, type CursorValue, noOverlay, type Overlay } from './editor.ts'
-import { formatEvaluationError, stripErrorPrefix } from './faults.ts'
+import { formatEvaluationError, stripErrorPrefix } from './evaluationErrors.ts'
 import { formatLineHints, getLineHints, issueMarks, valueParts } from './hints.ts'
-import styles from './Scratchpad.module.css'
+import styles from './Playground.module.css'
 
 export interface CelFieldProps {
   readonly type: 'expression' | 'policy'

@@ -5,8 +5,8 @@ import { describeIssue } from '#shared/policy/authoring/issues.ts'
 import { CelExpression } from '../detail/CelExpression.tsx'
 import { CodeText } from '../detail/CodeText.tsx'
 import { fieldTitle, formatCost, getCostPercent } from './costs.ts'
-import { formatEvaluationError } from './faults.ts'
-import styles from './Scratchpad.module.css'
+import { formatEvaluationError } from './evaluationErrors.ts'
+import styles from './Playground.module.css'
 import type { Evaluation } from './useEvaluation.ts'
 
 export interface ResultsProps {

@@ -24,7 +24,7 @@ import {
   type ExpressionLocation,
   findExpressions,
   wholeTextLocation,
-} from '#renderer/components/cel/places.ts'
+} from '#renderer/components/cel/locations.ts'
 import { baseYamlExtensions, completionStyles, TextEditor } from '#renderer/components/yaml/index.ts'
 import { tokenizeCel } from '#shared/admission/model/celTokens.ts'
 import { visibleText } from '#shared/kube/index.ts'

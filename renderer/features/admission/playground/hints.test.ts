@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { wholeTextLocation } from '#renderer/components/cel/places.ts'
+import { wholeTextLocation } from '#renderer/components/cel/locations.ts'
 import type { EvaluatedExpression } from '#shared/ipc/index.ts'
 import { findPartAt, formatLineHints, getLineHints, issueMarks, valueParts } from './hints.ts'
 

@@ -1,8 +1,8 @@
-import { type ExpressionLocation, issueRange } from '#renderer/components/cel/places.ts'
+import { type ExpressionLocation, issueRange } from '#renderer/components/cel/locations.ts'
 import type { EvaluatedExpression } from '#shared/ipc/index.ts'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
 import { excerpt } from '#shared/text/index.ts'
-import { stripErrorPrefix } from './faults.ts'
+import { stripErrorPrefix } from './evaluationErrors.ts'
 
 /** A path and its value, shown at the end of a line. */
 export interface LineHint {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Chip, type Definition, DefinitionList, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
-import { ruleMatrix } from '#shared/admission/model/words.ts'
+import { ruleMatrix } from '#shared/admission/model/format.ts'
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
 import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'

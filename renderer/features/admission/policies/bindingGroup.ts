@@ -3,7 +3,7 @@
 import { Folder, Layers, Link, ScrollText } from 'lucide-react'
 import type { GraphEdge, GraphGroup, GraphNode, GraphStatus } from '#renderer/components/graph/model.ts'
 import { type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
-import { describeResources, describeRules, formatNameList } from '#shared/admission/model/words.ts'
+import { describeResources, describeRules, formatNameList } from '#shared/admission/model/format.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { createNamespaceResolver, describeCondition } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'

@@ -1,8 +1,8 @@
 /** The rows and filters of the Policies table. */
 
 import type { LocalRow } from '#renderer/components/table/index.ts'
+import { describeResources } from '#shared/admission/model/format.ts'
 import { resourceMatches } from '#shared/admission/model/rules.ts'
-import { describeResources } from '#shared/admission/model/words.ts'
 import type { Column } from '#shared/ipc/index.ts'
 import { actionsOf, getPolicyProblems, getPolicyStatus, toListings } from '#shared/policy/catalog/catalog.ts'
 import { canApply, computeCoverage, createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'

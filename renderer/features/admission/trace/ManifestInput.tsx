@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view'
 import { useEffect, useMemo, useRef } from 'react'
 import { YamlEditor } from '#renderer/components/yaml/index.ts'
-import { findPathPosition } from '#shared/manifest/place.ts'
+import { findPathPosition } from '#shared/manifest/pathRange.ts'
 import type { FieldMark } from './fields.ts'
 import styles from './ObjectPane.module.css'
 

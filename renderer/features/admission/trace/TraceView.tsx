@@ -3,7 +3,7 @@ import { default as viewStyles } from '#renderer/components/view/View.module.css
 import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
-import { parseManifestIdentity } from './namedObject.ts'
+import { parseManifestIdentity } from './manifestIdentity.ts'
 import { RequestBar } from './RequestBar.tsx'
 import { findResourceInfo } from './resolveRequest.ts'
 import { SaveTestButton } from './SaveTestButton.tsx'

@@ -1,6 +1,6 @@
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { parseManifestIdentity } from './namedObject.ts'
+import { parseManifestIdentity } from './manifestIdentity.ts'
 
 /** Sentences that describe a dry run and its effects. */
 export function dryRunSummary(

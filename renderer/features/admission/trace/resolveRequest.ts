@@ -1,7 +1,7 @@
 import type { AdmissionQuery } from '#renderer/routing/index.ts'
 import type { Discovery, TraceQuery } from '#shared/ipc/index.ts'
 import type { Resource, ResourceInfo } from '#shared/kube/index.ts'
-import { findServedKind, type ManifestIdentity, parseManifestIdentity } from './namedObject.ts'
+import { findServedKind, type ManifestIdentity, parseManifestIdentity } from './manifestIdentity.ts'
 
 /** A request that can be traced, or what it is missing. */
 export type ResolvedRequest =

@@ -1,6 +1,6 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
 import { causeOfStep, originTitle } from '#shared/admission/trace/children.ts'
-import { templateStepKind } from '#shared/admission/trace/refusal.ts'
+import { templateStepKind } from '#shared/admission/trace/possibleDenial.ts'
 import type { TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 
 /** The group in which a step is listed. */

@@ -1,7 +1,7 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
 import { withChildren } from '#shared/admission/trace/children.ts'
 import { podHeadline, unmodeledKind } from '#shared/admission/trace/headline.ts'
-import { findPossibleDenial, templateStepKind } from '#shared/admission/trace/refusal.ts'
+import { findPossibleDenial, templateStepKind } from '#shared/admission/trace/possibleDenial.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunCheckResult } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'

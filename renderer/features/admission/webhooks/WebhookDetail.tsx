@@ -1,19 +1,19 @@
 import { type Definition, DefinitionList, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { ruleMatrix } from '#shared/admission/model/format.ts'
 import {
   describeNamespaceSelector,
   describeObjectSelector,
   isEmptySelector,
 } from '#shared/admission/model/selectors.ts'
-import { ruleMatrix } from '#shared/admission/model/words.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
 import { MatchConditions, NameList, SettingValue, Writers } from '../detail/facts.tsx'
 import { ProblemList } from '../detail/ProblemList.tsx'
 import { RuleMatrix } from '../detail/RuleMatrix.tsx'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
-import { ConnectionPath } from './CallStations.tsx'
+import { ConnectionPath } from './ConnectionPath.tsx'
 import { ServedPolicies } from './ServedPolicies.tsx'
 import { WebhookStatus } from './WebhookStatus.tsx'
 

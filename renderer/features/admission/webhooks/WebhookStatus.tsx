@@ -10,7 +10,7 @@ import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.
 import { errorMessage } from '#shared/errors/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
-import { ReadSecretsButton } from '../findings/ReadSecrets.tsx'
+import { ReadSecretsButton } from '../findings/ReadSecretsButton.tsx'
 
 interface WebhookStatusProps {
   readonly context: ContextId

@@ -13,6 +13,9 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
 import { useLinkedSelection } from '../useLinkedSelection.ts'
+import { Backends } from './Backends.tsx'
+import { WebhookDetail } from './WebhookDetail.tsx'
+import { WebhookTable } from './WebhookTable.tsx'
 import {
   describeNoMatches,
   filterWebhooks,
@@ -23,10 +26,7 @@ import {
   resourceChoices,
   severityOf,
   type WebhookFilter,
-} from './acting.ts'
-import { Backends } from './Backends.tsx'
-import { WebhookDetail } from './WebhookDetail.tsx'
-import { WebhookTable } from './WebhookTable.tsx'
+} from './webhookFilter.ts'
 
 interface WebhooksViewProps {
   readonly context: ContextId

@@ -13,11 +13,11 @@ import type { PodLogLine } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import { levelLabels } from '../lines/cells.ts'
 import { formatLogTime } from '../lines/times.ts'
-import type { LogViewerProps } from '../parts.ts'
+import type { LogViewerProps } from '../props.ts'
 import { suggestTerms } from '../toolbar/LineMenu.tsx'
 import type { LogActions } from '../useLogActions.ts'
+import { FullLine } from './FullLine.tsx'
 import styles from './LineDetail.module.css'
-import { FullLine } from './WholeLine.tsx'
 
 /** Shows a log line's timestamp, source, JSON fields and full text. */
 export function LineDetail(props: LogViewerProps) {

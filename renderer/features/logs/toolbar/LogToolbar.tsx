@@ -1,7 +1,7 @@
 import { Button, Icon, KeyHint, Select, TextField } from '#renderer/components/ui/index.ts'
 import type { LogFilterParams, LogParams } from '#renderer/routing/index.ts'
 import styles from '../Logs.module.css'
-import type { LogViewerProps } from '../parts.ts'
+import type { LogViewerProps } from '../props.ts'
 import { SourceMenu } from './SourceMenu.tsx'
 
 const tailPresets = [100, 500, 1000, 10_000] as const

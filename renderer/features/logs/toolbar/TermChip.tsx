@@ -3,7 +3,7 @@ import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
 import { Button, getPortalProps, Icon, TextField } from '#renderer/components/ui/index.ts'
 import styles from '../Logs.module.css'
 import type { FieldTerm } from '../useLogActions.ts'
-import { RadioGroup } from './Choices.tsx'
+import { RadioGroup } from './RadioGroup.tsx'
 
 export interface TermChipProps {
   readonly term: FieldTerm

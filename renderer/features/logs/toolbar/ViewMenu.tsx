@@ -11,8 +11,8 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { type LogTimeFormat, logTimeFormats } from '#renderer/routing/index.ts'
 import styles from '../Logs.module.css'
-import type { LogViewerProps } from '../parts.ts'
-import { RadioGroup } from './Choices.tsx'
+import type { LogViewerProps } from '../props.ts'
+import { RadioGroup } from './RadioGroup.tsx'
 
 const timeLabels: Readonly<Record<LogTimeFormat, string>> = {
   off: 'off',

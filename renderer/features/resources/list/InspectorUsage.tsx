@@ -1,8 +1,8 @@
 import { useSyncExternalStore } from 'react'
-import { toUsageDisplay } from '#renderer/components/charts/figure.ts'
+import { toUsageDisplay } from '#renderer/components/charts/usageDisplay.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import styles from './ResourceList.module.css'
-import type { RowUsageStore } from './usageFigures.ts'
+import type { RowUsageStore } from './RowUsageStore.ts'
 
 /** Shows the active row's live usage, request and limit as text. */
 export function InspectorUsage({ row, store }: { readonly row: Row; readonly store: RowUsageStore }) {

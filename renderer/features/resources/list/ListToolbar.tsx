@@ -22,8 +22,8 @@ import { NamespaceSelect } from './NamespaceSelect.tsx'
 import styles from './ResourceList.module.css'
 import { SelectorFields } from './SelectorFields.tsx'
 import { UsageNote } from './UsageNote.tsx'
-import { type ColumnPreferences, saveColumnPreferences } from './useColumnChoice.ts'
-import { type ListUsage, usageColumns } from './useUsageFigures.ts'
+import { type ColumnPreferences, saveColumnPreferences } from './useColumnPreferences.ts'
+import { type ListUsage, usageColumns } from './useListUsage.ts'
 import type { YamlCopyController } from './useYamlCopy.ts'
 
 export interface ListToolbarProps {

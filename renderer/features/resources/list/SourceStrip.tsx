@@ -5,9 +5,9 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { type ListQuery, useContextOpener } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { type ContextListStatus, getContextListStatus, summaryText } from './contextStatus.ts'
 import styles from './SourceStrip.module.css'
-import { type ContextListStatus, getContextListStatus, summaryText } from './sourceWords.ts'
-import type { ContextDisplay } from './useContextLooks.ts'
+import type { ContextDisplay } from './useContextDisplay.ts'
 
 export interface SourceStripProps {
   readonly contexts: readonly ContextId[]

@@ -1,5 +1,5 @@
 import { Age, Chip } from '#renderer/components/ui/index.ts'
-import type { ListUsage } from './useUsageFigures.ts'
+import type { ListUsage } from './useListUsage.ts'
 
 /** A chip shown when the list's metrics are forbidden or stale. */
 export function UsageNote({ usage }: { readonly usage: ListUsage }) {

@@ -1,6 +1,6 @@
 import { formatProgress, type TableSnapshot } from '#renderer/components/table/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
-import { mergedLiveness } from './useFacts.ts'
+import { mergedLiveness } from './usePublishListStats.ts'
 
 export interface EmptyReason {
   readonly title: string

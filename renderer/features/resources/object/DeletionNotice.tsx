@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { openOperation } from '#renderer/components/panels/operationQuestion.ts'
+import { openOperation } from '#renderer/components/panels/operationDialog.ts'
 import { Age, announce, Banner, Button, Consequences } from '#renderer/components/ui/index.ts'
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'

@@ -1,7 +1,7 @@
 /** Builds opa queries for a Rego template and interprets their results. */
 
-import { hiddenText } from '#shared/admission/evaluation/secrecy.ts'
-import { requestNamespace, toRequestAttributes } from '#shared/admission/evaluation/surroundings.ts'
+import { requestNamespace, toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
+import { hiddenText } from '#shared/admission/evaluation/redaction.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { once } from '#shared/async/index.ts'
 import { requestJson } from '#shared/cel/kubernetes/index.ts'

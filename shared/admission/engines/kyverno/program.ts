@@ -7,7 +7,7 @@ import {
   TracedGroup,
 } from '#shared/admission/evaluation/evaluate.ts'
 import { mutate } from '#shared/admission/evaluation/mutation.ts'
-import { hiddenText } from '#shared/admission/evaluation/secrecy.ts'
+import { hiddenText } from '#shared/admission/evaluation/redaction.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import type { ExpressionTrace } from '#shared/apiserver/request/types.ts'

@@ -13,9 +13,16 @@ import {
   ownValue,
   stringOf,
 } from '#shared/kube/index.ts'
-import type { AdmissionPlugin, PluginResult } from '../gate.ts'
+import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
 import { updateField, withField } from '../json.ts'
-import { dependsOnContent, isRequestFor, mutated, notApplicable, passed, unknownResult } from '../plugin.ts'
+import {
+  dependsOnContent,
+  isRequestFor,
+  mutated,
+  notApplicable,
+  passed,
+  unknownResult,
+} from '../pluginResults.ts'
 
 interface DefaultClassConfig {
   readonly plugin: string

@@ -13,9 +13,15 @@ import {
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import type { AdmissionPlugin, PluginResult } from '../gate.ts'
+import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
 import { updateField, withField } from '../json.ts'
-import { createPluginStep, dependsOnContent, isRequestFor, notApplicable, unknownResult } from '../plugin.ts'
+import {
+  createPluginStep,
+  dependsOnContent,
+  isRequestFor,
+  notApplicable,
+  unknownResult,
+} from '../pluginResults.ts'
 import { admissionForbidden } from '../statuses.ts'
 import { findLimitViolations } from './limits.ts'
 

@@ -1,6 +1,6 @@
 import { fieldsOf, findObject, stringOf } from '#shared/kube/index.ts'
-import type { AdmissionPlugin } from '../gate.ts'
-import { denyForbidden, denyWithStatus, notApplicable, passed, unknownResult } from '../plugin.ts'
+import type { AdmissionPlugin } from '../admissionPlugin.ts'
+import { denyForbidden, denyWithStatus, notApplicable, passed, unknownResult } from '../pluginResults.ts'
 import { notFound } from '../statuses.ts'
 
 const plugin = 'NamespaceLifecycle'

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
-import type { AdmissionPlugin } from '../gate.ts'
+import type { AdmissionPlugin } from '../admissionPlugin.ts'
 import { limitBounds, limitDefaults } from './limitRanger.ts'
 import { serviceAccount, serviceAccountSecrets } from './serviceAccount.ts'
 

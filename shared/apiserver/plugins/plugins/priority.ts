@@ -14,7 +14,7 @@ import {
   stringOf,
   textAt,
 } from '#shared/kube/index.ts'
-import type { AdmissionPlugin, PluginResult } from '../gate.ts'
+import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
 import { integerAt, updateField, withField } from '../json.ts'
 import {
   denyForbidden,
@@ -24,7 +24,7 @@ import {
   notApplicable,
   passed,
   unknownResult,
-} from '../plugin.ts'
+} from '../pluginResults.ts'
 
 const plugin = 'Priority'
 const classKind = { group: 'scheduling.k8s.io', version: 'v1', kind: 'PriorityClass' }

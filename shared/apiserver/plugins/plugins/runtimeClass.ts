@@ -11,7 +11,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { resourceListAt, resourceListsEqual } from '#shared/quantity/resourceList.ts'
-import type { AdmissionPlugin, PluginResult } from '../gate.ts'
+import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
 import { integerAt, updateField, withField } from '../json.ts'
 import {
   denyForbidden,
@@ -21,7 +21,7 @@ import {
   notApplicable,
   passed,
   unknownResult,
-} from '../plugin.ts'
+} from '../pluginResults.ts'
 
 const plugin = 'RuntimeClass'
 const classKind = { group: 'node.k8s.io', version: 'v1', kind: 'RuntimeClass' }

@@ -9,7 +9,7 @@ import {
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import type { AdmissionPlugin, PluginResult } from '../gate.ts'
+import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
 import { booleanAt, updateField, withField } from '../json.ts'
 import {
   denyForbidden,
@@ -19,7 +19,7 @@ import {
   notApplicable,
   passed,
   unknownResult,
-} from '../plugin.ts'
+} from '../pluginResults.ts'
 import { checkMountableSecrets, getReferencedSecrets } from './mountableSecrets.ts'
 
 const plugin = 'ServiceAccount'

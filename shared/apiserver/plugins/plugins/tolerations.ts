@@ -1,7 +1,7 @@
 import { type Json, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#shared/kube/index.ts'
-import type { AdmissionPlugin } from '../gate.ts'
+import type { AdmissionPlugin } from '../admissionPlugin.ts'
 import { updateField, withField } from '../json.ts'
-import { dependsOnContent, isRequestFor, mutated, notApplicable, passed } from '../plugin.ts'
+import { dependsOnContent, isRequestFor, mutated, notApplicable, passed } from '../pluginResults.ts'
 
 const notReady = 'node.kubernetes.io/not-ready'
 const unreachable = 'node.kubernetes.io/unreachable'

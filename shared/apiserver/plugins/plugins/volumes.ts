@@ -1,7 +1,7 @@
 import { findObject, type JsonObject, objectOf, ownValue, textAt } from '#shared/kube/index.ts'
 import { compareScaled as compareAmounts } from '#shared/quantity/quantity.ts'
 import { resourceListAt } from '#shared/quantity/resourceList.ts'
-import type { AdmissionPlugin } from '../gate.ts'
+import type { AdmissionPlugin } from '../admissionPlugin.ts'
 import { updateField, withField } from '../json.ts'
 import {
   denyForbidden,
@@ -11,7 +11,7 @@ import {
   notApplicable,
   passed,
   unknownResult,
-} from '../plugin.ts'
+} from '../pluginResults.ts'
 
 const finalizers: readonly (readonly [string, string, string])[] = [
   ['', 'persistentvolumes', 'kubernetes.io/pv-protection'],

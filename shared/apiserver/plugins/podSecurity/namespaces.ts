@@ -10,7 +10,7 @@ import {
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import type { PluginResult } from '../gate.ts'
+import type { PluginResult } from '../admissionPlugin.ts'
 import {
   createPluginStep,
   denyWithStatus,
@@ -18,7 +18,7 @@ import {
   notApplicable,
   passed,
   unknownResult,
-} from '../plugin.ts'
+} from '../pluginResults.ts'
 import { findViolations } from './evaluate.ts'
 import {
   compareLevels,

@@ -8,9 +8,9 @@ import {
   unreadable,
 } from '#test/support/admission/pluginCluster.ts'
 import { findViolations, formatViolations } from './evaluate.ts'
-import { podSecurity } from './gate.ts'
 import { type Level, readPolicy } from './levels.ts'
 import { toCheckedPod } from './pod.ts'
+import { podSecurity } from './podSecurity.ts'
 
 const container = (securityContext: JsonObject = {}, overrides: JsonObject = {}): JsonObject => ({
   name: 'c',

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
-import { resourceQuota } from './gate.ts'
+import { resourceQuota } from './resourceQuota.ts'
 
 const quota = (hard: object, used: object, spec: object = {}, name = 'q') => ({
   metadata: { name, namespace: 'shop' },

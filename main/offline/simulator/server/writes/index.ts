@@ -3,8 +3,8 @@
  * and is then stored unless it is a dry run.
  */
 export { serializeScale } from './actions.ts'
-export type { WriteListener } from './commit.ts'
 export { resolveFieldManager } from './managers.ts'
 export { isDryRun, parseDeleteBody, parseQueryOptions } from './options.ts'
+export type { WriteListener } from './storeWriter.ts'
 export type { WebhookScript } from './webhooks.ts'
-export { WriteHandler } from './writes.ts'
+export { WriteHandler } from './writeHandler.ts'

@@ -4,7 +4,7 @@ import { type KubeObject, visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from '../Object.module.css'
 import fields from './Fields.module.css'
-import { getFieldOwnership, type ManagerEntry, managerName, type SharedField } from './owned.ts'
+import { getFieldOwnership, type ManagerEntry, managerName, type SharedField } from './ownership.ts'
 
 /** The number of paths listed per manager before "Show all". */
 const initialPathCount = 60

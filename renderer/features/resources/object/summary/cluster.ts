@@ -1,7 +1,7 @@
-import { formatUsage } from '#renderer/components/charts/amounts.ts'
+import { formatUsage } from '#renderer/components/charts/format.ts'
+import { describeRules } from '#shared/admission/model/format.ts'
 import { readRules } from '#shared/admission/model/rules.ts'
 import { describeRequirement, readSelector } from '#shared/admission/model/selectors.ts'
-import { describeRules } from '#shared/admission/model/words.ts'
 import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
 import {
   chip,

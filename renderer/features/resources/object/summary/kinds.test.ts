@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { Cause } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { getConditions } from './conditions.ts'
+import { withoutRepeats } from './containerFailures.ts'
 import { collectValidationRules, formatSchemaType, getSchemaFields } from './definition/schema.ts'
 import type { FactPart } from './fact.ts'
 import { summarizeObject } from './summaries.ts'
-import { withoutRepeats } from './trouble.ts'
 
 function createObject(type: string, fields: object): KubeObject {
   const [group, kind = ''] = type.split('/')

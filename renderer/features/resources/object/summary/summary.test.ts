@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { decodePrintableText, formatHex, formatSize, tryDecodeBase64 } from './bytes.ts'
 import { getConditions } from './conditions.ts'
+import { getContainerFailures } from './containerFailures.ts'
 import { getDataEntries, maskedSize } from './data.ts'
 import { modeText } from './fact.ts'
 import { summarizeObject } from './summaries.ts'
-import { getContainerFailures } from './trouble.ts'
 
 const createObject = (
   apiVersion: string,

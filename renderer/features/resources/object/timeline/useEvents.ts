@@ -1,4 +1,4 @@
-import { useVisibleStream } from '#renderer/components/charts/useLooked.ts'
+import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectEvents } from '#shared/ipc/index.ts'
 import { useSubject } from '../subject.ts'

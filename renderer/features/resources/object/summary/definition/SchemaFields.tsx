@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { Chip } from '#renderer/components/ui/index.ts'
 import { textAt } from '#shared/kube/index.ts'
-import styles from './Definition.module.css'
+import styles from './Crd.module.css'
 import { formatConstraints, formatSchemaType, getSchemaFields, type SchemaField } from './schema.ts'
 
 /** The fields of a schema. Nested fields are rendered only while their parent is open. */

@@ -10,7 +10,7 @@ import {
 import { visibleText } from '#shared/kube/index.ts'
 import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
-import { setPrometheusService } from './agree.ts'
+import { setPrometheusService } from './setPrometheusService.ts'
 import styles from './Usage.module.css'
 
 const rangeLabels: Readonly<Record<HistoryRange, string>> = {

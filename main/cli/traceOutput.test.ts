@@ -1,0 +1,166 @@
+import { expect, it } from 'vitest'
+import type { TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import { type TracedRequest, traceJson, traceText } from './traceOutput.ts'
+
+const request: TraceRequest = {
+  operation: 'CREATE',
+  verb: 'create',
+  resource: { group: 'apps', version: 'v1', resource: 'deployments' },
+  kind: { group: 'apps', version: 'v1', kind: 'Deployment' },
+  subresource: '',
+  namespace: 'shop',
+  name: 'cart',
+  object: null,
+  oldObject: null,
+  options: null,
+  user: { username: 'me', groups: ['g'] },
+  dryRun: false,
+  isObjectKnown: true,
+}
+const step = (overrides: Partial<TraceStep>): TraceStep => ({
+  phase: 'validatingPolicy',
+  kind: 'ValidatingAdmissionPolicy',
+  name: 'few',
+  binding: 'few-b',
+  round: 0,
+  outcome: 'denied',
+  certainty: 'predicted',
+  reason: 'too many\nreplicas',
+  ...overrides,
+})
+const status = { code: 422, reason: 'Invalid', message: 'no' }
+const tracedRequest = (steps: readonly TraceStep[]): TracedRequest => ({
+  request,
+  check: null,
+  predicted: 'denied',
+  trace: {
+    verdict: 'denied',
+    status,
+    steps,
+    warnings: ['old'],
+    auditAnnotations: { key: 'value' },
+    objects: [null, { kind: 'Deployment' }],
+    assumptions: ['granted'],
+    gaps: [{ kind: 'denied', message: 'may not read' }],
+    dependencies: [],
+  },
+})
+
+it('prints the documented JSON fields, and a list for several requests', () => {
+  const result = tracedRequest([step({ field: 'spec.validations[0]', status })])
+  expect(traceJson([result])).toEqual({
+    version: 1,
+    request: {
+      operation: 'CREATE',
+      resource: request.resource,
+      kind: request.kind,
+      subresource: '',
+      namespace: 'shop',
+      name: 'cart',
+      user: { username: 'me', groups: ['g'] },
+    },
+    verdict: 'denied',
+    status,
+    steps: [
+      {
+        phase: 'validatingPolicy',
+        kind: 'ValidatingAdmissionPolicy',
+        name: 'few',
+        binding: 'few-b',
+        round: 0,
+        outcome: 'denied',
+        certainty: 'predicted',
+        reason: 'too many\nreplicas',
+        field: 'spec.validations[0]',
+        status,
+      },
+    ],
+    warnings: ['old'],
+    auditAnnotations: { key: 'value' },
+    object: { kind: 'Deployment' },
+    assumptions: ['granted'],
+    gaps: ['may not read'],
+  })
+  expect(traceJson([result, result])).toMatchObject({ version: 1, traces: [{ version: 1 }, { version: 1 }] })
+})
+
+it('prints the verdict first, and counts unmatched and unreached steps', () => {
+  const text = traceText(
+    tracedRequest([
+      step({}),
+      step({ name: 'other', outcome: 'notMatched' }),
+      step({ name: 'later', outcome: 'skipped', isNotReached: true }),
+    ]),
+    false,
+  )
+  expect(text.split('\n').slice(0, 3)).toEqual([
+    'CREATE Deployment (apps/v1 deployments) cart in namespace shop as me',
+    '  Denied with 422 Invalid.',
+    '  no',
+  ])
+  expect(text).toContain('✗  denies              few, binding few-b\n       too many\n       replicas')
+  expect(text).toContain('1 does not match')
+  expect(text).toContain('1 is not reached')
+  expect(text).not.toContain('later')
+  for (const part of ['Warnings', 'key: value', 'may not read', 'granted']) expect(text).toContain(part)
+})
+
+it('lists unmatched steps with --all', () => {
+  expect(traceText(tracedRequest([step({ name: 'other', outcome: 'notMatched' })]), true)).toContain(
+    '·  does not match      other',
+  )
+})
+
+it('names the mutation that could prevent a denial', () => {
+  const undecided = tracedRequest([
+    step({ phase: 'mutatingWebhook', name: 'c', webhook: 'w.x', outcome: 'called', certainty: 'unknown' }),
+    step({
+      certainty: 'unknown',
+      field: 'f',
+      expressions: [
+        {
+          field: 'f',
+          source: '',
+          result: { type: 'value', text: 'false' },
+          explanation: 'a.b (7) <= 5',
+          comparison: { left: '7', operator: '<=', right: '5' },
+        },
+      ],
+    }),
+  ])
+  const text = traceText(
+    { ...undecided, trace: { ...undecided.trace, verdict: 'unknown', status: null } },
+    false,
+  )
+  expect(text).toContain('Unknown: few will deny the request (7 > 5) unless w.x mutates the object first.')
+  expect(text).toContain('?  may deny')
+})
+
+it('prints the authorization reason unchanged in text and JSON', () => {
+  const reason = 'me can create deployments.apps in namespace shop. Allowed by an access review.'
+  const allowed = step({ phase: 'authorization', outcome: 'passed', access: { user: 'me' }, reason })
+  expect(traceText(tracedRequest([allowed]), false)).toContain(reason)
+  expect(traceJson([tracedRequest([allowed])])).toMatchObject({ steps: [{ reason }] })
+})
+
+it.each([
+  ['matches the prediction', 'denied', [], 'The dry run matches the prediction.'],
+  ['resolves an unknown verdict', 'unknown', [], 'the dry run agrees with every step that was predicted'],
+  [
+    'differs from the prediction',
+    'denied',
+    ['other words'],
+    'Differences from the prediction\n    other words',
+  ],
+] as const)('reports a dry run that %s', (_name, predicted, differences, expected) => {
+  const result = tracedRequest([step({})])
+  const check = { allowed: false, code: 422, reason: 'Invalid', message: 'no', warnings: [], durationMs: 1 }
+  const text = traceText(
+    { ...result, predicted, check: { ...check, differences, trace: result.trace } },
+    false,
+  )
+  expect(text).toContain(expected)
+  expect(text.includes('The dry run matches the prediction')).toBe(
+    predicted === 'denied' && differences.length === 0,
+  )
+})

@@ -1,0 +1,299 @@
+import { causeOfStep, originTitle, originType } from '#shared/admission/trace/children.ts'
+import { podCause, podHeadline, unmodeledKind } from '#shared/admission/trace/headline.ts'
+import { findPossibleDenial } from '#shared/admission/trace/possibleDenial.ts'
+import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
+import type { PolicyOrigin, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { DryRunCheckResult } from '#shared/ipc/index.ts'
+import { apiVersionOf, formatPath } from '#shared/kube/index.ts'
+import { alignColumns } from './columns.ts'
+import { indentLines, oneLine } from './terminal.ts'
+
+/** Version of the JSON output format. See docs/trace.md. */
+export const traceJsonVersion = 1
+
+export interface TracedRequest {
+  readonly request: TraceRequest
+  readonly trace: Trace
+  /** The dry run result, or null if no dry run was sent. */
+  readonly check: DryRunCheckResult | null
+  /** A dry run was requested, but the result depends on earlier documents. */
+  readonly isDryRunSkipped?: true
+  /** The verdict predicted before the dry run. */
+  readonly predicted?: Trace['verdict']
+}
+
+/** Returns one trace for a single request, or a list for several. See docs/trace.md. */
+export function traceJson(results: readonly TracedRequest[]): unknown {
+  const [first, ...others] = results
+  if (first !== undefined && others.length === 0) return requestJson(first)
+  return { version: traceJsonVersion, traces: results.map(requestJson) }
+}
+
+/** The Pod of a traced workload, or null. */
+function getPodTrace({ request, trace }: TracedRequest): TracedRequest | null {
+  if (trace.pods === undefined) return null
+  const pod = createPodRequest(trace.objects.at(-1) ?? null, request.namespace)
+  return pod === null ? null : { request: pod, trace: trace.pods, check: null }
+}
+
+function requestJson(result: TracedRequest): object {
+  const { request, trace, check } = result
+  const pod = getPodTrace(result)
+  const { operation, resource, kind, subresource, namespace, name, user } = request
+  return {
+    version: traceJsonVersion,
+    request: {
+      operation,
+      resource,
+      kind,
+      subresource,
+      namespace,
+      name,
+      user: { username: user.username, groups: user.groups },
+    },
+    verdict: trace.verdict,
+    status: trace.status,
+    steps: trace.steps.map(stepJson),
+    warnings: trace.warnings,
+    auditAnnotations: trace.auditAnnotations,
+    object: trace.objects.at(-1) ?? null,
+    assumptions: trace.assumptions,
+    gaps: trace.gaps.map(({ message }) => message),
+    ...(result.isDryRunSkipped ? { isDryRunSkipped: true } : {}),
+    ...(pod === null ? {} : { pods: requestJson(pod) }),
+    ...(check === null
+      ? {}
+      : {
+          check: {
+            allowed: check.allowed,
+            code: check.code,
+            reason: check.reason,
+            message: check.message,
+            warnings: check.warnings,
+            differences: check.differences,
+          },
+        }),
+  }
+}
+
+function stepJson(step: TraceStep): object {
+  const { phase, kind, name, webhook, binding, param, round, outcome, certainty, field } = step
+  return {
+    phase,
+    kind,
+    name,
+    ...(webhook === undefined ? {} : { webhook }),
+    ...(binding === undefined ? {} : { binding }),
+    ...(param === undefined ? {} : { param }),
+    round,
+    outcome,
+    certainty,
+    reason: step.reason,
+    ...(field === undefined ? {} : { field }),
+    ...(step.isNotReached === true ? { isNotReached: true } : {}),
+    ...(step.isUnmodeled === true ? { isUnmodeled: true } : {}),
+    ...(step.status === undefined ? {} : { status: step.status }),
+    ...(step.expressions === undefined || step.expressions.length === 0
+      ? {}
+      : { expressions: step.expressions }),
+    ...(step.branches === undefined ? {} : { branches: step.branches }),
+    ...(step.origin === undefined ? {} : { origin: step.origin }),
+    ...(step.children === undefined ? {} : { children: step.children.map(stepJson) }),
+  }
+}
+
+const phaseLabels: Readonly<Record<TraceStep['phase'], string>> = {
+  authorization: 'Authorization',
+  mutatingPolicy: 'Mutating policies',
+  mutatingWebhook: 'Mutating webhooks',
+  schema: 'Schema',
+  validatingPolicy: 'Validating policies',
+  validatingWebhook: 'Validating webhooks',
+  builtIn: 'Built-in plugins',
+}
+
+const outcomeLabels: Readonly<Record<TraceStep['outcome'], string>> = {
+  notMatched: '·  does not match',
+  skipped: '·  skipped',
+  called: '?  called',
+  passed: '✓  passes',
+  warned: '!  warns',
+  audited: '!  audits',
+  denied: '✗  denies',
+  mutated: '~  mutates',
+  error: '!  error ignored',
+  unknown: '?  unknown',
+}
+
+/** Formats the verdict, followed by the matching steps. */
+export function traceText(result: TracedRequest, showsAll: boolean): string {
+  const mainText = requestText(result, showsAll)
+  const pod = getPodTrace(result)
+  if (pod === null || (pod.trace.verdict === 'allowed' && !showsAll)) return mainText
+  const assumptions = pod.trace.assumptions.filter(
+    assumption => !result.trace.assumptions.includes(assumption),
+  )
+  const text = requestText({ ...pod, trace: { ...pod.trace, assumptions } }, showsAll)
+  return `${mainText}\n\n${text.replaceAll(/^(?=.)/gm, '  ')}`
+}
+
+function podLines({ request, trace: { verdict, pods } }: TracedRequest): readonly string[] {
+  if (pods === undefined) return []
+  const lines = [`${podHeadline(request.kind.kind, verdict, pods)}.`, podCause(pods)]
+  return lines.filter(line => line !== '').flatMap(line => indentLines(line))
+}
+
+function requestText(result: TracedRequest, showsAll: boolean): string {
+  const { request, trace, check } = result
+  return [
+    headline(request),
+    `  ${verdictLine(trace, check)}`,
+    ...(trace.status === null ? [] : indentLines(trace.status.message)),
+    ...deniedByLine(trace),
+    ...agreementLine(result),
+    ...podLines(result),
+    ...section('Differences from the prediction', check?.differences ?? []),
+    '',
+    ...stepLines(trace.steps, showsAll),
+    ...section('Warnings', trace.warnings),
+    ...section(
+      'Audit annotations',
+      Object.entries(trace.auditAnnotations).map(([key, value]) => `${key}: ${value}`),
+    ),
+    ...section(
+      'Could not be loaded',
+      trace.gaps.map(({ message }) => message),
+    ),
+    ...section('Assumptions', trace.assumptions),
+  ]
+    .map(oneLine)
+    .join('\n')
+}
+
+function headline({ operation, resource, kind, subresource, namespace, name, user }: TraceRequest): string {
+  const target = `${kind.kind} (${apiVersionOf(resource)} ${resource.resource}${subresource === '' ? '' : `/${subresource}`})`
+  const scope = namespace === '' || kind.kind === 'Namespace' ? '' : ` in namespace ${namespace}`
+  return `${operation} ${target}${name === '' ? '' : ` ${name}`}${scope} as ${user.username}`
+}
+
+function verdictLine(trace: Trace, check: DryRunCheckResult | null): string {
+  const { verdict, status } = trace
+  const suffix = check === null ? '' : ' (server dry run)'
+  switch (verdict) {
+    case 'allowed': {
+      const kind = check === null ? unmodeledKind(trace) : null
+      return kind === null
+        ? `Allowed${suffix}.`
+        : `Allowed. Validation rules for ${kind} were not checked; a dry run checks them.`
+    }
+    case 'denied':
+      return `Denied${status === null ? '' : status.code === 0 ? ' without a response' : ` with ${status.code} ${status.reason}`.trimEnd()}${suffix}.`
+    case 'unknown':
+      return unknownVerdictLine(trace)
+    case 'incomplete':
+      return 'Incomplete: some required data could not be loaded.'
+  }
+}
+
+function unknownVerdictLine(trace: Trace): string {
+  const denial = findPossibleDenial(trace)
+  if (denial === null) return 'Unknown: the result depends on admission steps that cannot be predicted.'
+  const { step, values, mutators } = denial
+  const { origin } = causeOfStep(step)
+  const stepName = step.webhook ?? (step.name === '' || step.phase === 'builtIn' ? step.kind : step.name)
+  const source = origin === undefined ? stepName : originText(origin)
+  return `Unknown: ${source} will deny the request${values === null ? '' : ` (${values})`} unless ${mutators.join(' or ')} mutates the object first.`
+}
+
+/** States whether the dry run was skipped or matched the prediction. */
+function agreementLine({ trace, check, predicted, isDryRunSkipped }: TracedRequest): readonly string[] {
+  if (isDryRunSkipped) return ['  No dry run was sent, because the result depends on earlier documents.']
+  if (check === null || predicted === undefined || check.differences.length > 0) return []
+  return predicted === trace.verdict
+    ? ['  The dry run matches the prediction.']
+    : [
+        '  The overall result could not be predicted, but the dry run agrees with every step that was predicted.',
+      ]
+}
+
+function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly string[] {
+  const lines: string[] = []
+  let phase: TraceStep['phase'] | null = null
+  let unmatched = 0
+  let unreached = 0
+  const flush = (): void => {
+    if (unmatched > 0) lines.push(`    ·  ${unmatched} ${unmatched === 1 ? 'does' : 'do'} not match`)
+    if (unreached > 0) lines.push(`    ·  ${unreached} ${unreached === 1 ? 'is' : 'are'} not reached`)
+    unmatched = 0
+    unreached = 0
+  }
+  for (const step of steps) {
+    if (step.phase !== phase) {
+      flush()
+      phase = step.phase
+      lines.push(`  ${phaseLabels[phase]}`)
+    }
+    if (!showsAll && step.outcome === 'notMatched') unmatched++
+    else if (!showsAll && step.isNotReached === true) unreached++
+    else lines.push(...formatStep(step), ...ruleLines(step.children ?? [], showsAll))
+  }
+  flush()
+  return lines
+}
+
+/** The rules behind an engine's webhook. */
+function ruleLines(rules: readonly TraceStep[], showsAll: boolean): readonly string[] {
+  const visible = rules.filter(({ outcome }) => showsAll || outcome !== 'notMatched')
+  const hidden = rules.length - visible.length
+  const rest = hidden === 0 ? [] : [`    ·  ${hidden} ${hidden === 1 ? 'does' : 'do'} not match`]
+  return [...visible.flatMap(formatStep), ...rest].map(line => `   ${line}`)
+}
+
+/** For example `Kyverno ClusterPolicy labels/team`. */
+const originText = (origin: PolicyOrigin): string => `${originType(origin)} ${originTitle(origin)}`
+
+/** Names the engine's rule that denies the request. */
+function deniedByLine({ verdict, steps }: Trace): readonly string[] {
+  const denials = steps.filter(({ outcome, isNotReached }) => outcome === 'denied' && !isNotReached)
+  const step = denials.find(({ certainty }) => certainty === 'observed') ?? denials[0]
+  const origin = verdict === 'denied' && step !== undefined ? causeOfStep(step).origin : undefined
+  return origin === undefined ? [] : [`  Denied by ${originText(origin)}.`]
+}
+
+function formatStep(step: TraceStep): readonly string[] {
+  const { outcome, kind, name, webhook, binding, param, round, certainty, expressions = [] } = step
+  const { origin } = step
+  const native = [
+    name === '' || step.phase === 'builtIn' ? [kind, name].join(' ').trim() : name,
+    webhook === undefined ? '' : `webhook ${webhook}`,
+    binding === undefined ? '' : `binding ${binding}`,
+    param === undefined || param === '' ? '' : `parameter ${param}`,
+    round === 0 ? '' : 'reinvoked',
+    origin === undefined ? '' : `generated from ${originText(origin)}`,
+  ].filter(part => part !== '')
+  const labels = origin?.kind === kind ? [originText(origin)] : native
+  const observedSuffix = certainty === 'observed' ? ' (observed)' : ''
+  // An earlier mutation may still change the outcome.
+  const outcomeLabel =
+    outcome === 'denied' && certainty === 'unknown' ? '?  may deny' : outcomeLabels[outcome]
+  const [head = ''] = alignColumns([outcomeLabel.padEnd(20), labels.join(', ')], [])
+  const explained = expressions.filter(({ explanation }) => explanation !== undefined)
+  const showsDetails =
+    outcome === 'denied' || outcome === 'warned' || outcome === 'audited' || outcome === 'error'
+  return [
+    `    ${head}${observedSuffix}`,
+    ...indentLines(step.reason, '       '),
+    ...(showsDetails ? explained.map(({ explanation = '' }) => `       ${explanation}`) : []),
+    ...(showsDetails && origin !== undefined ? fieldLines(step) : []),
+    ...(step.branches ?? []).map(({ when, then }) => `       if ${when}: ${then}`),
+  ]
+}
+
+function fieldLines({ evidence = [] }: TraceStep): readonly string[] {
+  const fields = new Set(evidence.flatMap(({ paths }) => paths.map(path => formatPath(path))))
+  return fields.size === 0 ? [] : [`       at ${[...fields].join(', ')}`]
+}
+
+function section(title: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : ['', `  ${title}`, ...lines.flatMap(line => indentLines(line, '    '))]
+}

@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest'
+import { runSliced, runSync, type Steps } from './steps.ts'
+
+function* sum(steps: number, onStep: () => void): Steps<number> {
+  let result = 0
+  for (let step = 0; step < steps; step++) {
+    onStep()
+    result += step
+    yield
+  }
+  return result
+}
+function busyWait(): void {
+  const end = performance.now() + 2
+  while (performance.now() < end);
+}
+
+test('yields to the event loop during long work and returns the same result as runSync', async () => {
+  let ticks = 0
+  const tick = (): void => {
+    ticks++
+    immediate = setImmediate(tick)
+  }
+  let immediate = setImmediate(tick)
+  expect(await runSliced(sum(20, busyWait))).toBe(190)
+  clearImmediate(immediate)
+  expect(ticks).toBeGreaterThanOrEqual(9)
+  expect(runSync(sum(20, () => undefined))).toBe(190)
+})
+
+test('finishes short work without yielding', async () => {
+  let hasYielded = false
+  const immediate = setImmediate(() => {
+    hasYielded = true
+  })
+  expect(await runSliced(sum(0, busyWait))).toBe(0)
+  expect(hasYielded).toBe(false)
+  clearImmediate(immediate)
+})

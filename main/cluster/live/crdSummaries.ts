@@ -1,0 +1,71 @@
+import type { OpenState } from '#shared/ipc/index.ts'
+import { fieldsOf, type KubeObject, listAt, type ObjectListState } from '#shared/kube/index.ts'
+import { factStores } from './factStore.ts'
+import { KindWatch, type KindWatchOptions } from './kindWatch.ts'
+import { type LiveViewOptions, liveView, type Sources } from './liveView.ts'
+
+const group = 'apiextensions.k8s.io'
+const kind = 'CustomResourceDefinition'
+const stores = factStores<KubeObject>('objects', ({ object }) => {
+  if (object === null) return null
+  const versions = listAt(object, 'spec', 'versions').map(version => ({ ...fieldsOf(version), schema: null }))
+  const annotations = {
+    ...object.metadata.annotations,
+    'kubectl.kubernetes.io/last-applied-configuration': '',
+  }
+  return {
+    apiVersion: `${group}/v1`,
+    kind,
+    metadata: { ...object.metadata, annotations },
+    spec: { ...fieldsOf(object.spec), versions },
+    status: object.status,
+  }
+})
+
+/** Watches all CRDs but drops their schemas, which can be a megabyte each. */
+export class CrdSummaryWatch extends KindWatch<KubeObject> {
+  constructor(options: KindWatchOptions) {
+    super(options, { group, kind, stores })
+  }
+
+  /** Wraps `sources` so that unfiltered CRD queries are served from this watch. */
+  apply(sources: Sources): Sources {
+    this.syncDiscovery()
+    return {
+      ...sources,
+      readKind: (...query) =>
+        query[1] === kind && !query[2]?.fieldSelector ? this.#getResult() : sources.readKind(...query),
+    }
+  }
+
+  #getResult(): ObjectListState {
+    const { state, since, error } = this.source()
+    if (state === 'loading' || state === 'notServed') return { state }
+    if (state === 'unreadable' && error !== null) return { state, error }
+    return {
+      state: 'known',
+      items: this.facts,
+      staleSince: state === 'stale' ? since : null,
+      ...(state === 'live' && error && { partial: error }),
+    }
+  }
+}
+
+/** Like `liveView`, but the unfiltered CRD list omits schemas. */
+export function liveViewWithCrdSummaries<Value>(
+  options: LiveViewOptions<Value> & Pick<KindWatchOptions, 'watches'>,
+): OpenState<unknown, Value> {
+  let crds: CrdSummaryWatch
+  return liveView({
+    ...options,
+    attach: onChange => {
+      crds = new CrdSummaryWatch({ ...options, onChange })
+      const detach = options.attach?.(onChange)
+      return () => {
+        crds.close()
+        detach?.()
+      }
+    },
+    compute: sources => options.compute(crds.apply(sources)),
+  })
+}

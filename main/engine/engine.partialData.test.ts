@@ -1,0 +1,184 @@
+/**
+ * Missing data may make a result unknown, but must never change a definite result. CI injects one random
+ * fault of each type; the soak run injects all. GATEHOUSE_SEED changes the selection, and GATEHOUSE_FAULTS
+ * selects faults by a pattern such as `forbid pods`.
+ */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { createProgram } from '#main/cli/program.ts'
+import { waitUntilReady } from '#main/cli/ready.ts'
+import { seededRandom } from '#main/offline/sample/activity.ts'
+import { type SampleServer, startSample } from '#main/offline/snapshot/start.ts'
+import { once } from '#shared/async/index.ts'
+import { contract } from '#shared/ipc/contract.ts'
+import { apiVersionOf, type KubeObject, textAt } from '#shared/kube/index.ts'
+import { commandProbes, exemptCommands } from '#test/support/lessData/commands.ts'
+import { type Fault, startProxy, writeSnapshot } from '#test/support/lessData/faults.ts'
+import { findContradictions, type ProbeResult } from '#test/support/lessData/probeResult.ts'
+import { changeManifest, exemptStreams, streamProbes } from '#test/support/lessData/streams.ts'
+import { isSoak } from '#test/support/soak.ts'
+import { warmCli } from '#test/support/warmCli.ts'
+import { createEngine, type Engine } from './engine.ts'
+
+const resources = `pods services endpointslices namespaces nodes secrets configmaps serviceaccounts events
+  deployments replicasets networkpolicies clusterroles clusterrolebindings rolebindings customresourcedefinitions
+  validatingwebhookconfigurations validatingadmissionpolicies validatingadmissionpolicybindings replicalimits
+  clusterpolicies constrainttemplates allowedregistry policyreports certificates`.split(/\s+/)
+const groups = `apps discovery.k8s.io networking.k8s.io rbac.authorization.k8s.io admissionregistration.k8s.io
+  metrics.k8s.io kyverno.io constraints.gatekeeper.sh wgpolicyk8s.io cert-manager.io policy.lanternfish.example`.split(
+  /\s+/,
+)
+
+const random = seededRandom(Number(process.env.GATEHOUSE_SEED ?? 1))
+const pattern = process.env.GATEHOUSE_FAULTS ?? (isSoak ? '' : null)
+const faults = (['forbid', 'outage', 'corrupt'] as const).flatMap(type => {
+  const all = (type === 'outage' ? groups : resources).map((target): Fault => ({ type, target }))
+  return pattern === null
+    ? (all[Math.floor(random() * all.length)] ?? [])
+    : all.filter(({ target }) => new RegExp(pattern).test(`${type} ${target}`))
+})
+
+const runCli = warmCli()
+const folder = mkdtempSync(join(tmpdir(), 'less-data-'))
+const objects = new Map<string, readonly KubeObject[]>()
+let sample: SampleServer
+
+/** Runs a new engine whose kubeconfig has the contexts `reference` and `faulty`. */
+async function withEngine<Result>(
+  fault: Fault | undefined,
+  run: (engine: Engine, home: string) => Promise<Result>,
+) {
+  const home = mkdtempSync(join(folder, 'home-'))
+  const proxies = Object.entries({
+    reference: await startProxy(sample.socketPath),
+    faulty: await startProxy(sample.socketPath, fault),
+  })
+  const clusters = proxies.map(([name, { url }]) => ({ name, cluster: { server: url } }))
+  const contexts = proxies.map(([name]) => ({ name, context: { cluster: name } }))
+  const kubeconfig = join(home, 'kubeconfig')
+  writeFileSync(kubeconfig, JSON.stringify({ apiVersion: 'v1', kind: 'Config', clusters, contexts }))
+  const engine = await createEngine({ host: 'serve', version: '0', env: { HOME: home }, kubeconfig })
+  try {
+    return await run(engine, home)
+  } finally {
+    await engine.close()
+    for (const [, proxy] of proxies) proxy.close()
+  }
+}
+
+async function open(engine: Engine, name: string) {
+  const api = await engine.contexts.open(
+    engine.kubeconfig.list.get().contexts.find(entry => entry.name === name)?.id ?? name,
+  )
+  await waitUntilReady(api)
+  return api
+}
+
+function runProbes(isSnapshot: boolean, fault?: Fault): Promise<readonly ProbeResult[]> {
+  return withEngine(fault, async (engine, home) => {
+    const [snapshot, manifest] = [join(home, 'snapshot'), join(home, 'change.yaml')]
+    writeFileSync(manifest, changeManifest)
+    if (isSnapshot) writeSnapshot(snapshot, objects, fault)
+    const { context } = await open(
+      engine,
+      isSnapshot ? await engine.snapshots.add([snapshot], { persist: false }) : 'faulty',
+    )
+    const reference = (await open(engine, 'reference')).context
+    const subject = objects.get('events')?.at(-1)?.involvedObject
+    const eventSubject = { namespace: textAt(subject, 'namespace'), uid: textAt(subject, 'uid') }
+    const source = isSnapshot
+      ? ['--snapshot', snapshot]
+      : ['--kubeconfig', join(home, 'kubeconfig'), '--context', 'faulty']
+    const runCommands = async () => {
+      const results: ProbeResult[] = []
+      for (const { command, input = '', read } of commandProbes)
+        results.push(read(await runCli([...command.split(' '), ...source], { home: folder, input })))
+      return results
+    }
+    const target = { engine, context, reference, manifest, eventSubject }
+    // An open audit would add its findings to the violations.
+    const nonAuditResults = streamProbes.map(({ name, run }) =>
+      name === 'admission.audit' ? null : run(target),
+    )
+    const streams = streamProbes.map(
+      ({ run }, index) => nonAuditResults[index] ?? Promise.all(nonAuditResults).then(() => run(target)),
+    )
+    return (await Promise.all([...streams, runCommands()])).flat()
+  })
+}
+
+const names = [
+  ...streamProbes.map(({ name }) => name),
+  ...commandProbes.map(({ command }) => command.split(' ')[0]),
+]
+const [fullCluster, fullSnapshot] = [once(() => runProbes(false)), once(() => runProbes(true))]
+
+beforeAll(async () => {
+  sample = await startSample({ isStatic: true })
+  const proxy = await startProxy(sample.socketPath)
+  const crd = `${proxy.url}/apis/apiextensions.k8s.io/v1/customresourcedefinitions/kustomizations.kustomize.toolkit.fluxcd.io`
+  const webhook = {
+    conversionReviewVersions: ['v1'],
+    clientConfig: { service: { namespace: 'cert-manager', name: 'cert-manager-webhook' } },
+  }
+  const body = JSON.stringify({ spec: { conversion: { strategy: 'Webhook', webhook } } })
+  const response = await fetch(crd, {
+    method: 'PATCH',
+    headers: { 'content-type': 'application/merge-patch+json' },
+    body,
+  })
+  expect(response.ok, await response.text()).toBe(true)
+  proxy.close()
+  await withEngine(undefined, async engine => {
+    const api = await open(engine, 'reference')
+    for (const info of api.discovery.get().resources) {
+      if (!info.preferred || !info.verbs.includes('watch') || objects.has(info.resource)) continue
+      const { items } = await api.list(info, {})
+      if (items.length > 0)
+        objects.set(
+          info.resource,
+          items.map(item => ({ ...item, apiVersion: apiVersionOf(info), kind: info.kind })),
+        )
+    }
+  })
+})
+afterAll(async () => {
+  await sample.stop()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+it('covers or exempts every stream and command', () => {
+  const streams = Object.entries(contract).flatMap(([name, { type }]) => (type === 'stream' ? name : []))
+  const commands = createProgram().commands.map(command => command.name())
+  const covered = [...new Set(names), ...Object.values(exemptStreams).flat(), ...Object.keys(exemptCommands)]
+  expect(covered.sort()).toEqual([...streams, ...commands].sort())
+})
+
+it('returns a definite result for every probe when no fault is injected', async () => {
+  const results = await fullCluster()
+  const isDefinite = ([key, verdict]: [string, unknown]) =>
+    key !== '0' && verdict != null && verdict !== 'unknown'
+  expect(names.filter((_, index) => !Object.entries(results[index]?.facts ?? {}).some(isDefinite))).toEqual(
+    [],
+  )
+  expect(resources.filter(resource => !objects.has(resource))).toEqual([])
+}, 180_000)
+
+it.each(faults)(
+  'does not contradict the full-data results: $type $target',
+  async fault => {
+    const isSnapshot = fault.type === 'corrupt'
+    const full = await (isSnapshot ? fullSnapshot() : fullCluster())
+    const reduced = await runProbes(isSnapshot, fault)
+    const mismatches = reduced.flatMap((result, index) =>
+      findContradictions(full[index] as ProbeResult, result)
+        .slice(0, 2)
+        .map(text => `${names[index]}: ${text}`),
+    )
+    expect(mismatches).toEqual([])
+    expect(reduced).not.toEqual(full)
+  },
+  180_000,
+)

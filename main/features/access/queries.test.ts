@@ -1,0 +1,211 @@
+import { describe, expect, it } from 'vitest'
+import type { AccessQuery, AccessReview } from '#shared/ipc/index.ts'
+import type { KubeObject, ResourceInfo, SourceNote } from '#shared/kube/index.ts'
+import { missingFrom } from '#shared/rbac/changes.ts'
+import { AccessModel } from '#shared/rbac/model.ts'
+import { expandPermissions, minimalGrant, scopedRules } from '#shared/rbac/permissions.ts'
+import { accessRequest, identityOfSubject, requestText, userSubject } from '#shared/rbac/subjects.ts'
+import { type AccessQueryInput, buildRequests } from './queryInput.ts'
+import { listPermissions } from './subject.ts'
+import { whoCan } from './whoCan.ts'
+
+const grant = (user: string, verb: string, resource: string, namespace = 'shop') =>
+  minimalGrant(userSubject(user), accessRequest(verb, resource, namespace))
+const unreadable: readonly SourceNote[] = [{ kind: 'RoleBinding', state: 'unreadable' }]
+const resources = [
+  { group: '', resource: 'secrets', namespaced: true },
+  { group: '', resource: 'namespaces', namespaced: false },
+  { group: '', resource: 'nodes', namespaced: false },
+  { group: 'rbac.authorization.k8s.io', resource: 'clusterroles', namespaced: false },
+] as ResourceInfo[]
+
+interface Setup {
+  readonly hasWebhook?: boolean
+  readonly query?: Partial<AccessQuery>
+  readonly notes?: readonly SourceNote[]
+  /** Review results by user name. The other reviews agree with RBAC. */
+  readonly states?: Readonly<Record<string, AccessReview['state']>>
+}
+
+function createInput(
+  objects: readonly KubeObject[],
+  { notes = [], states = {}, ...setup }: Setup,
+): AccessQueryInput {
+  const query: AccessQuery = {
+    ...{ type: 'whoCan', verb: 'get', resource: 'secrets', name: '', namespace: 'shop', subject: '' },
+    ...setup.query,
+  }
+  const access: AccessQueryInput['reviews']['access'] = ({ subject }, isOwn) => {
+    const state = states[subject.username] ?? (isOwn ? 'denied' : 'allowed')
+    if (state !== 'allowed' && state !== 'denied') return { state, reason: 'timeout' }
+    return { state: 'done', value: { decision: state === 'allowed' ? 'allow' : 'noOpinion', reason: '' } }
+  }
+  return {
+    query,
+    ...buildRequests(query, resources),
+    rbac: { notes, objects, gaps: [], model: new AccessModel(objects) },
+    reviews: {
+      access,
+      ownRules: () => ({ state: 'done', value: { rules: [], isComplete: !setup.hasWebhook } }),
+    },
+    self: identityOfSubject(userSubject('me')),
+  }
+}
+
+describe('access reviews', () => {
+  const objects = ['a', 'b', 'c', 'd'].flatMap(user => grant(user, 'get', 'secrets'))
+  const queryWhoCan = (setup: Setup) => whoCan(createInput(objects, setup))
+
+  it('reports nothing if they agree with RBAC', () => {
+    expect(queryWhoCan({})).toMatchObject({ disagreements: [], warnings: [], isReviewing: false })
+  })
+
+  it('is incomplete if the cluster has a webhook authorizer', () => {
+    expect(queryWhoCan({ hasWebhook: true }).disagreements).toEqual([
+      expect.stringContaining('webhook authorizer'),
+    ])
+    const input = createInput(objects, { hasWebhook: true, query: { subject: 'User:iam-admin' } })
+    expect(listPermissions(input, 'shop')).toMatchObject({ isComplete: false })
+  })
+
+  it('names the subjects that the API server denies', () => {
+    expect(queryWhoCan({ states: { b: 'denied' } }).disagreements).toEqual([
+      'Another authorizer disagrees with RBAC: the API server denies User b.',
+    ])
+    expect(
+      queryWhoCan({ states: { a: 'denied', b: 'denied', c: 'denied', d: 'denied' } }).disagreements,
+    ).toEqual([expect.stringContaining('denies User a, User b, User c and others.')])
+  })
+
+  it('reports that the API server allows the current user although RBAC does not', () => {
+    expect(queryWhoCan({ states: { me: 'allowed' } }).disagreements).toEqual([
+      expect.stringContaining('also allows you (me), through another authorizer.'),
+    ])
+    expect(queryWhoCan({ states: { me: 'allowed' }, notes: unreadable }).disagreements).toEqual([
+      expect.stringContaining('through a binding that you cannot read or another authorizer.'),
+    ])
+  })
+
+  it('does not count a failed or pending review as a disagreement', () => {
+    expect(queryWhoCan({ states: { a: 'failed', b: 'pending' } })).toMatchObject({
+      disagreements: [],
+      warnings: ['Could not confirm the subjects with access reviews: timeout'],
+      isReviewing: true,
+    })
+  })
+})
+
+describe('query scope', () => {
+  const clusterRoles = 'clusterroles.rbac.authorization.k8s.io'
+  const objects = [
+    ...['namespaces', 'namespaces/status', 'nodes', 'users'].flatMap(resource =>
+      grant('local', '*', resource),
+    ),
+    ...grant('other', '*', 'namespaces', 'ci'),
+    ...grant('global', '*', '*.*', ''),
+    ...grant('binder', 'bind', clusterRoles),
+    ...grant('reader', 'get', clusterRoles),
+  ]
+  const queryWhoCan = (verb: string, resource: string, namespace: string, name = '') =>
+    whoCan(createInput(objects, { query: { verb, resource, namespace, name } }))
+
+  it.each([
+    ['delete', 'namespaces', '', '', 'global local other'],
+    ['delete', 'namespaces', 'shop', '', 'global local'],
+    ['delete', 'namespaces', '*', '', 'global'],
+    ['delete', 'namespaces', 'shop', 'ci', 'global other'],
+    ['update', 'namespaces/status', '', '', 'global local'],
+    ['list,create,watch', 'namespaces', '', '', 'global'],
+    ['list', 'namespaces', 'shop', 'shop', 'global'],
+    ['list,get', 'namespaces', '*', 'shop', 'global local'],
+    ['bind,get', clusterRoles, 'shop', '', 'binder global'],
+    ['get,bind', clusterRoles, 'shop', '', 'binder global'],
+    ['get,bind', clusterRoles, '', '', 'binder global'],
+    ['*', 'nodes', 'shop', '', 'global'],
+    ['impersonate', 'users', '', '', 'global'],
+  ])('%s %s in "%s" named "%s"', (verb, resource, namespace, name, expected) => {
+    const users = queryWhoCan(verb, resource, namespace, name).subjects.filter(({ kind }) => kind === 'User')
+    expect(users.map(item => item.name).toSorted()).toEqual(expected.split(' '))
+  })
+
+  it('explains which RoleBindings count', () => {
+    expect(queryWhoCan('get', 'secrets', '').notes).toEqual([])
+    expect(queryWhoCan('delete', 'namespaces', '*').notes).toEqual([
+      expect.stringContaining('are not included'),
+    ])
+    expect(queryWhoCan('get,bind', clusterRoles, 'shop')).toMatchObject({
+      request: { namespace: 'shop' },
+      notes: [`Only ClusterRoleBindings can allow get on ${clusterRoles}.`],
+    })
+  })
+
+  it('flags a mistyped verb or resource', () => {
+    expect(queryWhoCan('gte', 'secret', '')).toMatchObject({
+      isUnknownResource: true,
+      warnings: ['"gte" is not a standard verb. It is used as typed.'],
+    })
+    expect(queryWhoCan('impersonate', 'users', '')).toMatchObject({ isUnknownResource: false, warnings: [] })
+  })
+})
+
+it('counts the other subjects that can read a Secret with list or watch', () => {
+  const objects = [
+    ...grant('ada', 'get', 'secrets'),
+    ...grant('ada', 'list', 'secrets'),
+    ...grant('bob', 'watch', 'secrets'),
+    ...grant('cy', 'list', 'secrets', 'other'),
+  ]
+  const notesOf = (verb: string) => whoCan(createInput(objects, { query: { verb, name: 'db' } })).notes
+  expect(notesOf('get')).toEqual([
+    expect.stringMatching(/^1 other subject can read Secrets with list or watch/),
+  ])
+  for (const verb of ['get,list,watch', 'get,watch', 'delete']) expect(notesOf(verb)).toEqual([])
+})
+
+describe('comparing permissions', () => {
+  const objects = [
+    ...grant('ada', 'get', 'pods'),
+    ...grant('ada', 'delete', 'secrets'),
+    ...grant('bob', '*', 'pods', ''),
+  ]
+  function getPermissions(subject: string, rbacObjects = objects, notes: readonly SourceNote[] = []) {
+    const result = listPermissions(
+      createInput(rbacObjects, { notes, query: { type: 'permissions', subject } }),
+      'shop',
+    )
+    if (result === null || typeof result === 'string') throw new Error(`No answer: ${result}`)
+    return result
+  }
+
+  it('finds what only one subject can do, allowing for wildcards and cluster-wide rules', () => {
+    const [ada, bob] = [identityOfSubject(userSubject('ada')), identityOfSubject(userSubject('bob'))]
+    const model = new AccessModel(objects)
+    const difference = (subject: typeof ada, other: typeof ada) =>
+      expandPermissions(scopedRules(missingFrom(model)(other, model.bindingsOf(subject))))
+    expect(difference(ada, bob).map(requestText)).toEqual(['delete secrets in namespace shop'])
+    expect(difference(bob, ada).map(requestText)).toEqual(['* pods'])
+    expect(difference(ada, ada)).toEqual([])
+  })
+
+  it('notes when a subject has no bindings', () => {
+    expect(getPermissions('hop1').note).toBe(
+      'No binding names User hop1. Any permissions come from its groups.',
+    )
+    expect(getPermissions('hop1', objects, unreadable).note).toBe('No readable binding names User hop1.')
+    for (const subject of ['ada', 'User:ada', '', 'Group:system:masters'])
+      expect(getPermissions(subject).note).toBe('')
+  })
+
+  it('marks a subject as incomplete if bindings are unreadable', () => {
+    expect(getPermissions('ada').isComplete).toBe(true)
+    expect(getPermissions('ada', objects, unreadable).isComplete).toBe(false)
+  })
+
+  it('omits a rule with too many permissions to show', () => {
+    const many = Array.from({ length: 1000 }, (_, index) => `x${index}`)
+    const rules = [{ apiGroups: many, resources: many, verbs: many }]
+    const huge = grant('ada', 'get', 'nodes').map(item => (item.kind === 'Role' ? { ...item, rules } : item))
+    const result = getPermissions('ada', [...huge, ...objects])
+    expect([result.rules.length, result.isComplete]).toEqual([2, false])
+  })
+})

@@ -1,0 +1,194 @@
+import { afterEach, expect, it } from 'vitest'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { ObjectWatch } from '#main/cluster/watch/index.ts'
+import { type Clock, Observable, systemClock } from '#shared/async/index.ts'
+import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import { reportBudget } from '#test/support/budget.ts'
+import { AuditSession } from './auditSession.ts'
+
+const group = 'admissionregistration.k8s.io'
+const kinds = ['Validating', 'Mutating'].flatMap(prefix =>
+  ['AdmissionPolicy', 'AdmissionPolicyBinding'].map(kind => `${prefix}${kind}`),
+)
+
+function info(kind: string, overrides: Partial<ResourceInfo>): ResourceInfo {
+  return {
+    group,
+    version: 'v1',
+    resource: `${kind.toLowerCase()}s`.replace(/ys$/, 'ies'),
+    kind,
+    singular: '',
+    shortNames: [],
+    categories: [],
+    namespaced: false,
+    verbs: ['list', 'watch'],
+    preferred: true,
+    subresources: [],
+    ...overrides,
+  }
+}
+
+const served = [
+  ...kinds.map(kind => info(kind, {})),
+  info('ConfigMap', { group: '', namespaced: true }),
+  info('Namespace', { group: '' }),
+]
+
+const policy: KubeObject = {
+  apiVersion: `${group}/v1`,
+  kind: 'ValidatingAdmissionPolicy',
+  metadata: { name: 'p' },
+  spec: {
+    matchConstraints: {
+      resourceRules: [
+        { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] },
+      ],
+    },
+    validations: [{ expression: 'object.metadata.name != "x"', message: 'no' }],
+  },
+}
+const binding: KubeObject = {
+  apiVersion: `${group}/v1`,
+  kind: 'ValidatingAdmissionPolicyBinding',
+  metadata: { name: 'p' },
+  spec: { policyName: 'p', validationActions: ['Deny'] },
+}
+const configMap: KubeObject = {
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: 'x', namespace: 'a' },
+}
+const namespace: KubeObject = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a' } }
+
+/** Runs 100 times faster than real time. */
+const fastClock: Clock = {
+  ...systemClock,
+  elapsed: () => performance.now() * 100,
+  after: (milliseconds, run) => systemClock.after(milliseconds / 100, run),
+}
+
+const sessions: AuditSession[] = []
+afterEach(() => {
+  for (const item of sessions.splice(0)) item.close()
+})
+
+interface RunOptions {
+  /** Kinds whose watches never sync. */
+  readonly stalledKinds?: readonly string[]
+  readonly clock?: Clock
+  readonly onChange?: (session: AuditSession) => void
+}
+
+/** Runs an audit against a fake cluster with these objects. */
+async function runAudit(objects: readonly KubeObject[], overrides: RunOptions = {}): Promise<AuditSession> {
+  const { stalledKinds = [], clock = fastClock, onChange = () => undefined } = overrides
+  const listObjects = (resource: string): readonly KubeObject[] => {
+    const kind = served.find(item => item.resource === resource)?.kind
+    return objects.filter(item => item.kind === kind)
+  }
+  const api = {
+    context: 'c',
+    discovery: new Observable({ resources: served, failures: [], readAt: 1 }),
+    find: () => null,
+    findKind: (_: string, kind: string) => served.find(item => item.kind === kind) ?? null,
+    schema: async () => ({ root: null, schemas: {} }),
+    list: async (resourceInfo: ResourceInfo) => ({
+      items: listObjects(resourceInfo.resource),
+      continue: '',
+      remaining: 0,
+    }),
+    session: { state: new Observable({ serverVersion: 'v1.36.3' }) },
+  } as unknown as ApiClient
+  const watches = {
+    objects: (_: unknown, { resource }: { readonly resource: { readonly resource: string } }) => {
+      const isStalled = stalledKinds.includes(
+        served.find(item => item.resource === resource.resource)?.kind ?? '',
+      )
+      return {
+        phase: { get: () => ({ phase: isStalled ? 'loading' : 'live' }) },
+        objects: new Map(listObjects(resource.resource).map(item => [item.metadata.name, item])),
+        isSynced: !isStalled,
+        subscribe: () => () => undefined,
+        release: () => undefined,
+      } as unknown as ObjectWatch
+    },
+  }
+  const opa = { evaluate: async () => new Map() }
+  const sourcesFor = <Sources>(_context: string, sources: Sources) => sources
+  const setup = { api, watches, clock, opa, isSnapshot: false, sourcesFor, onChange: () => onChange(session) }
+  const session: AuditSession = new AuditSession(setup, { context: 'c' })
+  sessions.push(session)
+  await session.ended
+  return session
+}
+
+const signal = new AbortController().signal
+
+it('reports policy lists that time out as gaps, in the view and in exports', async () => {
+  const session = await runAudit([policy, binding, configMap, namespace], { stalledKinds: kinds })
+  const { state, gaps } = session.view()
+  const texts = kinds.map(kind => `Timed out loading ${kind}.`)
+  expect([state, gaps.map(({ message }) => message).sort()]).toEqual(['done', texts.sort()])
+  const { text } = await session.exportFile('json', signal)
+  expect(JSON.parse(text)).toMatchObject({
+    findings: [],
+    gaps: expect.arrayContaining(texts),
+    assumptions: [expect.stringContaining('system:masters')],
+  })
+}, 120_000)
+
+it('exports the findings in every format while the audit is open', async () => {
+  const session = await runAudit([policy, binding, configMap, namespace])
+  expect(session.view()).toMatchObject({ state: 'done', gaps: [], totals: { findings: 1, omitted: 0 } })
+  for (const format of ['csv', 'json', 'sarif'] as const)
+    expect((await session.exportFile(format, signal)).text).toContain('ValidatingAdmissionPolicy')
+}, 120_000)
+
+const configMaps = (count: number): readonly KubeObject[] =>
+  Array.from({ length: count }, (_, index) => ({
+    ...configMap,
+    metadata: { name: 'x', namespace: 'a', uid: `${index}` },
+  }))
+
+/** Takes a few milliseconds per object. */
+const slowPolicy: KubeObject = {
+  ...policy,
+  spec: {
+    ...(policy.spec as object),
+    validations: [
+      { expression: 'object.metadata.name != "x"', message: 'no' },
+      { expression: `${'[1,2,3,4,5,6,7,8].all(a,'.repeat(4)}true${')'.repeat(4)}` },
+    ],
+  },
+}
+
+it.each([
+  ['after the current batch', systemClock],
+  ['during a batch', fastClock],
+])(
+  'cancels promptly %s, keeps its findings and marks exports as incomplete',
+  async (_name, clock) => {
+    let canceledAt = 0
+    const session = await runAudit([slowPolicy, binding, namespace, ...configMaps(20_000)], {
+      clock,
+      onChange: item => {
+        if (canceledAt > 0 || item.view().done === 0) return
+        canceledAt = performance.now()
+        item.cancel()
+      },
+    })
+    const durationMs = performance.now() - canceledAt
+    const { state, done, total, totals } = session.view()
+    expect([state, total, totals.findings]).toEqual(['cancelled', 20_000, done])
+    expect(done).toBeGreaterThan(0)
+    expect(done).toBeLessThan(10_000)
+    reportBudget('audit.cancel', durationMs, 'ms', 8000)
+    for (const format of ['csv', 'json', 'sarif'] as const) {
+      const { text } = await session.exportFile(format, signal)
+      expect(text).toContain(`it stopped after ${done.toLocaleString('en-US')} of 20,000 objects.`)
+      expect(text.split('ValidatingAdmissionPolicy').length).toBeGreaterThan(done)
+    }
+    expect((await session.exportFile('sarif', signal)).text).toContain('"executionSuccessful": false')
+  },
+  120_000,
+)

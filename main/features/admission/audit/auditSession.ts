@@ -1,0 +1,512 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { Watches } from '#main/cluster/watch/index.ts'
+import type { Opa } from '#main/platform/opa/opa.ts'
+import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
+import type { Clock } from '#shared/async/index.ts'
+import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import type { AuditFile, AuditRequest, AuditView } from '#shared/ipc/index.ts'
+import { type KubeObject, minorOf, type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
+import { compact } from '#shared/policy/audit/reported.ts'
+import { AuditTally } from '#shared/policy/audit/tally.ts'
+import type { AuditCaveats, AuditFinding, EngineAudit, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type { OwnerIndex } from '../owners.ts'
+import type { SnapshotChecks } from '../snapshotChecks.ts'
+import { AdmissionWorker } from '../trace/admissionWorker.ts'
+import { dependencyKey, newStateKey } from '../trace/keys.ts'
+import { maskTexts } from '../trace/mask.ts'
+import type { AuditJob } from '../trace/messages.ts'
+import { ClusterStateLoader } from '../trace/stateLoader.ts'
+import { assumedAdmin, assumedVersion } from '../trace/user.ts'
+import { createMissingBindings, toDraft } from './draft.ts'
+import type { AuditProgress, ObjectId, Review } from './messages.ts'
+import { withRego } from './rego.ts'
+import { findMissingNamespaces, throwIfNamespacesMissing, validateSelection } from './validateRequest.ts'
+import {
+  formatIncompleteMessage,
+  getLoadError,
+  ignoreAppError,
+  loadTimeoutMs,
+  noResultsError,
+  waitForAbort,
+  waitForDiscovery,
+} from './waiting.ts'
+
+export interface AuditSessionOptions {
+  readonly api: ApiClient
+  readonly watches: Pick<Watches, 'objects'>
+  readonly clock: Clock
+  readonly opa: Pick<Opa, 'evaluate'>
+  readonly isSnapshot: boolean
+  readonly sourcesFor: SnapshotChecks['sourcesFor']
+  readonly onChange: () => void
+  readonly review?: Review
+  readonly owners?: OwnerIndex
+}
+
+/** Objects per list page, and the largest batch sent to the worker. */
+const pageSize = 250
+const jobTimeoutMs = 30_000
+/** How long the current batch may continue after cancellation before it is discarded. */
+const cancelGraceMs = 400
+/** Target batch duration. The batch size halves above `max` and doubles below `min`. */
+const batchDurationMs = { min: 100, max: 300 }
+const countConcurrency = 4
+
+const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
+const bindingKinds = ['ValidatingAdmissionPolicyBinding', 'MutatingAdmissionPolicyBinding']
+
+type Page = Awaited<ReturnType<ApiClient['list']>>
+
+let lastAuditId = 0
+
+/** Runs one audit and keeps its results until `close` is called. */
+export class AuditSession {
+  readonly run = `audit-${++lastAuditId}`
+  readonly #stateKey: string
+  readonly #options: AuditSessionOptions
+  readonly #request: AuditRequest
+  /** The worker stores the findings, so it must not exit when idle. */
+  readonly #worker = new AdmissionWorker({ idleMs: null })
+  /** Aborts cluster reads. */
+  readonly #readAbort = new AbortController()
+  /** Aborts the current batch. Earlier findings remain in the worker. */
+  readonly #jobAbort = new AbortController()
+  /** Generation of the worker that has the findings. They are lost if the worker restarts. */
+  #resultsGeneration: number | null = null
+  #batchSize = pageSize
+  readonly #startElapsedMs: number
+  readonly #startedAt: number
+  readonly #loader: ClusterStateLoader
+  readonly #gaps: AppErrorBody[] = []
+  readonly #engineGaps: string[] = []
+  readonly #findings: AuditFinding[] = []
+  #pendingFetch: Promise<readonly AuditFinding[]> = Promise.resolve([])
+  #isClosed = false
+  readonly #assumptions: string[] = [
+    'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE are evaluated with an UPDATE request that changes nothing.',
+  ]
+  #changed = Promise.withResolvers<void>()
+  #state: AuditView['state'] = 'reading'
+  #problem: Pick<AuditView, 'error' | 'line' | 'column'> = {}
+  #unexpectedError: unknown = null
+  #progress: AuditProgress | null = null
+  #done = 0
+  #total = 0
+  #durationMs: number | null = null
+  #draft: readonly KubeObject[] | null = null
+  readonly ended: Promise<void>
+
+  constructor(options: AuditSessionOptions, request: AuditRequest) {
+    this.#options = options
+    this.#stateKey = newStateKey(options.api.context)
+    this.#request = request
+    const { api, watches, clock, isSnapshot } = options
+    this.#startElapsedMs = clock.elapsed()
+    this.#startedAt = clock.now()
+    this.#loader = new ClusterStateLoader({
+      api,
+      watches,
+      now: () => clock.now(),
+      wrapSources: sources => options.sourcesFor(api.context, sources),
+      isSnapshot,
+      self: null,
+      onChange: () => this.#handleChange(),
+    })
+    this.ended = this.#execute()
+  }
+
+  get hasDraft(): boolean {
+    return this.#request.draft !== undefined
+  }
+
+  view(): AuditView {
+    if (this.#unexpectedError !== null) throw this.#unexpectedError
+    const { clock } = this.#options
+    const {
+      totals = new AuditTally().totals,
+      groups = [],
+      otherGroups = 0,
+      policies = 0,
+    } = this.#progress ?? {}
+    const engines = this.#engines()
+    return {
+      run: this.run,
+      state: this.#state,
+      ...this.#problem,
+      done: this.#done,
+      total: Math.max(this.#total, this.#done),
+      durationMs: this.#durationMs ?? clock.elapsed() - this.#startElapsedMs,
+      policies,
+      totals,
+      ...(engines === undefined ? {} : { engines }),
+      groups: maskTexts(groups, this.#loader.loadedSecrets()),
+      otherGroups,
+      gaps: this.#gaps,
+      assumptions: this.#assumptions,
+    }
+  }
+
+  /** The result of a review so far. */
+  impact(): Pick<AuditProgress, 'impact' | 'skipsSecrets' | 'resources'> {
+    const { impact = [], skipsSecrets = false, resources = [] } = this.#progress ?? {}
+    const written = this.#options.review?.changes.flatMap(({ after }) => after ?? []) ?? []
+    return {
+      impact: maskTexts(impact, [...this.#loader.loadedSecrets(), ...written]),
+      skipsSecrets,
+      resources,
+    }
+  }
+
+  /** Stops the audit and keeps the findings so far. */
+  cancel(): void {
+    this.#readAbort.abort()
+    this.#options.clock.after(cancelGraceMs, () => {
+      if (this.#state === 'reading' || this.#state === 'running') this.#jobAbort.abort()
+    })
+  }
+
+  /**
+   * @param engines replaces the audit's own engine results, for example to add reported ones
+   * @throws AppError if no results are available
+   */
+  async exportFile(
+    format: 'csv' | 'json' | 'sarif',
+    signal: AbortSignal,
+    engines?: Pick<AuditCaveats, 'engines' | 'countsEngines'>,
+  ): Promise<AuditFile> {
+    const ownEngines = this.#engines()
+    const findings =
+      ownEngines === undefined ? [] : (await this.findings()).filter(({ engine }) => engine !== undefined)
+    const added = engines ?? (ownEngines && { engines: { ...ownEngines, findings }, countsEngines: true })
+    const job = { type: 'exportAudit', format, remarks: { ...this.remarks(), ...added } } as const
+    const file = await this.#worker.run(
+      { job, ...this.#resultJobInput() },
+      { signal, timeoutMs: jobTimeoutMs },
+    )
+    return { ...file, text: maskTexts(file.text, this.#loader.loadedSecrets()) }
+  }
+
+  /** The native and engine findings so far. They stay in the worker until this is called. @throws AppError */
+  findings(): Promise<readonly AuditFinding[]> {
+    const fetchRest = async (): Promise<readonly AuditFinding[]> => {
+      while (this.#progress !== null) {
+        const job = { type: 'auditFindings', start: this.#findings.length } as const
+        const page = await this.#worker.run({ job, ...this.#resultJobInput() }, { timeoutMs: jobTimeoutMs })
+        if (page.length === 0) break
+        const time = this.#startedAt
+        this.#findings.push(
+          ...maskTexts(page, this.#loader.loadedSecrets()).map(item => compact({ ...item, time })),
+        )
+      }
+      return this.#findings.slice()
+    }
+    this.#pendingFetch = this.#pendingFetch.then(fetchRest, fetchRest)
+    return this.#pendingFetch
+  }
+
+  /** The engine rules that match one object but have no result for it. @throws AppError */
+  async notEvaluatedFor(object: ObjectId): Promise<readonly NotEvaluated[]> {
+    if (!this.#progress?.engines?.notEvaluated.length) return []
+    const job = { type: 'auditNotEvaluated', object } as const
+    const rules = await this.#worker.run({ job, ...this.#resultJobInput() }, { timeoutMs: jobTimeoutMs })
+    return maskTexts(rules, this.#loader.loadedSecrets())
+  }
+
+  /** The input of a job that reads the results. */
+  #resultJobInput(): {
+    readonly stateKey: string
+    readonly getUpdates: (generation: number) => readonly never[]
+  } {
+    if (this.#progress === null || this.#isClosed) throw noResultsError()
+    const getUpdates = (generation: number): readonly never[] => {
+      if (generation !== this.#resultsGeneration) throw noResultsError()
+      return []
+    }
+    return { stateKey: this.#stateKey, getUpdates }
+  }
+
+  #engines(): EngineAudit | undefined {
+    const engines = this.#progress?.engines
+    if (engines == null) return undefined
+    const notEvaluated = maskTexts(engines.notEvaluated, this.#loader.loadedSecrets())
+    return { ...engines, notEvaluated, gaps: [...new Set([...engines.gaps, ...this.#engineGaps])] }
+  }
+
+  remarks(): AuditCaveats {
+    const gaps = this.#gaps.map(({ message }) => message)
+    return {
+      gaps: this.#state === 'done' ? gaps : [...gaps, formatIncompleteMessage(this.#done, this.#total)],
+      assumptions: this.#assumptions,
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#readAbort.abort()
+    this.#jobAbort.abort()
+    this.#loader.close()
+    this.#worker.close()
+  }
+
+  async #execute(): Promise<void> {
+    try {
+      await this.#begin()
+      await this.#countAll()
+      this.#publish('running')
+      for (const info of this.#progress?.resources ?? []) await this.#readAll(info)
+      this.#finish('done')
+    } catch (error) {
+      if (this.#readAbort.signal.aborted || isCancelled(error)) this.#finish('cancelled')
+      else if (isAppError(error)) {
+        this.#problem = { ...this.#problem, error: error.body }
+        this.#finish(this.#state === 'invalid' ? 'invalid' : 'failed')
+      } else {
+        this.#unexpectedError = error
+        this.#finish('failed')
+      }
+    }
+  }
+
+  #finish(state: AuditView['state']): void {
+    const { staleSince } = this.#loader
+    if (staleSince !== null)
+      this.#addGap({
+        kind: 'unreachable',
+        message: formatStaleWarning(new Map([['policy inputs', staleSince]])),
+      })
+    this.#durationMs = this.#options.clock.elapsed() - this.#startElapsedMs
+    this.#publish(state)
+  }
+
+  #publish(state: AuditView['state']): void {
+    this.#state = state
+    this.#options.onChange()
+  }
+
+  #handleChange(): void {
+    this.#loader.refresh()
+    this.#changed.resolve()
+    this.#changed = Promise.withResolvers<void>()
+  }
+
+  async #begin(): Promise<void> {
+    await this.#readDraft()
+    await waitForDiscovery(this.#options.api, this.#options.clock, this.#readAbort.signal)
+    await this.#beginRun()
+    if (this.#options.review === undefined) await this.#validateRequest()
+    if (this.#draft === null) return
+    const lists = bindingKinds.map(kind => this.#loader.getObjects(admissionKindQuery(kind)))
+    const bindings = lists.flatMap(item => (item.state === 'known' ? item.items : []))
+    const added = createMissingBindings(this.#draft, bindings)
+    if (added.length === 0) return
+    this.#draft = [...this.#draft, ...added]
+    for (const binding of added)
+      this.#assumptions.push(
+        `Policy ${textAt(binding, 'spec', 'policyName')} has no binding, so the audit assumes a binding with no restrictions.`,
+      )
+    await this.#beginRun()
+  }
+
+  /** Marks the audit invalid and throws if a policy or namespace is missing, or the draft is unusable. */
+  async #validateRequest(): Promise<void> {
+    const { policies = null, namespaces } = this.#request
+    const lists = policyKinds.map(kind => this.#loader.getObjects(admissionKindQuery(kind)))
+    const error = validateSelection({
+      policies,
+      draft: this.#draft,
+      policyLists: lists,
+      engineNames: this.#progress?.engineNames ?? [],
+    })
+    const missing = await findMissingNamespaces(this.#options.api, namespaces ?? [], this.#readAbort.signal)
+    if (error === null && missing.length === 0) return
+    this.#state = 'invalid'
+    if (error !== null) throw new AppError(error)
+    throwIfNamespacesMissing(missing)
+  }
+
+  /** @throws AppError if the draft is malformed, after recording the error position */
+  async #readDraft(): Promise<void> {
+    const { draft } = this.#request
+    if (draft === undefined) return
+    const job = { type: 'parse', text: draft } as const
+    const manifest = await this.#worker.run(
+      { job, stateKey: this.#stateKey },
+      { signal: this.#jobAbort.signal },
+    )
+    const parsed = toDraft(manifest)
+    if (parsed.type === 'draft') {
+      this.#draft = parsed.objects
+      return
+    }
+    const { error, ...position } = parsed.problem
+    this.#state = 'invalid'
+    this.#problem = position
+    throw new AppError(error)
+  }
+
+  async #beginRun(): Promise<void> {
+    const { api, clock, review } = this.#options
+    const { policies = null } = this.#request
+    const options = {
+      minor: minorOf(api.session.state.get().serverVersion),
+      now: clock.now(),
+      user: assumedAdmin,
+      policies,
+      draft: this.#draft,
+      ...(review === undefined ? {} : { review }),
+    }
+    const version = assumedVersion(api.session.state.get().serverVersion)
+    if (version !== null && !this.#assumptions.includes(version)) this.#assumptions.push(version)
+    await this.#runUntilSettled(() => this.#compute({ type: 'beginAudit', setup: options }))
+    for (const kind of [...policyKinds, ...bindingKinds]) {
+      const gap = getLoadError(kind, this.#loader.getObjects(admissionKindQuery(kind)))
+      if (gap !== null) this.#addGap(gap)
+    }
+    // Metrics APIs store no objects.
+    for (const { groupVersion, error } of api.discovery.get().failures)
+      if (review === undefined && !groupVersion.includes('metrics.')) this.#addGap(error)
+  }
+
+  /** Repeats `step` until all its dependencies have loaded or are known to be unavailable. */
+  async #runUntilSettled(step: (isFinal: boolean) => Promise<AuditProgress>): Promise<void> {
+    const deadline = this.#options.clock.elapsed() + loadTimeoutMs
+    for (let isFinal = false; ; ) {
+      const progress = await step(isFinal)
+      this.#loader.load([
+        ...new Map(
+          [...this.#loader.dependencies, ...progress.dependencies].map(dependency => [
+            dependencyKey(dependency),
+            dependency,
+          ]),
+        ).values(),
+      ])
+      if (!progress.isWaiting || isFinal) {
+        this.#progress = progress
+        return
+      }
+      isFinal = !(await this.#waitForDependencies(deadline))
+      // If loading has finished and only authorization checks remain, waiting longer cannot help.
+      isFinal ||=
+        this.#loader.progress.done === this.#loader.progress.total && !this.#hasLoadableDependencies(progress)
+    }
+  }
+
+  #hasLoadableDependencies(progress: AuditProgress): boolean {
+    return progress.dependencies.some(dependency => dependency.type !== 'authorization')
+  }
+
+  /** Returns false if the dependencies have not loaded by the deadline. */
+  async #waitForDependencies(deadline: number): Promise<boolean> {
+    const { clock } = this.#options
+    while (this.#loader.progress.done < this.#loader.progress.total) {
+      const remainingMs = deadline - clock.elapsed()
+      if (remainingMs <= 0) return false
+      const timeout = Promise.withResolvers<void>()
+      const timer = clock.after(remainingMs, timeout.resolve)
+      await Promise.race([this.#changed.promise, timeout.promise, waitForAbort(this.#readAbort.signal)])
+      timer.cancel()
+      this.#readAbort.signal.throwIfAborted()
+    }
+    return true
+  }
+
+  async #compute(job: AuditJob): Promise<AuditProgress> {
+    const getUpdates = (generation: number) => {
+      if (job.type === 'beginAudit') this.#resultsGeneration = generation
+      return this.#loader.updates(generation)
+    }
+    const work = { job, stateKey: this.#stateKey, getUpdates }
+    return await this.#worker.run(work, { signal: this.#jobAbort.signal, timeoutMs: jobTimeoutMs })
+  }
+
+  get #namespaces(): readonly string[] {
+    const { namespaces = [] } = this.#request
+    return namespaces.length === 0 ? [''] : namespaces
+  }
+
+  #scopesOf({ namespaced }: ResourceInfo): readonly string[] {
+    if (namespaced) return this.#namespaces
+    // Skip cluster-scoped resources when specific namespaces are selected.
+    return this.#namespaces[0] === '' ? [''] : []
+  }
+
+  /** Estimates the total number of objects from the lists' remaining item counts. */
+  async #countAll(): Promise<void> {
+    const queue = (this.#progress?.resources ?? []).flatMap(info =>
+      this.#scopesOf(info).map(namespace => ({ info, namespace })),
+    )
+    const { signal } = this.#readAbort
+    const count = async (): Promise<void> => {
+      for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
+        const { info, namespace } = next
+        // Ignore errors here. They are reported when the objects are listed.
+        const list = await this.#options.api.list(info, { namespace, limit: 1, signal }).catch(ignoreAppError)
+        this.#total += list === null ? 0 : list.items.length + (list.remaining ?? 0)
+      }
+    }
+    await Promise.all(Array.from({ length: countConcurrency }, count))
+  }
+
+  async #readAll(info: ResourceInfo): Promise<void> {
+    for (const namespace of this.#scopesOf(info)) {
+      let pendingPage: Promise<Page | null> | null = this.#readPage(info, namespace, '')
+      while (pendingPage !== null) {
+        const page: Page | null = await pendingPage
+        if (page === null) break
+        // Prefetch the next page while this one is evaluated.
+        pendingPage = page.continue === '' ? null : this.#readPage(info, namespace, page.continue)
+        await this.#evaluate(page.items)
+      }
+    }
+  }
+
+  /** Uses small batches so that cancellation is checked several times per second. */
+  async #evaluate(objects: readonly KubeObject[]): Promise<void> {
+    const { clock, onChange, opa } = this.#options
+    for (let offset = 0; offset < objects.length; ) {
+      const batch = objects.slice(offset, offset + this.#batchSize)
+      const owners = (await this.#options.owners?.ownersOf(batch)) ?? []
+      let durationMs = 0
+      await withRego(opa, this.#jobAbort.signal, async rego => {
+        const start = clock.elapsed()
+        await this.#runUntilSettled(isFinal =>
+          this.#compute({ type: 'audit', objects: batch, isFinal, rego, owners }),
+        )
+        durationMs = clock.elapsed() - start
+        return this.#progress?.queries ?? []
+      })
+      this.#adjustBatchSize(durationMs)
+      offset += batch.length
+      this.#done += batch.length
+      onChange()
+      this.#readAbort.signal.throwIfAborted()
+    }
+  }
+
+  #adjustBatchSize(durationMs: number): void {
+    if (durationMs > batchDurationMs.max) this.#batchSize = Math.max(1, Math.floor(this.#batchSize / 2))
+    else if (durationMs < batchDurationMs.min) this.#batchSize = Math.min(pageSize, this.#batchSize * 2)
+  }
+
+  /** Records a gap and returns null if the page cannot be read. */
+  #readPage(info: ResourceInfo, namespace: string, token: string): Promise<Page | null> {
+    const { signal } = this.#readAbort
+    const pendingPage = this.#options.api
+      .list(info, { namespace, limit: pageSize, continue: token, signal })
+      .catch((error: unknown) => {
+        if (!isAppError(error) || isCancelled(error)) throw error
+        const isEngineOnly = this.#progress?.engineResources.includes(`${info.group}/${info.resource}`)
+        if (isEngineOnly) this.#engineGaps.push(error.body.message)
+        else this.#addGap(error.body)
+        return null
+      })
+    // Avoid an unhandled rejection if a prefetched page is never awaited.
+    pendingPage.catch(() => undefined)
+    return pendingPage
+  }
+
+  #addGap(error: AppErrorBody): void {
+    if (!this.#gaps.some(({ message }) => message === error.message)) this.#gaps.push(error)
+  }
+}

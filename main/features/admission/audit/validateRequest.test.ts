@@ -1,0 +1,77 @@
+import { expect, it } from 'vitest'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
+import { findMissingNamespaces, throwIfNamespacesMissing, validateSelection } from './validateRequest.ts'
+
+const object = (apiVersion: string, kind: string, name: string, spec = {}): KubeObject =>
+  ({ apiVersion, kind, metadata: { name }, spec }) as KubeObject
+const policy = (name: string, spec = {}): KubeObject =>
+  object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', name, spec)
+const loaded = (...items: readonly KubeObject[]): ObjectListState => ({
+  state: 'known',
+  items,
+  staleSince: null,
+})
+const unreadable: ObjectListState = { state: 'unreadable', error: { kind: 'denied', message: 'no' } }
+const limits = policy('limits', { paramKind: { apiVersion: 'rules/v1', kind: 'Limit' } })
+
+it.each<
+  [string, readonly string[] | null, readonly KubeObject[] | null, readonly ObjectListState[], string | null]
+>([
+  ['all policies when none exist', null, null, [loaded(), { state: 'notServed' }], null],
+  ['an existing policy', ['limits'], null, [loaded(limits)], null],
+  ['a policy in the draft', ['new'], [policy('new')], [loaded(limits)], null],
+  ['missing policies', ['limits', 'a', 'b'], null, [loaded(limits)], 'Policy not found: “a”, “b”.'],
+  ['a policy when a list is unreadable', ['a'], null, [loaded(limits), unreadable], null],
+  ['a policy when a list is still loading', ['a'], null, [loaded(limits), { state: 'loading' }], null],
+  [
+    'a draft with only an unrelated object',
+    null,
+    [object('apps/v1', 'Deployment', 'x')],
+    [loaded(limits)],
+    'The draft contains no policy,',
+  ],
+  [
+    'a draft with an unrelated object and a policy',
+    null,
+    [object('apps/v1', 'Deployment', 'x'), policy('a')],
+    [loaded()],
+    null,
+  ],
+  ['a draft of a parameter', null, [object('rules/v1', 'Limit', 'x')], [loaded(limits)], null],
+  [
+    'a draft of an unused parameter kind',
+    null,
+    [object('rules/v2', 'Limit', 'x')],
+    [loaded(limits)],
+    'The draft contains no policy,',
+  ],
+  ['a draft of a possible parameter', null, [object('rules/v2', 'Limit', 'x')], [unreadable], null],
+  ['a draft of a namespace', null, [object('v1', 'Namespace', 'x')], [loaded()], null],
+  [
+    'a draft of a webhook configuration',
+    null,
+    [object('admissionregistration.k8s.io/v1', 'MutatingWebhookConfiguration', 'x')],
+    [loaded()],
+    null,
+  ],
+])('validates a request for %s', (_name, policies, draft, lists, message) => {
+  const error = validateSelection({ policies, draft, policyLists: lists })
+  if (message === null) expect(error).toBeNull()
+  else expect(error?.message).toContain(message)
+})
+
+it('treats a namespace as missing only if it is not found, not if it is forbidden', async () => {
+  const api = {
+    findKind: () => ({ resource: 'namespaces' }),
+    get: async ({ name }: { readonly name: string }) => {
+      if (name === 'there') return object('v1', 'Namespace', name)
+      throw new AppError({ kind: name === 'secret' ? 'denied' : 'gone', message: name })
+    },
+  } as unknown as ApiClient
+  const missing = await findMissingNamespaces(api, ['there', 'secret', 'nope'], new AbortController().signal)
+  expect(missing).toEqual(['nope'])
+  expect(() => throwIfNamespacesMissing(missing)).toThrow('Namespace not found: “nope”.')
+  expect(() => throwIfNamespacesMissing([])).not.toThrow()
+})

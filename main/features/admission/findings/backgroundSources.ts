@@ -1,0 +1,85 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { ServingCertificate } from '#shared/admission/health/types.ts'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import type { Clock } from '#shared/async/index.ts'
+import type { Scene } from '#shared/policy/findings/scene.ts'
+import { ObservedCalls } from '../health/calls.ts'
+import { CertificateProber, type OpenPort } from '../health/certificateProber.ts'
+import { ServingCertificates } from '../health/serving.ts'
+import type { AdmissionWorker } from '../trace/admissionWorker.ts'
+import { Trials } from './trials.ts'
+
+const notProbedNote =
+  'Serving certificates were read from Secrets. The certificates that the webhooks actually present were not checked.'
+const notCheckedNote =
+  'Serving certificates were not checked. The check requires reading Secrets, or a TLS handshake with each webhook over a port forward.'
+
+/** Loads the check inputs that are not watched. Certificates are read only with the user's consent. */
+export class BackgroundSources {
+  readonly calls: ObservedCalls
+  readonly trials: Trials
+  readonly #api: ApiClient
+  readonly #clock: Clock
+  readonly #onChange: () => void
+  readonly #release: () => void
+  #stored: ServingCertificates | null = null
+  #presented: CertificateProber | null = null
+
+  constructor(api: ApiClient, worker: AdmissionWorker, clock: Clock, onChange: () => void) {
+    const { calls, release } = ObservedCalls.acquire(api, clock, onChange)
+    this.calls = calls
+    this.trials = new Trials(api, worker, clock, onChange)
+    this.#api = api
+    this.#clock = clock
+    this.#onChange = onChange
+    this.#release = release
+  }
+
+  readSecrets(): void {
+    this.#stored ??= new ServingCertificates(this.#api, this.#clock, this.#onChange)
+  }
+
+  /** Starts or restarts the TLS handshakes. */
+  probeServers(openPort: OpenPort): void {
+    this.#presented?.close()
+    this.#presented = new CertificateProber(this.#api, openPort, this.#clock, this.#onChange)
+  }
+
+  /** Starts loading the data needed for the current webhooks and policies. */
+  update(input: Scene): void {
+    const { webhooks } = input.webhooks
+    this.#stored?.update(webhooks, ({ webhook }) =>
+      input.content(
+        webhook.phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration',
+        webhook.configuration,
+      ),
+    )
+    this.#presented?.update(webhooks)
+    this.trials.update(input)
+  }
+
+  getServingCertificate(entry: WebhookEntry): ServingCertificate {
+    const presented = this.#presented?.get(entry)
+    if (presented?.state === 'known') return presented
+    // Fall back to the certificate in the Secret.
+    const stored = this.#stored?.get(entry)
+    return stored?.state === 'known' ? stored : (presented ?? stored ?? { state: 'notAsked' })
+  }
+
+  /** The number of pending reads. */
+  get loading(): number {
+    const { metricsPoller, warnings } = this.calls
+    const certificates = (this.#stored?.pendingCount ?? 0) + (this.#presented?.pendingCount ?? 0)
+    return Number(metricsPoller.note.state === 'notRead') + Number(!warnings.isLoaded) + certificates
+  }
+
+  get notes(): readonly string[] {
+    const certificates = this.#presented?.notes ?? [this.#stored === null ? notCheckedNote : notProbedNote]
+    return [...certificates, this.calls.warnings.gap, ...this.trials.notes].filter(note => note !== '')
+  }
+
+  close(): void {
+    this.#release()
+    for (const source of [this.trials, this.#stored, this.#presented]) source?.close()
+  }
+}

@@ -1,0 +1,74 @@
+import type { Finding, FindingObject } from '#shared/admission/findings/types.ts'
+import type { Reach } from '#shared/admission/inventory/reach.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
+import type { Rule } from '#shared/admission/model/rules.ts'
+import type { Failure, LinkedObject } from '#shared/kinds/index.ts'
+import type { Scene } from '#shared/policy/findings/scene.ts'
+import { pluralize } from '#shared/text/index.ts'
+
+export function toLinkedObject({ kind, ref }: FindingObject): LinkedObject {
+  return { kind, namespace: ref.namespace, name: ref.name, ref }
+}
+
+/** Failures of the same object share an ID, so they are merged into one problem. */
+export function createFailure(object: FindingObject, finding: Finding | undefined): Failure {
+  const { id = '', title = '', evidence = [], key, fix } = finding ?? {}
+  return {
+    id: `admission|${object.kind}|${object.ref.namespace}/${object.ref.name}`,
+    code: id,
+    state: 'degraded',
+    effect: 'blocked',
+    title,
+    detail: evidence.join('\n'),
+    responsible: toLinkedObject(object),
+    since: 0,
+    remedy: fix?.words,
+    finding: key,
+  }
+}
+
+/** The Service that is missing or has no ready endpoints. */
+export function serviceDependency(findings: readonly Finding[]): LinkedObject | undefined {
+  const finding = findings.find(({ id }) => /^service-(missing|no-endpoints|not-ready)$/.test(id))
+  const service = finding?.objects.find(({ kind }) => kind === 'Service')
+  return service && { ...toLinkedObject(service), ...(finding?.id === 'service-missing' && { ref: null }) }
+}
+
+export function matchesAnything({ namespaces, clusterScopedKinds }: Reach): boolean {
+  return namespaces?.length !== 0 || clusterScopedKinds
+}
+
+/** Returns null if all namespaces are affected or the namespaces are unknown. */
+export function getAffectedNamespaces({
+  namespacedKinds,
+  everyNamespace,
+  namespaces,
+}: Reach): readonly string[] | null {
+  return namespacedKinds ? (everyNamespace ? null : namespaces) : []
+}
+
+/** For example `Ingress changes are blocked in all namespaces`. */
+export function formatBlockedTitle(
+  rules: readonly Rule[],
+  reach: Reach,
+  namespaces: readonly string[] | null,
+  { sources }: Scene,
+): string {
+  const kinds = rules.flatMap(({ apiGroups, resources }) =>
+    resources.map(name =>
+      name.startsWith('*')
+        ? apiGroups.join(', ')
+        : (sources.served.resources.find(
+            info => info.resource === name && (apiGroups.includes(info.group) || apiGroups.includes('*')),
+          )?.kind ?? name),
+    ),
+  )
+  const isDeletion = rules.every(({ operations }) => operations.join() === 'DELETE')
+  const subject = kinds.some(kind => kind === '*' || kind === '')
+    ? 'Resource'
+    : formatNameList([...new Set(kinds)], 3)
+  const title = `${reach.isNarrowed ? 'Some ' : ''}${subject} ${isDeletion ? 'deletions' : 'changes'} are blocked`
+  if (subject === 'Namespace' || namespaces?.length === 0) return title
+  if (namespaces === null) return reach.everyNamespace ? `${title} in all namespaces` : title
+  return `${title} in ${namespaces.length > 2 ? pluralize(namespaces.length, 'namespace') : formatNameList(namespaces)}`
+}

@@ -1,0 +1,64 @@
+import { afterEach, expect, it } from 'vitest'
+import { reportBudget } from '#test/support/budget.ts'
+import { AdmissionWorker } from '../trace/admissionWorker.ts'
+import { WorkerExpressions } from './workerExpressions.ts'
+
+const worker = new AdmissionWorker()
+const instances: WorkerExpressions[] = []
+afterEach(() => {
+  for (const instance of instances.splice(0)) instance.close()
+  worker.close()
+})
+
+type Webhook = Parameters<WorkerExpressions['ofWebhook']>[0]
+type Probe = Parameters<WorkerExpressions['holds']>[1]
+
+const webhook = (...expressions: readonly string[]): Webhook =>
+  ({ matchConditions: expressions.map(expression => ({ name: 'c', expression })) }) as unknown as Webhook
+
+/** `idle` resolves when no jobs are pending. */
+function setUp(): { readonly expressions: WorkerExpressions; readonly idle: Promise<void> } {
+  const idle = Promise.withResolvers<void>()
+  const expressions = new WorkerExpressions(worker, () => {
+    if (expressions.pending === 0) idle.resolve()
+  })
+  instances.push(expressions)
+  return { expressions, idle: idle.promise }
+}
+
+const probe: Probe = {
+  operation: 'CREATE',
+  resource: { group: '', version: 'v1', resource: 'pods' },
+  kind: { group: '', version: 'v1', kind: 'Pod' },
+  namespace: 'a',
+  name: 'x',
+  user: { username: 'u', groups: [] },
+}
+
+it('returns empty results while jobs are pending, and deduplicates jobs', async () => {
+  const { expressions, idle } = setUp()
+  const hook = webhook('true', 'object.metadata.name == "x"', 'nonsense +')
+  for (const _ of [1, 2, 3]) {
+    expect(expressions.ofWebhook(hook, 36).expressions).toEqual([])
+    expect(expressions.holds(webhook('object.metadata.name == "x"'), probe, 36)).toBe(false)
+  }
+  expect(expressions.pending).toBe(2)
+  await idle
+  expect(expressions.holds(webhook('object.metadata.name == "x"'), probe, 36)).toBe(true)
+  const [first, second, third] = expressions.ofWebhook(hook, 36).expressions
+  expect(first).toMatchObject({ field: 'matchConditions[0].expression', constant: true })
+  expect(second?.compiled).toMatchObject({ issues: [], expr: { kind: 'call' } })
+  expect([third?.compiled.issues.length, third?.compiled.message]).toEqual([1, expect.any(String)])
+}, 120_000)
+
+it('does not block the main thread on expensive expressions, and reports those it skips', async () => {
+  const { expressions, idle } = setUp()
+  const nested = `${'[1,2,3,4,5,6,7,8,9,10].all(a,'.repeat(10)}true${')'.repeat(10)}`
+  const expensive = webhook('"a".matches("(a+)+$")', nested, `${'('.repeat(20_000)}1${')'.repeat(20_000)}`)
+  const start = performance.now()
+  expressions.ofWebhook(expensive, 36)
+  reportBudget('findings.expressions', performance.now() - start, 'ms', 200)
+  await idle
+  const { tooLong, expressions: list } = expressions.ofWebhook(expensive, 36)
+  expect(tooLong.length + list.length).toBe(3)
+}, 120_000)

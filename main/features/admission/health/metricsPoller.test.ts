@@ -1,0 +1,93 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import type { ClusterSession } from '#main/cluster/session/index.ts'
+import { createSettings } from '#main/platform/settings/store.ts'
+import { systemClock } from '#shared/async/index.ts'
+import { createTestContext, json, openTestSession, TestServer } from '#test/support/session/index.ts'
+import { fetchAdmissionMetrics, MetricsPoller } from './metricsPoller.ts'
+
+let folder: string
+let server: TestServer
+let session: ClusterSession
+
+beforeAll(async () => {
+  folder = mkdtempSync(path.join(tmpdir(), 'measures-'))
+  server = await new TestServer().listen()
+  const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
+  session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
+})
+afterAll(async () => {
+  session.close()
+  await server.close()
+  rmSync(folder, { recursive: true, force: true })
+})
+afterEach(() => {
+  server.handler = () => false
+})
+
+const line = (value: number) =>
+  `apiserver_admission_webhook_fail_open_count{name="a.b.c",type="admit"} ${value}\n`
+
+function respondWith(...chunks: readonly string[]): void {
+  server.handler = ({ url }, response) => {
+    if (url !== '/metrics') return false
+    response.writeHead(200, { 'content-type': 'text/plain' })
+    for (const chunk of chunks) response.write(chunk)
+    response.end()
+    return true
+  }
+}
+
+it('parses lines split across chunks and a final line without a newline', async () => {
+  const text = `# HELP x\n${line(3)}other_metric 1\n${line(4).trim()}`
+  respondWith(text.slice(0, 30), text.slice(30, 61), text.slice(61))
+  const metrics = await fetchAdmissionMetrics(session, new AbortController().signal)
+  expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(7)
+})
+
+it('truncates overlong lines', async () => {
+  respondWith('x'.repeat(300_000), 'y'.repeat(300_000), `\n${line(1)}`)
+  const metrics = await fetchAdmissionMetrics(session, new AbortController().signal)
+  expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(1)
+})
+
+it('reports forbidden metrics without retrying', async () => {
+  server.handler = ({ url }, response) =>
+    url === '/metrics' &&
+    json(response, 403, { kind: 'Status', code: 403, reason: 'Forbidden', message: 'no' })
+  const before = server.requestsTo('/metrics').length
+  const changed = Promise.withResolvers<void>()
+  const poller = new MetricsPoller(session, systemClock, changed.resolve)
+  expect(poller.note.state).toBe('notRead')
+  await changed.promise
+  expect(poller.note).toMatchObject({ state: 'unreadable', error: { kind: 'denied' } })
+  expect(poller.metrics).toBeNull()
+  poller.close()
+  expect(server.requestsTo('/metrics').length - before).toBe(1)
+})
+
+it('diffs only scrapes of the same process, and omits intervals without calls', async () => {
+  const serve = (process: number, calls: number): void =>
+    respondWith(
+      `apiserver_admission_webhook_admission_duration_seconds_count{name="a",type="admit"} ${calls}\n`,
+      `process_start_time_seconds ${process}\n`,
+    )
+  serve(1, 10)
+  const poller = new MetricsPoller(session, systemClock, () => undefined)
+  for (const [process, calls] of [
+    [1, 10],
+    [2, 500],
+    [1, 13],
+    [1, 13],
+    [2, 501],
+  ] as const) {
+    serve(process, calls)
+    await poller.read()
+  }
+  poller.close()
+  expect(
+    poller.observations.get('mutating/a')?.map(({ source, counts }) => `${source} ${counts.calls}`),
+  ).toEqual(['totals 10', 'totals 500', 'metrics 3', 'metrics 1'])
+})

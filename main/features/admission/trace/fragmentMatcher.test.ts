@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest'
+import { FragmentMatcher } from './fragmentMatcher.ts'
+
+const placeholder = '\u{F0000}'
+const value = 'postgres://admin:C0rrect-h0rse-8attery@db.shop/orders'
+
+it.each([
+  ['masks a truncated value', `got ${value.slice(0, 30)}…`, `got ${placeholder}…`],
+  ['masks an eight-character fragment', `x ${value.slice(17, 25)} y`, `x ${placeholder} y`],
+  ['masks the whole value', `"${value}"`, `"${placeholder}"`],
+  ['ignores a seven-character fragment', value.slice(17, 24), value.slice(17, 24)],
+  ['ignores ordinary words in the value', 'orders in shop/orders', 'orders in shop/orders'],
+  ['ignores unrelated text', 'a text of something else', 'a text of something else'],
+])('%s', (_name, text, expected) => {
+  expect(new FragmentMatcher([value]).replace(text)).toBe(expected)
+})
+
+it('does not mask ordinary words from a file stored in a Secret', () => {
+  const matcher = new FragmentMatcher(['apiVersion: v1\nnamespace: shop\ntoken: Zm9vYmFyYmF6\n'])
+  expect(matcher.replace('namespace apiVersion')).toBe('namespace apiVersion')
+  expect(matcher.replace('token Zm9vYmFy')).toBe(`token ${placeholder}`)
+})

@@ -1,0 +1,164 @@
+import type { ClusterSession } from '#main/cluster/session/index.ts'
+import { LineSplitter } from '#main/cluster/watch/index.ts'
+import type { Clock } from '#shared/async/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { ApiStreamEntry, ApiStreamFrame, OpenState } from '#shared/ipc/index.ts'
+import { type Fields, fieldsOf, parseExact, stringOf } from '#shared/kube/index.ts'
+import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
+import type { BuiltRequest } from './request.ts'
+import { getResponseHead, toApiRequest } from './sendRequest.ts'
+
+/** Buffer limits. The oldest entries are dropped if the renderer falls behind. */
+const maxBufferedEntries = 1000
+const maxBufferedChars = 4_000_000
+const maxEntryLength = 400_000
+
+export interface ResponseStreamOptions {
+  readonly clock: Clock
+  readonly notify: () => void
+  readonly reveal: boolean
+  readonly mask: Mask
+  /** Called with unexpected errors. */
+  readonly onBug: (error: unknown) => void
+}
+
+/** Streams a watch or a followed log. Each frame contains the entries received since the previous one. */
+export class ResponseStream implements OpenState<unknown, ApiStreamFrame> {
+  readonly #request: BuiltRequest
+  readonly #options: ResponseStreamOptions
+  readonly #abortController = new AbortController()
+  readonly #isSecret: boolean
+  #head: Pick<ApiStreamFrame, 'status' | 'headers' | 'warnings' | 'auditId'> = {
+    ...{ status: 0, headers: [], warnings: [], auditId: '' },
+  }
+  #phase: ApiStreamFrame['phase'] = 'connecting'
+  #error: ApiStreamFrame['error']
+  #buffer: ApiStreamEntry[] = []
+  #bufferedChars = 0
+  #total = 0
+  #skipped = 0
+  #bytes = 0
+  #isChanged = true
+
+  constructor(session: ClusterSession, request: BuiltRequest, options: ResponseStreamOptions) {
+    this.#request = request
+    this.#options = options
+    this.#isSecret = returnsSecrets(request) && !options.reveal
+    queueMicrotask(options.notify)
+    this.#run(session).catch(options.onBug)
+  }
+
+  take(): ApiStreamFrame | undefined {
+    if (!this.#isChanged) return undefined
+    this.#isChanged = false
+    const entries = this.#buffer
+    this.#buffer = []
+    this.#bufferedChars = 0
+    return {
+      ...this.#head,
+      ...{ phase: this.#phase, entries, total: this.#total, skipped: this.#skipped, bytes: this.#bytes },
+      isMasked: this.#isSecret,
+      ...(this.#error === undefined ? {} : { error: this.#error }),
+    }
+  }
+
+  update(): void {
+    // This stream has no parameters.
+  }
+
+  close(): void {
+    this.#abortController.abort()
+  }
+
+  async #run(session: ClusterSession): Promise<void> {
+    try {
+      const response = await session.request({
+        ...toApiRequest(this.#request, this.#abortController.signal),
+        idleTimeout: null,
+      })
+      this.#head = getResponseHead(response)
+      this.#setPhase('open')
+      const isJson = /json/.test(response.headers['content-type'] ?? '')
+      const lines = new LineSplitter()
+      for await (const chunk of response.body) {
+        this.#bytes += chunk.byteLength
+        for (const line of lines.push(chunk)) this.#add(line.toString('utf8'), isJson)
+      }
+      const rest = lines.rest().toString('utf8')
+      if (rest !== '') this.#add(rest, isJson)
+      this.#setPhase('ended')
+    } catch (error) {
+      if (this.#abortController.signal.aborted) return
+      if (!isAppError(error)) throw error
+      const { status = 0, warnings = [], auditId = '' } = error.body
+      if (this.#phase === 'connecting') this.#head = { status, headers: [], warnings, auditId }
+      this.#error = error.body
+      this.#setPhase('failed')
+    }
+  }
+
+  #setPhase(phase: ApiStreamFrame['phase']): void {
+    this.#phase = phase
+    this.#notifyChanged()
+  }
+
+  #notifyChanged(): void {
+    if (this.#abortController.signal.aborted) return
+    this.#isChanged = true
+    this.#options.notify()
+  }
+
+  #add(line: string, isJson: boolean): void {
+    const entry = {
+      ...this.#toEntry(line, isJson),
+      seq: this.#total++,
+      at: this.#options.clock.now(),
+    }
+    this.#buffer.push(entry)
+    this.#bufferedChars += entry.text.length
+    while (this.#buffer.length > maxBufferedEntries || this.#bufferedChars > maxBufferedChars) {
+      const dropped = this.#buffer.shift()
+      if (dropped === undefined) break
+      this.#bufferedChars -= dropped.text.length
+      this.#skipped++
+    }
+    this.#notifyChanged()
+  }
+
+  #toEntry(line: string, isJson: boolean): Omit<ApiStreamEntry, 'seq' | 'at'> {
+    const event = isJson ? parseEvent(line) : null
+    // A truncated or non-JSON event cannot be masked, so hide it.
+    if (event === null) return textEntry(this.#isSecret ? '(hidden)' : line)
+    const { reveal, mask } = this.#options
+    const object = reveal ? event.object : maskSecretsDeep(event.object, mask, this.#isSecret)
+    return {
+      type: stringOf(event.type) || 'LINE',
+      title: formatTitle(fieldsOf(object)),
+      resourceVersion: stringOf(fieldsOf(fieldsOf(object).metadata).resourceVersion),
+      text: JSON.stringify(object ?? null).slice(0, maxEntryLength),
+    }
+  }
+}
+
+function parseEvent(line: string): Fields | null {
+  try {
+    const value = fieldsOf(parseExact(line))
+    return typeof value.type === 'string' ? value : null
+  } catch {
+    return null
+  }
+}
+
+function textEntry(line: string): Omit<ApiStreamEntry, 'seq' | 'at'> {
+  return { type: 'LINE', title: '', resourceVersion: '', text: line.slice(0, maxEntryLength) }
+}
+
+/** In Table format, an event has a single row that contains the object's metadata. */
+function formatTitle(object: Fields): string {
+  const [row] = Array.isArray(object.rows) ? object.rows : []
+  const subject = row === undefined ? object : fieldsOf(fieldsOf(row).object)
+  const { name, namespace } = fieldsOf(subject.metadata)
+  const kind = row === undefined ? stringOf(object.kind) : 'Row'
+  if (stringOf(name) === '') return kind
+  return `${kind} ${stringOf(namespace) === '' ? '' : `${stringOf(namespace)}/`}${stringOf(name)}`.trim()
+}

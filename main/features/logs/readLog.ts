@@ -1,0 +1,85 @@
+import { resourcePath } from '#main/cluster/api/index.ts'
+import type { ApiResponse, ClusterSession } from '#main/cluster/session/index.ts'
+import type { Slicer } from '#main/cluster/watch/index.ts'
+import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { LineSplitter } from './lineSplitter.ts'
+import { maxLineBytes } from './lineStore.ts'
+import type { ContainerRef } from './messages.ts'
+
+export type LogQuery = Readonly<Record<string, string | number | boolean | undefined>>
+
+export interface ReadLogOptions {
+  readonly session: ClusterSession
+  readonly slicer: Slicer
+  readonly source: ContainerRef
+  readonly query: LogQuery
+  readonly signal: AbortSignal
+  /** Receives the response's Date header in milliseconds since the epoch, or NaN. */
+  readonly onOpen: (date: number) => void
+  readonly onLine: (bytes: Buffer, truncatedBytes: number) => void
+  /** Awaited after each chunk to apply backpressure. */
+  readonly pause: () => Promise<void>
+  /** Emits a last line that has no newline. Set when the log can no longer grow. */
+  readonly flushPartialLine: boolean
+}
+
+export type ReadLogResult =
+  | { readonly type: 'ended' }
+  /** The request failed before any data was read. */
+  | { readonly type: 'refused'; readonly error: AppErrorBody }
+  | { readonly type: 'lost'; readonly error: AppErrorBody }
+  | { readonly type: 'closed' }
+
+const pods = { group: '', version: 'v1', resource: 'pods' }
+
+/** Streams one `GET pods/log` response. Expected errors are returned, not thrown. */
+export async function readLog(options: ReadLogOptions): Promise<ReadLogResult> {
+  const { session, source, query, signal } = options
+  const { namespace, pod, container } = source
+  let response: ApiResponse
+  try {
+    response = await session.request({
+      method: 'GET',
+      path: resourcePath(pods, { namespace, name: pod, subresource: 'log' }),
+      query: { ...query, container, timestamps: true },
+      accept: 'application/json, */*',
+      idleTimeout: null,
+      whenThrottled: 'fail',
+      purpose: `read the log of container ${container} in pod ${pod}`,
+      signal,
+    })
+  } catch (error) {
+    return isCancelled(error) ? { type: 'closed' } : { type: 'refused', error: toErrorBody(error) }
+  }
+  try {
+    options.onOpen(Date.parse(response.headers.date ?? ''))
+    return await readBody(options, response)
+  } catch (error) {
+    return signal.aborted || isCancelled(error)
+      ? { type: 'closed' }
+      : { type: 'lost', error: toErrorBody(error) }
+  } finally {
+    response.dispose()
+  }
+}
+
+async function readBody(
+  { slicer, onLine, pause, signal, flushPartialLine }: ReadLogOptions,
+  response: ApiResponse,
+): Promise<ReadLogResult> {
+  const splitter = new LineSplitter(maxLineBytes)
+  for await (const chunk of response.body) {
+    splitter.push(chunk, onLine)
+    await pause()
+    if (slicer.isSpent()) await slicer.pause()
+    if (signal.aborted) return { type: 'closed' }
+  }
+  if (flushPartialLine) splitter.flush(onLine)
+  await pause()
+  return { type: 'ended' }
+}
+
+function toErrorBody(error: unknown): AppErrorBody {
+  if (isAppError(error)) return error.body
+  throw error
+}

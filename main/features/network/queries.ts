@@ -1,0 +1,140 @@
+/** Evaluates queries from the Network view and the CLI. Runs in the network worker. */
+import { once } from '#shared/async/index.ts'
+import type { NetworkQuery, NetworkResult, WorkloadMatrix } from '#shared/ipc/index.ts'
+import { networkProblems } from '#shared/network/checks.ts'
+import {
+  type Connection,
+  connections,
+  externalPeers,
+  namespaceMatrix,
+  peerId,
+  reachOf,
+  sharesNode,
+} from '#shared/network/connections.ts'
+import { NetworkModel, type Peer } from '#shared/network/model.ts'
+import { formatPorts, parsePorts, toPorts } from '#shared/network/ports.ts'
+import { explain, findTargets, type ReachabilityResult } from '#shared/network/reachability.ts'
+import { refOf } from '#shared/network/refs.ts'
+import { pluralize } from '#shared/text/index.ts'
+import type { NetworkInputs } from './inputs.ts'
+import { findPeers } from './peers.ts'
+
+type Query = { readonly [Part in keyof NetworkQuery]-?: NonNullable<NetworkQuery[Part]> }
+
+const maxConnections = 250_000
+const invalidPort = 'Enter a port from 1 to 65535, such as 443 or 53/UDP.'
+
+/** Builds the model once and returns a function that queries it. */
+export function createQueryHandler(inputs: NetworkInputs): (query: NetworkQuery) => NetworkResult {
+  const model = new NetworkModel(inputs)
+  const incomplete = incompleteReasons(model)
+  const isComplete = incomplete.length + inputs.unreadable.length === 0
+  const hasAllPods = inputs.unreadable.every(kind => /(Policy|Service)$/.test(kind))
+  const matrix = once(() => namespaceMatrix(model, isComplete))
+  const common = {
+    workloads: model.workloads.map(({ ref }) => ref),
+    services: model.services.map(refOf),
+    policies: model.policies.map(({ ref }) => ref),
+    problems: networkProblems(model, inputs.webhooks).filter(
+      ({ check }) => hasAllPods || check !== 'selectsNothing',
+    ),
+    incomplete,
+    isComplete,
+  }
+  return query => ({
+    ...common,
+    ...(query.check && { check: checkReachability(model, query.check, isComplete) }),
+    ...(query.matrix && { matrix: matrix() }),
+    ...(query.cell && { cell: buildWorkloadMatrix(model, query.cell, isComplete) }),
+    ...(query.peersOf && { peers: findPeers(model, query.peersOf, isComplete) }),
+    ...(query.list && { list: listConnections(model, query.list) }),
+  })
+}
+
+export function incompleteReasons({ policies, unevaluated }: NetworkModel): readonly string[] {
+  const nameOf = ({ namespace, name }: { readonly namespace: string; readonly name: string }): string =>
+    namespace === '' ? name : `${namespace}/${name}`
+  const byKind = Map.groupBy(unevaluated, ({ apiVersion, kind }) => `${kind} (${apiVersion.split('/')[0]})`)
+  return [
+    ...policies.flatMap(({ ref, problems }) =>
+      problems.slice(0, 3).map(problem => `${ref.kind} ${nameOf(ref)} is malformed at ${problem}.`),
+    ),
+    ...[...byKind].map(([kind, refs]) => {
+      const others = refs.length > 3 ? ` and ${pluralize(refs.length - 3, 'other')}` : ''
+      return `Gatehouse does not evaluate ${kind} ${refs.slice(0, 3).map(nameOf).join(', ')}${others}.`
+    }),
+  ]
+}
+
+function checkReachability(
+  model: NetworkModel,
+  { from, to, port }: Query['check'],
+  isComplete: boolean,
+): ReachabilityResult | string {
+  const ports = parsePorts(port)
+  if (ports === null) return invalidPort
+  const [sources, targets] = [findTargets(model, from), findTargets(model, to, ports)]
+  if (typeof sources === 'string') return sources
+  if (typeof targets === 'string') return targets
+  if ([...sources, ...targets].every(({ peer }) => peer.ref === null))
+    return 'Network policies apply only if one end is a workload.'
+  const result = explain(model, sources, targets)
+  if (isComplete) return result
+  return { verdict: 'unknown', paths: result.paths.map(path => ({ ...path, verdict: 'unknown', ports: [] })) }
+}
+
+function buildWorkloadMatrix(model: NetworkModel, cell: Query['cell'], isComplete: boolean): WorkloadMatrix {
+  const [sources = [], targets = []] = [cell.from, cell.to].map((namespace): readonly Peer[] =>
+    namespace === ''
+      ? externalPeers(model)
+      : model.workloads.filter(({ ref }) => ref.namespace === namespace),
+  )
+  const outcomes: WorkloadMatrix['outcomes'][number][] = []
+  const unknown = outcomes.push({ reach: 'unknown', ports: '' }) - 1
+  const sameNode = outcomes.push({ reach: 'some', ports: 'Only on the same node' }) - 1
+  const samePod = outcomes.push({ reach: 'some', ports: 'Only from each Pod to itself' }) - 1
+  const allowed = outcomes.push({ reach: 'all', ports: '' }) - 1
+  const indexes = new Map<ReturnType<NetworkModel['connection']>, number>()
+  const cells = sources.map(source =>
+    targets.map(target => {
+      if (!isComplete) return unknown
+      if (source === target && source.ref?.kind === 'Pod') return allowed
+      const outcome = model.connection(source, target)
+      const index = indexes.get(outcome) ?? outcomes.length
+      indexes.set(outcome, index)
+      outcomes[index] ??= { reach: reachOf(outcome), ports: formatPorts(toPorts(outcome.allowed)) }
+      if (outcomes[index].reach !== 'none') return index
+      return source === target ? samePod : sharesNode(source, target) ? sameNode : index
+    }),
+  )
+  return { from: sources.map(peerId), to: targets.map(peerId), cells, outcomes }
+}
+
+function listConnections(model: NetworkModel, filter: Query['list']): readonly Connection[] | string {
+  const requestedPorts = parsePorts(filter.port)
+  if (requestedPorts === null) return invalidPort
+  const [sources, targets] = [
+    filter.from && findTargets(model, filter.from),
+    filter.to && findTargets(model, filter.to, requestedPorts),
+  ]
+  for (const result of [sources, targets]) if (typeof result === 'string' && result !== '') return result
+  const peers = (matches: typeof sources): readonly Peer[] | undefined =>
+    typeof matches === 'string' ? undefined : [...new Set(matches.map(({ peer }) => peer))]
+  // A Service translates the port, so each target has its own.
+  const portsTo = (peer: Peer) =>
+    typeof targets === 'string' ? requestedPorts : targets.find(target => target.peer === peer)?.ports
+  const results: Connection[] = []
+  for (const to of peers(targets)?.map(peer => [peer]) ?? [undefined])
+    for (const connection of connections(model, {
+      from: peers(sources),
+      to,
+      ports: to?.[0] === undefined ? requestedPorts : portsTo(to[0]),
+    })) {
+      const isInScope =
+        filter.namespace === '' ||
+        [connection.from, connection.to].some(end => 'namespace' in end && end.namespace === filter.namespace)
+      if (isInScope && results.push(connection) > maxConnections)
+        return `There are more than ${maxConnections.toLocaleString('en')} connections. Narrow the list with -n, --from, --to or --port.`
+    }
+  return results
+}

@@ -1,0 +1,151 @@
+import { describe, expect, it } from 'vitest'
+import { targetFixture } from '#test/support/operations.ts'
+import { type EvictionVerdict, evaluateEviction } from './pdb.ts'
+
+const ready = { conditions: [{ type: 'Ready', status: 'True' }] }
+const pod = (status: object = ready, labels = { app: 'web' }) =>
+  targetFixture('Pod', { status: { phase: 'Running', ...status } }, { labels })
+const selector = { matchLabels: { app: 'web' } }
+
+interface PdbOverrides {
+  readonly name?: string
+  readonly spec?: object
+  readonly status?: object
+  readonly generation?: number
+}
+
+const pdb = ({ name = 'b', spec = {}, status = {}, generation = 1 }: PdbOverrides = {}) =>
+  targetFixture(
+    'PodDisruptionBudget',
+    {
+      spec: { minAvailable: 2, selector, ...spec },
+      status: {
+        observedGeneration: 1,
+        disruptionsAllowed: 0,
+        currentHealthy: 2,
+        desiredHealthy: 2,
+        expectedPods: 3,
+        ...status,
+      },
+    },
+    { name, generation },
+  )
+const evaluate = (
+  target: ReturnType<typeof pod>,
+  ...all: readonly ReturnType<typeof pdb>[]
+): EvictionVerdict => evaluateEviction(target, { all, pending: [], unreadable: null })
+const textOf = (verdict: EvictionVerdict): string => (verdict.type === 'free' ? '' : verdict.text)
+
+describe('evaluateEviction', () => {
+  it.each<[string, EvictionVerdict['type'], ReturnType<typeof pod>, ReturnType<typeof pdb>[]]>([
+    ['allows a Pod that no PDB selects', 'free', pod(ready, { app: 'other' }), [pdb()]],
+    [
+      'an empty selector selects all',
+      'waits',
+      pod(ready, { app: 'other' }),
+      [pdb({ spec: { selector: {} } })],
+    ],
+    ['a null selector selects nothing', 'free', pod(), [pdb({ spec: { selector: null } })]],
+    [
+      'allows eviction if disruptionsAllowed is positive',
+      'free',
+      pod(),
+      [pdb({ status: { disruptionsAllowed: 1 } })],
+    ],
+    ['waits if too few Pods are healthy', 'waits', pod(), [pdb()]],
+    [
+      'waits if the PDB status is outdated',
+      'waits',
+      pod(),
+      [pdb({ generation: 2, status: { disruptionsAllowed: 1 } })],
+    ],
+    [
+      'blocks if the PDB requires all Pods',
+      'never',
+      pod(),
+      [pdb({ status: { desiredHealthy: 3, currentHealthy: 3 } })],
+    ],
+    [
+      'blocks if the PDB requires more Pods than exist',
+      'never',
+      pod(),
+      [pdb({ status: { desiredHealthy: 5 } })],
+    ],
+    [
+      'blocks if maxUnavailable is 0',
+      'never',
+      pod(),
+      [pdb({ spec: { minAvailable: undefined, maxUnavailable: 0 }, status: { desiredHealthy: 3 } })],
+    ],
+    [
+      'blocks a Pod that matches two PDBs',
+      'never',
+      pod(),
+      [pdb({ name: 'a' }), pdb({ name: 'b', status: { disruptionsAllowed: 1 } })],
+    ],
+    ['allows a Pending Pod', 'free', pod({ phase: 'Pending' }), [pdb()]],
+    ['allows a finished Pod', 'free', pod({ phase: 'Succeeded' }), [pdb(), pdb()]],
+    ['allows an unhealthy Pod if enough others are healthy', 'free', pod({}), [pdb()]],
+    [
+      'delays an unhealthy Pod if too few others are healthy',
+      'waits',
+      pod({}),
+      [pdb({ status: { currentHealthy: 1 } })],
+    ],
+    [
+      'allows an unhealthy Pod with AlwaysAllow',
+      'free',
+      pod({}),
+      [pdb({ spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' }, status: { currentHealthy: 1 } })],
+    ],
+    [
+      'ignores AlwaysAllow for a healthy Pod',
+      'waits',
+      pod(),
+      [pdb({ spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } })],
+    ],
+  ])('%s', (_rule, type, target, all) => {
+    expect(evaluate(target, ...all).type).toBe(type)
+  })
+
+  it('reports the message of a PDB that failed to sync', () => {
+    const conditions = [
+      { type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed', message: 'found no controllers' },
+    ]
+    const verdict = evaluate(pod(), pdb({ status: { conditions } }))
+    expect(verdict.type).toBe('never')
+    expect(textOf(verdict)).toContain('found no controllers')
+  })
+
+  it.each([
+    [
+      'web',
+      '',
+      { conditions: [{ type: 'PodScheduled', message: 'Insufficient cpu' }] },
+      /Pod next is not scheduled \(Insufficient cpu\)/,
+    ],
+    [
+      'web',
+      'n',
+      { containerStatuses: [{ state: { waiting: { reason: 'ErrImagePull' } } }] },
+      /Pod next has not started \(ErrImagePull\)/,
+    ],
+    ['other', '', {}, /Currently healthy: 2 of 3\.$/],
+  ])('describes only the pending Pods that the PDB selects: %s on "%s"', (app, nodeName, status, text) => {
+    const pending = [targetFixture('Pod', { spec: { nodeName }, status }, { name: 'next', labels: { app } })]
+    expect(textOf(evaluateEviction(pod(), { all: [pdb()], pending, unreadable: null }))).toMatch(text)
+  })
+
+  it("includes the PDB's name and counts in the message", () => {
+    expect(textOf(evaluate(pod(), pdb()))).toBe(
+      'PodDisruptionBudget b (minAvailable: 2) requires 2 healthy Pods. Currently healthy: 2 of 3.',
+    )
+    const blockingPdb = pdb({
+      spec: { minAvailable: undefined, maxUnavailable: '0%' },
+      status: { desiredHealthy: 3 },
+    })
+    expect(textOf(evaluate(pod(), blockingPdb))).toMatch(
+      /^PodDisruptionBudget b \(maxUnavailable: 0%\) never allows eviction because it requires all 3 Pods/,
+    )
+  })
+})

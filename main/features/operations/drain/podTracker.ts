@@ -1,0 +1,107 @@
+import type { ObjectWatch } from '#main/cluster/watch/index.ts'
+import type { Unsubscribe } from '#shared/async/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { OperationContext, Target } from '../targets.ts'
+import { nodeOf } from './filters.ts'
+
+interface NodeWatch {
+  readonly watch: ObjectWatch
+  readonly unsubscribe: Unsubscribe
+}
+
+/** Used when a node's Pods cannot be watched. */
+const pollIntervalMs = 3000
+
+/** Tracks the Pods on draining nodes with one watch per node. Polls each Pod if watching is forbidden. */
+export class PodTracker {
+  readonly #ctx: OperationContext
+  readonly #watches = new Map<string, NodeWatch>()
+  readonly #listeners = new Set<() => void>()
+  /** UIDs of Pods that polling found to be deleted. */
+  readonly #deletedUids = new Set<string>()
+
+  constructor(ctx: OperationContext, pods: readonly Target[]) {
+    this.#ctx = ctx
+    const resource = pods[0]?.ref.resource
+    if (resource === undefined) return
+    for (const node of new Set(pods.map(nodeOf))) {
+      const target = { resource, namespace: '', labelSelector: '', fieldSelector: `spec.nodeName=${node}` }
+      const watch = ctx.watches.objects(ctx.api, target, 'objects')
+      const unsubscribe = watch.subscribe(() => {
+        for (const listener of this.#listeners) listener()
+      })
+      this.#watches.set(node, { watch, unsubscribe })
+    }
+  }
+
+  /** Whether the Pod with this UID is known to be deleted. */
+  isDeleted(pod: Target): boolean {
+    const { uid = '' } = pod.object.metadata
+    if (this.#deletedUids.has(uid)) return true
+    const watch = this.#watchOf(pod)
+    return watch?.isSynced === true && this.#getWatchedPod(pod)?.metadata.uid !== uid
+  }
+
+  /** Returns the last observed state of the Pod. */
+  latest(pod: Target): Target {
+    const object = this.#getWatchedPod(pod)
+    const isSame = object !== undefined && object.metadata.uid === pod.object.metadata.uid
+    return isSame ? { ...pod, object } : pod
+  }
+
+  /** Returns true once the Pod is deleted, or false at the deadline or on abort. */
+  async waitForDeletion(pod: Target, deadline: number): Promise<boolean> {
+    const { clock, signal } = this.#ctx
+    const { promise, resolve } = Promise.withResolvers<void>()
+    const check = (): void => {
+      if (this.isDeleted(pod) || signal.aborted) resolve()
+    }
+    const remainingMs = deadline - clock.elapsed()
+    const timer = Number.isFinite(remainingMs) ? clock.after(Math.max(0, remainingMs), resolve) : null
+    let pollTimer = clock.after(pollIntervalMs, () => void poll())
+    const poll = async (): Promise<void> => {
+      await this.#pollIfUnwatched(pod)
+      check()
+      pollTimer = clock.after(pollIntervalMs, () => void poll())
+      if (!this.#listeners.has(check)) pollTimer.cancel()
+    }
+    this.#listeners.add(check)
+    signal.addEventListener('abort', check)
+    check()
+    await promise
+    this.#listeners.delete(check)
+    signal.removeEventListener('abort', check)
+    timer?.cancel()
+    pollTimer.cancel()
+    return this.isDeleted(pod)
+  }
+
+  close(): void {
+    for (const { watch, unsubscribe } of this.#watches.values()) {
+      unsubscribe()
+      watch.release()
+    }
+    this.#watches.clear()
+  }
+
+  async #pollIfUnwatched(pod: Target): Promise<void> {
+    const phase = this.#watchOf(pod)?.phase.get().phase
+    if (phase !== 'denied' && phase !== 'failed') return
+    const { uid = '' } = pod.object.metadata
+    try {
+      const livePod = await this.#ctx.api.get(pod.ref, this.#ctx.signal)
+      if (livePod.metadata.uid !== uid) this.#deletedUids.add(uid)
+    } catch (error) {
+      // Other errors do not prove that the Pod was deleted.
+      if (isAppError(error) && error.body.kind === 'gone') this.#deletedUids.add(uid)
+    }
+  }
+
+  #watchOf(pod: Target): ObjectWatch | undefined {
+    return this.#watches.get(nodeOf(pod))?.watch
+  }
+
+  #getWatchedPod(pod: Target) {
+    return this.#watchOf(pod)?.objects.get(`${pod.ref.namespace}/${pod.ref.name}`)
+  }
+}

@@ -1,0 +1,102 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { exec } from '#main/cluster/channels/exec.ts'
+import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
+import { AppError, isAppError } from '#shared/errors/index.ts'
+import type { TerminalTarget } from '#shared/ipc/index.ts'
+import { peek } from './peek.ts'
+import { isOnWindowsNode, isWindowsPod, type Pod, readPodIfAllowed, requireRunningContainer } from './pod.ts'
+import { getShellCommands, isNotFoundCode, parseShellMarker, shellNames } from './shell.ts'
+import type { GetApi, TerminalConnection, TerminalSource } from './terminalSource.ts'
+
+/** Runs a shell or the user's command in a container, like `kubectl exec`. */
+export function createShellSource(
+  getApi: GetApi,
+  context: string,
+  target: Extract<TerminalTarget, { kind: 'shell' }>,
+  isTty: boolean,
+): TerminalSource {
+  const { namespace, pod, container, command } = target
+  return {
+    ...{ kind: 'shell', context, namespace, pod, node: '', container, command, isTty },
+    canReopen: () => true,
+    connect: async (size, _report, signal) => {
+      const api = getApi()
+      const livePod = await readPodIfAllowed(api, { namespace, pod }, signal)
+      const containerName = livePod === null ? container : requireRunningContainer(livePod, container)
+      const run = (args: readonly string[]): Promise<RemoteProcess> =>
+        exec(
+          api.session,
+          {
+            namespace,
+            pod,
+            container: containerName,
+            command: args,
+            hasInput: true,
+            isTty,
+            ...(isTty ? { size } : {}),
+          },
+          signal,
+        )
+      if (command.length > 0) return { process: await run(command), container: containerName, command, isTty }
+      return startShell({ api, pod: livePod, container: containerName, podName: pod, isTty, run, signal })
+    },
+  }
+}
+
+interface ShellSearch {
+  readonly api: ApiClient
+  /** Null if reading the Pod is forbidden. */
+  readonly pod: Pod | null
+  readonly container: string
+  readonly podName: string
+  readonly isTty: boolean
+  readonly run: (args: readonly string[]) => Promise<RemoteProcess>
+  readonly signal: AbortSignal
+}
+
+/**
+ * Starts the first available shell.
+ * @throws AppError `gone`, reason `NoShell`
+ */
+async function startShell(search: ShellSearch): Promise<TerminalConnection> {
+  const { api, pod, signal } = search
+  const isWindows = pod !== null && isWindowsPod(pod)
+  const connection = await tryShells(search, isWindows)
+  if (connection !== null) return connection
+  const isWindowsNode = pod !== null && !isWindows && (await isOnWindowsNode(api, pod, signal))
+  const windowsConnection = isWindowsNode ? await tryShells(search, true) : null
+  if (windowsConnection !== null) return windowsConnection
+  throw noShellError(search, shellNames(isWindows || isWindowsNode))
+}
+
+async function tryShells(search: ShellSearch, isWindows: boolean): Promise<TerminalConnection | null> {
+  for (const args of getShellCommands(isWindows, search.isTty)) {
+    const connection = await tryShell(search, args)
+    if (connection !== null) return connection
+  }
+  return null
+}
+
+/** Returns null if the program does not exist in the container. */
+async function tryShell(
+  { container, isTty, run }: ShellSearch,
+  args: readonly string[],
+): Promise<TerminalConnection | null> {
+  try {
+    const process = await run(args)
+    // Without a TTY, a shell prints nothing until it receives input.
+    if (!isTty) return { process, container, command: args, isTty }
+    const { first, withFirstChunk } = await peek(process)
+    if (first === null && isNotFoundCode((await process.exit).code)) return null
+    const { shell, rest } = parseShellMarker(first ?? new Uint8Array())
+    return { process: withFirstChunk(rest), container, command: [shell ?? args[0] ?? ''], isTty }
+  } catch (error) {
+    if (isAppError(error) && error.body.reason === 'CommandNotFound') return null
+    throw error
+  }
+}
+
+function noShellError({ container, podName }: ShellSearch, tried: string): AppError {
+  const message = `Container ${container} of Pod ${podName} has no shell (tried ${tried}). Use a debug container instead.`
+  return new AppError({ kind: 'gone', reason: 'NoShell', message })
+}

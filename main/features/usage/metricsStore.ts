@@ -1,0 +1,97 @@
+import { at, listAt, textAt } from '#shared/kube/index.ts'
+import { type CpuMemory, parseMillicores, parseWholeUnits, unsetCpuMemory } from './quantities.ts'
+import { Series, type Timeline } from './series.ts'
+
+interface ContainerHistory {
+  readonly series: Series
+  latest: CpuMemory
+  tick: number
+}
+
+/** The usage history of one Pod or node. */
+export class MetricsHistory {
+  readonly containers = new Map<string, ContainerHistory>()
+  /** The last poll that included this object. */
+  tick = -1
+
+  /** @param usages keyed by container name, or by an empty string for a node */
+  record(tick: number, usages: Iterable<readonly [string, unknown]>): void {
+    this.tick = tick
+    for (const [name, usage] of usages) {
+      const cpu = parseMillicores(at(usage, 'cpu'))
+      const memory = parseWholeUnits(at(usage, 'memory'))
+      if (cpu === null || memory === null) continue
+      const container = this.containers.get(name) ?? { series: new Series(), latest: unsetCpuMemory, tick }
+      this.containers.set(name, container)
+      container.series.write(tick, cpu, memory)
+      container.latest = { cpu, memory }
+      container.tick = tick
+    }
+  }
+
+  /** The total of all containers in the last poll. */
+  get latest(): CpuMemory {
+    let cpu = 0
+    let memory = 0
+    let isMeasured = false
+    for (const container of this.containers.values()) {
+      if (container.tick !== this.tick) continue
+      cpu += container.latest.cpu ?? 0
+      memory += container.latest.memory ?? 0
+      isMeasured = true
+    }
+    return isMeasured ? { cpu, memory } : unsetCpuMemory
+  }
+
+  latestOf(name: string): CpuMemory {
+    const container = this.containers.get(name)
+    return container === undefined || container.tick !== this.tick ? unsetCpuMemory : container.latest
+  }
+
+  at(tick: number): CpuMemory {
+    let sum: CpuMemory = unsetCpuMemory
+    for (const { series } of this.containers.values()) {
+      const cpu = series.cpuAt(tick)
+      if (cpu === null) continue
+      sum = { cpu: (sum.cpu ?? 0) + cpu, memory: (sum.memory ?? 0) + (series.memoryAt(tick) ?? 0) }
+    }
+    return sum
+  }
+}
+
+/** Keep missing items for a while, so that one failed scrape does not reset their history. */
+const retentionMs = 150_000
+
+/** Histories keyed by `namespace/name` for Pods, or `/name` for nodes. */
+export class MetricsStore {
+  readonly items = new Map<string, MetricsHistory>()
+  readonly #timeline: Timeline
+
+  constructor(timeline: Timeline) {
+    this.#timeline = timeline
+  }
+
+  record(tick: number, item: unknown): void {
+    const key = `${textAt(item, 'metadata', 'namespace')}/${textAt(item, 'metadata', 'name')}`
+    const history = this.items.get(key) ?? new MetricsHistory()
+    this.items.set(key, history)
+    const usage = at(item, 'usage')
+    history.record(
+      tick,
+      usage !== undefined
+        ? [['', usage]]
+        : listAt(item, 'containers').map(
+            container => [textAt(container, 'name'), at(container, 'usage')] as const,
+          ),
+    )
+  }
+
+  /** Removes expired items in a namespace. An empty string means all namespaces. */
+  prune(namespace: string): void {
+    const oldest = this.#timeline.at(this.#timeline.last) - retentionMs
+    for (const [key, { tick }] of this.items) {
+      if (this.#timeline.at(tick) < oldest && (namespace === '' || key.startsWith(`${namespace}/`)))
+        this.items.delete(key)
+    }
+  }
+}

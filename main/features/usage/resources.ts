@@ -1,0 +1,160 @@
+import { factStores } from '#main/cluster/live/index.ts'
+import type { ReceivedItem } from '#main/cluster/watch/index.ts'
+import type { Allocatable, ContainerResourceUsage, QuotaEntry } from '#shared/ipc/index.ts'
+import { nodeStatus } from '#shared/kinds/index.ts'
+import { at, listAt, textAt } from '#shared/kube/index.ts'
+import { isPodLevelResource, sumPodResources } from '#shared/quantity/podResources.ts'
+import { type CpuMemory, parseMillicores, parseWholeUnits, toCpuMemory } from './quantities.ts'
+
+/** A Pod's requests and limits, computed as the scheduler does. */
+export interface PodResources {
+  readonly namespace: string
+  readonly name: string
+  readonly node: string
+  readonly phase: string
+  /** Milliseconds since the epoch. */
+  readonly created: number
+  readonly requests: CpuMemory
+  readonly limits: CpuMemory
+  /** Values such as `cpu request` that a container omits and the Pod level does not set. */
+  readonly missing: readonly string[]
+}
+
+interface ContainerResources {
+  readonly name: string
+  readonly type: ContainerResourceUsage['type']
+  readonly requests: CpuMemory
+  readonly limits: CpuMemory
+}
+
+/** Adds per-container values, for object detail pages. */
+export interface PodDetail extends PodResources {
+  readonly containers: readonly ContainerResources[]
+}
+
+export interface NodeResources {
+  readonly name: string
+  readonly status: string
+  readonly allocatable: Allocatable
+  readonly capacity: Allocatable
+}
+
+export interface QuotaResources {
+  readonly namespace: string
+  readonly lines: readonly QuotaEntry[]
+}
+
+type PodObject = Parameters<typeof sumPodResources>[0]
+/** Like the scheduler, use the resources in the status if they exceed the spec. */
+const schedulerOptions = { podLevel: isPodLevelResource, withStatus: true, withOverhead: true }
+
+/** Returns null for a finished Pod, which no longer reserves resources. */
+function readPod({ namespace, name, created, object }: ReceivedItem): PodResources | null {
+  const phase = textAt(object, 'status', 'phase')
+  if (object === null || phase === 'Succeeded' || phase === 'Failed') return null
+  const pod = object as unknown as PodObject
+  return {
+    namespace,
+    name,
+    node: textAt(object, 'spec', 'nodeName'),
+    phase,
+    created,
+    requests: toCpuMemory(sumPodResources(pod, 'requests', schedulerOptions)),
+    limits: toCpuMemory(sumPodResources(pod, 'limits', schedulerOptions)),
+    missing: findMissingFields(object),
+  }
+}
+
+const resourceFields = [
+  { label: 'cpu request', path: ['requests', 'cpu'] },
+  { label: 'memory request', path: ['requests', 'memory'] },
+  { label: 'cpu limit', path: ['limits', 'cpu'] },
+  { label: 'memory limit', path: ['limits', 'memory'] },
+] as const
+
+/** There are few distinct lists, so share them to save memory. */
+const internedLists = new Map<string, readonly string[]>()
+
+function findMissingFields(pod: unknown): readonly string[] {
+  const containers = listAt(pod, 'spec', 'containers')
+  const missing = resourceFields.filter(({ path }) => {
+    const isSetOnPod = at(pod, 'spec', 'resources', ...path) !== undefined
+    return !isSetOnPod && containers.some(container => at(container, 'resources', ...path) === undefined)
+  })
+  const labels = missing.map(({ label }) => label)
+  const key = labels.join()
+  const interned = internedLists.get(key) ?? labels
+  internedLists.set(key, interned)
+  return interned
+}
+
+function readPodDetail(item: ReceivedItem): PodDetail | null {
+  const resources = readPod(item)
+  if (resources === null) return null
+  const containers = [
+    ...listAt(item.object, 'spec', 'containers').map(container => readContainer(container, 'container')),
+    ...listAt(item.object, 'spec', 'initContainers').map(container =>
+      readContainer(container, textAt(container, 'restartPolicy') === 'Always' ? 'sidecar' : 'init'),
+    ),
+  ]
+  return { ...resources, containers }
+}
+
+function readContainer(container: unknown, type: ContainerResources['type']): ContainerResources {
+  const readResources = (field: string): CpuMemory => ({
+    cpu: parseMillicores(at(container, 'resources', field, 'cpu')),
+    memory: parseWholeUnits(at(container, 'resources', field, 'memory')),
+  })
+  return {
+    name: textAt(container, 'name'),
+    type,
+    requests: readResources('requests'),
+    limits: readResources('limits'),
+  }
+}
+
+function readNode({ name, object }: ReceivedItem): NodeResources {
+  const capacity = resourcesAt(object, 'capacity')
+  const allocatable = resourcesAt(object, 'allocatable')
+  return {
+    name,
+    status: nodeStatus(object),
+    capacity,
+    allocatable: allocatable.cpu === null && allocatable.memory === null ? capacity : allocatable,
+  }
+}
+
+function resourcesAt(node: unknown, field: string): Allocatable {
+  return {
+    cpu: parseMillicores(at(node, 'status', field, 'cpu')),
+    memory: parseWholeUnits(at(node, 'status', field, 'memory')),
+    pods: parseWholeUnits(at(node, 'status', field, 'pods')),
+  }
+}
+
+const cpuResources = new Set(['cpu', 'requests.cpu', 'limits.cpu'])
+const memoryResources = new Set(['memory', 'requests.memory', 'limits.memory'])
+
+function readQuota({ namespace, name, object }: ReceivedItem): QuotaResources | null {
+  const hard = at(object, 'status', 'hard') ?? at(object, 'spec', 'hard')
+  if (typeof hard !== 'object' || hard === null) return null
+  const lines = Object.entries(hard).flatMap(([resource, limit]): readonly QuotaEntry[] => {
+    const read = cpuResources.has(resource)
+      ? parseMillicores
+      : memoryResources.has(resource)
+        ? parseWholeUnits
+        : null
+    const hardLimit = read?.(limit) ?? null
+    if (read === null || hardLimit === null) return []
+    return [
+      { quota: name, resource, hard: hardLimit, used: read(at(object, 'status', 'used', resource)) ?? 0 },
+    ]
+  })
+  return lines.length === 0 ? null : { namespace, lines }
+}
+
+// Module-level, so that all consumers of a kind share one watch.
+export const podResourceStores = factStores('objects', readPod)
+export const podDetailStores = factStores('objects', readPodDetail)
+export const nodeResourceStores = factStores('objects', readNode)
+export const quotaResourceStores = factStores('objects', readQuota)

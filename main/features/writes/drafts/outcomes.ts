@@ -1,0 +1,93 @@
+import type { KubeObject } from '#shared/kube/index.ts'
+import { readLive } from '../plan/dryRun.ts'
+import type { PlannedStep } from '../plan/step.ts'
+import type { LiveRun } from '../runs/liveRun.ts'
+import { canVerifyOutcome, getFieldDigests, inferOutcome } from '../runs/outcome.ts'
+import type { WritesDependencies } from '../types.ts'
+import type { Drafts } from './drafts.ts'
+import type { DraftMetadata, PendingRequest } from './storage.ts'
+
+/** Extracts the data needed to determine each request's outcome later, without any field values. */
+export function toPendingRequests(steps: readonly PlannedStep[]): readonly PendingRequest[] {
+  return steps
+    .filter(({ step }) => step.problem === undefined && !step.isUnchanged)
+    .map(planned => {
+      const { request, live } = planned
+      const { ref, kind, title, method, path, query = {}, dryRun } = request
+      return {
+        request: { ref, kind, title, method, path, query, dryRun },
+        before: live === null ? null : pickIdentity(live),
+        marks: getFieldDigests(planned),
+      }
+    })
+}
+
+function pickIdentity({ apiVersion, kind, metadata }: KubeObject): KubeObject {
+  const { name, namespace, uid, resourceVersion, deletionTimestamp, managedFields } = metadata
+  return JSON.parse(
+    JSON.stringify({
+      ...{ apiVersion, kind },
+      metadata: { name, namespace, uid, resourceVersion, deletionTimestamp, managedFields },
+    }),
+  ) as KubeObject
+}
+
+/** Discards the draft if the run applied all of it, and reopens it if some steps did not succeed. */
+export async function settleDraft(
+  drafts: Drafts,
+  run: LiveRun,
+  onBug: (error: unknown) => void,
+): Promise<void> {
+  const { draft, draftText } = run.plan
+  if (draft === null || !drafts.summaries.get().some(({ id }) => id === draft)) return
+  const { phase, counts } = run.state.get()
+  try {
+    if (phase === 'done' && counts.skipped === 0 && drafts.find(draft).text === draftText)
+      await drafts.discard(draft)
+    else if (counts.unknown > 0) drafts.markOutcomeUnknown(draft)
+    else await drafts.updateMetadata(draft, { state: 'open', pending: [], ...outcomeText(run) })
+  } catch (error) {
+    onBug(error)
+  }
+}
+
+function outcomeText(run: LiveRun): Pick<DraftMetadata, 'outcome'> {
+  const { counts, steps } = run.state.get()
+  const { done, unchanged } = counts
+  if (steps.length === 1) {
+    const [step] = steps
+    return step?.error === undefined ? {} : { outcome: step.error.message }
+  }
+  return {
+    outcome: `${done + unchanged} of ${steps.length} requests succeeded${counts.failed > 0 ? `, ${counts.failed} failed` : ''}. The draft is kept until it is fully applied.`,
+  }
+}
+
+/** IDs of drafts whose outcome is being checked. */
+const checking = new Set<string>()
+
+/** Determines the outcome of drafts that were in flight when the app exited, if their context is open. */
+export async function resolvePendingOutcomes(drafts: Drafts, deps: WritesDependencies): Promise<void> {
+  await drafts.ready
+  for (const { id, state, outcome, context } of drafts.summaries.get()) {
+    if (state !== 'sent' || outcome !== undefined || drafts.isSending(id) || checking.has(id)) continue
+    checking.add(id)
+    try {
+      const api = deps.contexts.get(context)
+      const texts: string[] = []
+      for (const { request, before, marks = [] } of drafts.find(id).metadata.pending) {
+        const live = canVerifyOutcome(request) ? await readLive(api, request) : undefined
+        const text =
+          live === undefined
+            ? 'Gatehouse cannot determine whether the change was applied.'
+            : inferOutcome(request, before, live, marks).text
+        texts.push(drafts.find(id).metadata.pending.length === 1 ? text : `${request.title}: ${text}`)
+      }
+      await drafts.updateMetadata(id, { outcome: texts.join('\n') })
+    } catch {
+      // The context is closed or unreachable. The next subscription retries.
+    } finally {
+      checking.delete(id)
+    }
+  }
+}

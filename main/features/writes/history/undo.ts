@@ -1,0 +1,204 @@
+import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
+import { isClientSide, lastAppliedPath } from '#shared/apiserver/apply/kubectl.ts'
+import { predictUpdate } from '#shared/apiserver/apply/predict.ts'
+import { restoreManagers } from '#shared/apiserver/apply/restore.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
+import { type MergeResult, mergeThreeWay } from '#shared/diff/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { Consequence } from '#shared/ipc/index.ts'
+import {
+  formatPath,
+  isScalar,
+  type KubeObject,
+  type ObjectRef,
+  resourceKey,
+  withoutManagedFields,
+} from '#shared/kube/index.ts'
+import { readLive } from '../plan/dryRun.ts'
+import { withFieldFrom, withValue } from '../plan/fields.ts'
+import { ownershipPatch } from '../plan/ownership.ts'
+import type { PlanInput } from '../plan/plans.ts'
+import { prepareForRecreate } from '../plan/prepareForRecreate.ts'
+import { formatObjectName, ownManager, parseRequestPath } from '../plan/request.ts'
+import { createSchemaLookup, type SchemaLookup } from '../plan/schemas.ts'
+import { buildUpdate } from '../plan/update.ts'
+import { getManifestConsequences } from '../text/consequences.ts'
+import type { PlannedRequest, WritesDependencies } from '../types.ts'
+import { getShape } from '../work/jobs.ts'
+import type { StoredEntry, UndoData } from './writeHistory.ts'
+
+type Undoable = StoredEntry & { readonly ref: ObjectRef; readonly before: UndoData }
+
+interface UndoRequest
+  extends Pick<PlannedRequest, 'method' | 'path' | 'query' | 'body' | 'refreshBody' | 'problem'> {
+  readonly verb: string
+  readonly warning?: string
+  /** The object before and after the undo, unless the undo deletes it or cannot run. */
+  readonly change?: { readonly live: KubeObject | null; readonly updated: KubeObject }
+}
+
+const concurrency = 8
+const query = { fieldManager: ownManager }
+
+/**
+ * Plans the undo of writes in reverse order, against live state. Unrelated later changes are kept.
+ * @throws AppError
+ */
+export async function planUndo(
+  api: ApiClient,
+  entries: readonly StoredEntry[],
+  deps: WritesDependencies,
+  signal: AbortSignal,
+): Promise<PlanInput> {
+  const getSchema = createSchemaLookup(api)
+  const undoable = entries.map(entry => requireUndoable(api, entry)).reverse()
+  const kinds = [...new Set(undoable.map(({ kind }) => kind))]
+  const undoSteps = await mapConcurrent(undoable, concurrency, async entry => {
+    const { ref, kind } = entry
+    const {
+      verb,
+      warning = '',
+      change,
+      ...requestFields
+    } = await buildUndoRequest(api, entry, getSchema, signal)
+    const request: PlannedRequest = {
+      ...{ ref, kind, title: `${verb} ${formatObjectName(kind, ref)}`, stage: kinds.indexOf(kind) },
+      ...{ ...requestFields, contentType: 'application/json', dryRun: 'query', origin: entry.id },
+    }
+    const ownership = change && (await buildOwnershipUndo(entry, request, change, getSchema))
+    return { ref, kind, warning, request, ownership }
+  })
+  const requests: PlannedRequest[] = []
+  for (const { request, ownership } of undoSteps) {
+    if (ownership === undefined) requests.push(request)
+    else
+      requests.push(
+        { ...request, isOwnershipRestored: true, isAlwaysSent: true },
+        { ...ownership, after: [requests.length] },
+      )
+  }
+  const warnings = [...Map.groupBy(undoSteps, ({ warning }) => warning)]
+    .filter(([text]) => text !== '')
+    .map(
+      ([text, group]): Consequence => ({
+        ...{ severity: 'warning', text, total: group.length },
+        refs: group.map(({ kind, ref }) => ({ kind, ref })),
+      }),
+    )
+  // A created object may have gained dependents, so its deletion needs the usual confirmation.
+  const deleted = undoSteps.filter(({ request }) => request.method === 'DELETE').map(({ ref }) => ref)
+  const byKind = [...Map.groupBy(deleted, ({ resource }) => resourceKey(resource)).values()]
+  const deletions = await mapConcurrent(byKind, 1, refs => deps.predictDeletion(api.context, refs, signal))
+  return {
+    title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} changes`,
+    requests,
+    consequences: [...warnings, ...deletions.flatMap(({ consequences }) => consequences)],
+    getConsequences: steps =>
+      getManifestConsequences(steps.filter(({ request }) => request.method !== 'DELETE')),
+    replan: (ids, replanSignal) =>
+      planUndo(
+        deps.contexts.get(api.context),
+        entries.filter(({ id }) => ids.has(id)),
+        deps,
+        replanSignal,
+      ),
+    typed:
+      deletions
+        .flatMap(({ confirmation }) => confirmation ?? [])
+        .sort((a, b) => b.text.length - a.text.length)[0] ?? null,
+  }
+}
+
+/**
+ * Returns restored fields to the tool that applied them. Otherwise they would belong to Gatehouse, and the next
+ * `helm upgrade` or server-side apply that changes one would fail with a conflict.
+ */
+async function buildOwnershipUndo(
+  { ref, kind, before: { object, managedFields = [] } }: Undoable,
+  request: PlannedRequest,
+  change: NonNullable<UndoRequest['change']>,
+  getSchema: SchemaLookup,
+): Promise<PlannedRequest | undefined> {
+  const wasApplied = managedFields.some(
+    entry => entry.manager !== ownManager && (entry.operation === 'Apply' || isClientSide(entry)),
+  )
+  if (object === null || !wasApplied || parseRequestPath(request)?.subresource !== '') return undefined
+  const shape = getShape(await getSchema(object))
+  const original = { ...object, metadata: { ...object.metadata, managedFields } }
+  const restore = (current: KubeObject): KubeObject => restoreManagers(current, original, ownManager, shape)
+  const predicted = predictUpdate({ ...change, manager: ownManager, shape, now: '' })
+  if (restore(predicted) === predicted) return undefined
+  const title = `restore field ownership of ${formatObjectName(kind, ref)}`
+  return ownershipPatch(
+    { ...request, title, path: resourcePath(ref.resource, ref), dryRun: 'none' },
+    predicted,
+    restore,
+  )
+}
+
+function requireUndoable(api: ApiClient, entry: StoredEntry): Undoable {
+  const { ref, before, context, noUndo = 'This change cannot be undone.' } = entry
+  if (before !== undefined && ref !== null && context === api.context) return { ...entry, ref, before }
+  throw new AppError({ kind: 'invalid', reason: 'NoUndo', message: noUndo })
+}
+
+async function buildUndoRequest(
+  api: ApiClient,
+  entry: Undoable,
+  getSchema: SchemaLookup,
+  signal: AbortSignal,
+): Promise<UndoRequest> {
+  const { ref, path, before } = entry
+  const { object, after, uid } = before
+  if (entry.method === 'DELETE' && object !== null) return buildRecreateRequest(ref, object)
+  const live = await readLive(api, { ref, path }, signal)
+  if (live === null || after === null || live.metadata.uid !== uid) {
+    const message = `Cannot undo: the object has been deleted${live === null ? '' : ' and recreated'} since this change.`
+    return { verb: 'restore', method: 'PUT', path, problem: { kind: 'gone', reason: 'NoUndo', message } }
+  }
+  if (object === null) {
+    const options = { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background' }
+    const body = JSON.stringify({ ...options, preconditions: { uid } })
+    return { verb: 'delete', method: 'DELETE', path: resourcePath(ref.resource, ref), body }
+  }
+  const shape = getShape(await getSchema(live))
+  const isStatusWrite = parseRequestPath({ path })?.subresource === 'status'
+  const pickWritable = ({ status, metadata, ...rest }: KubeObject) => {
+    const { resourceVersion: _version, generation: _generation, ...stableMetadata } = metadata
+    return { ...rest, metadata: stableMetadata, ...(isStatusWrite ? { status } : {}) }
+  }
+  const sides = { base: pickWritable(after), mine: pickWritable(object), theirs: withoutManagedFields(live) }
+  const { merged, conflicts } = revertMerge({ ...sides, shape })
+  const fields = conflicts.map(conflict => formatPath(conflict.path)).join(', ')
+  return {
+    ...{ verb: 'restore', method: 'PUT', path, query },
+    ...buildUpdate(merged as KubeObject, live, shape),
+    change: { live, updated: merged as KubeObject },
+    warning: fields && `Undo will overwrite later changes to these fields: ${fields}.`,
+  }
+}
+
+/** If the write created a map or list that others later added to, removes only the write's own entries. */
+function revertMerge(sides: Parameters<typeof mergeThreeWay>[0]): MergeResult {
+  const result = mergeThreeWay(sides)
+  const shared = result.conflicts.find(
+    ({ path, mine, theirs }) => mine === undefined && !isScalar(theirs) && typeof path.at(-1) === 'string',
+  )
+  if (shared === undefined) return result
+  return revertMerge({
+    ...sides,
+    mine: withValue(sides.mine, shared.path, Array.isArray(shared.theirs) ? [] : {}),
+  })
+}
+
+function buildRecreateRequest(ref: ObjectRef, object: KubeObject): UndoRequest {
+  const updated = withFieldFrom(prepareForRecreate(object), object, lastAppliedPath) as KubeObject
+  return {
+    ...{ verb: 'create', method: 'POST', query },
+    path: resourcePath(ref.resource, { namespace: ref.namespace }),
+    body: JSON.stringify(updated),
+    change: { live: null, updated },
+    warning:
+      'The object will be recreated with a new UID. Its status and deleted dependents are not restored.',
+  }
+}

@@ -1,0 +1,79 @@
+import {
+  appendFileSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { type StoredEntry, WriteHistory } from './writeHistory.ts'
+
+let folder: string
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'journal-'))
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+const entry = (title: string, context = 'c'): Omit<StoredEntry, 'id'> => ({
+  ...{ at: 1, context, contextName: context, ref: null, kind: 'Pod', title, method: 'POST', path: '/p' },
+  ...{ outcome: 'done', message: '', fields: ['spec.replicas'], canUndo: false },
+})
+const fail = (error: unknown): void => {
+  throw error
+}
+const query = { search: '', context: '', from: 0, count: 10 }
+
+it('searches by text and context, newest first, including after a restart', async () => {
+  const history = new WriteHistory(folder, fail)
+  for (const name of ['one', 'two', 'three']) history.add(entry(`scale Deployment ${name}`))
+  history.add(entry('delete Pod x', 'other'))
+  for (const instance of [history, new WriteHistory(folder, fail)]) {
+    const all = await instance.search(query)
+    expect(all.entries.map(({ title }) => title)[0]).toBe('delete Pod x')
+    expect(all.total).toBe(4)
+    expect((await instance.search({ ...query, search: 'REPLICAS two' })).entries).toHaveLength(1)
+    expect((await instance.search({ ...query, context: 'other' })).total).toBe(1)
+    expect((await instance.search({ ...query, from: 1, count: 1 })).entries[0]?.title).toBe(
+      'scale Deployment three',
+    )
+  }
+})
+
+it('skips a truncated line and keeps the file private', async () => {
+  const history = new WriteHistory(folder, fail)
+  const id = history.add(entry('a'))
+  const file = join(folder, 'journal.jsonl')
+  appendFileSync(file, '{"id":"cut of')
+  const reopened = new WriteHistory(folder, fail)
+  expect((await reopened.find(id)).title).toBe('a')
+  expect((await reopened.search(query)).total).toBe(1)
+  reopened.add(entry('b'))
+  expect((await new WriteHistory(folder, fail).search(query)).total).toBe(2)
+  if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)
+  expect(readFileSync(file, 'utf8')).toContain('"title":"a"')
+})
+
+it('clears memory and both files, then accepts new entries', async () => {
+  const earlier = new WriteHistory(folder, fail)
+  const old = earlier.add(entry('of an earlier run'))
+  const file = join(folder, 'journal.jsonl')
+  writeFileSync(`${file}.1`, readFileSync(file, 'utf8').replace(old, 'older'))
+  const history = new WriteHistory(folder, fail)
+  const id = history.add(entry('of this run'))
+  expect((await history.search(query)).total).toBe(3)
+  const version = history.version.get()
+  history.clear()
+  expect(history.version.get()).toBeGreaterThan(version)
+  expect([existsSync(file), existsSync(`${file}.1`)]).toEqual([false, false])
+  expect((await history.search(query)).total).toBe(0)
+  for (const clearedId of [id, old, 'older'])
+    await expect(history.find(clearedId)).rejects.toThrow('no longer in the change history')
+  history.add(entry('after'))
+  for (const instance of [history, new WriteHistory(folder, fail)])
+    expect((await instance.search(query)).total).toBe(1)
+  if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)
+})

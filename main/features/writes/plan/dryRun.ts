@@ -1,0 +1,103 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { buildDryRunDeleteBody } from '#main/cluster/session/index.ts'
+import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { isMapping, type KubeObject, parseExact } from '#shared/kube/index.ts'
+import type { PlannedRequest, WritesDependencies } from '../types.ts'
+import { parseRequestPath } from './request.ts'
+
+export interface DryRunResult {
+  /** Null if the response is not an object. */
+  readonly result: KubeObject | null
+  readonly warnings: readonly string[]
+}
+
+/** @throws AppError if the server rejects the request */
+export async function sendDryRun(
+  api: ApiClient,
+  request: PlannedRequest,
+  { assertDryRunSupported }: Pick<WritesDependencies, 'assertDryRunSupported'>,
+  signal: AbortSignal,
+): Promise<DryRunResult> {
+  const { method, path, query, contentType, body } = request
+  const target = parseRequestPath({ path })
+  if (target === null) throw noDryRunError('Dry run is unavailable because the path is not an API resource.')
+  await assertDryRunSupported(api, method, target, signal)
+  const isDeletion = method === 'DELETE'
+  const response = await api.session.request({
+    method,
+    path,
+    query: { ...query, dryRun: 'All' },
+    accept: 'application/json',
+    ...(isDeletion
+      ? { body: buildDryRunDeleteBody(parseDeleteOptions(body)) }
+      : { ...(body === undefined ? {} : { body }), ...(contentType === undefined ? {} : { contentType }) }),
+    purpose: `${request.title} (dry run)`,
+    signal,
+  })
+  const value = await response.json(parseExact)
+  return { result: isDeletion || !isObject(value) ? null : value, warnings: response.warnings }
+}
+
+/** Whether a webhook rejected a request for being a dry run. The API server reports this only in the message. */
+export function isDryRunRejection({ message }: AppErrorBody): boolean {
+  const reason = /admission webhook "[^"]*" (.*)/s.exec(message)?.[1] ?? ''
+  return /(?<![\w"'/.-])dry[ -]?runs?(?![\w"'/-])/i.test(reason)
+}
+
+function parseDeleteOptions(body: string | Uint8Array | undefined): Readonly<Record<string, unknown>> {
+  if (typeof body !== 'string') return {}
+  const value: unknown = JSON.parse(body)
+  return isMapping(value) ? value : {}
+}
+
+export function isObject(value: unknown): value is KubeObject {
+  return isMapping(value) && value.kind !== 'Status' && isMapping(value.metadata)
+}
+
+function noDryRunError(message: string): AppError {
+  return new AppError({ kind: 'invalid', reason: 'NoDryRun', message })
+}
+
+/** `path` is needed to detect a subresource. */
+type ReadTarget = Pick<PlannedRequest, 'ref'> & { readonly path?: string }
+
+/** Like `readLive`, but also returns null if reading is forbidden, since writing may still be allowed. */
+export function readIfAllowed(
+  api: ApiClient,
+  target: ReadTarget,
+  signal: AbortSignal,
+): Promise<KubeObject | null> {
+  return readLive(api, target, signal).catch((error: unknown) => {
+    if (isAppError(error) && error.body.kind === 'denied') return null
+    throw error
+  })
+}
+
+/**
+ * Returns null if the object does not exist.
+ * @throws AppError if it cannot be read
+ */
+export async function readLive(
+  api: ApiClient,
+  { ref, path = '/' }: ReadTarget,
+  signal?: AbortSignal,
+): Promise<KubeObject | null> {
+  if (ref === null) return null
+  try {
+    // A Scale is a separate kind, so read it from the subresource.
+    if (parseRequestPath({ path })?.subresource === 'scale') return await readScale(api, path, signal)
+    return await api.get(ref, signal)
+  } catch (error) {
+    if (isAppError(error) && error.body.kind === 'gone') return null
+    throw error
+  }
+}
+
+async function readScale(api: ApiClient, path: string, signal?: AbortSignal): Promise<KubeObject | null> {
+  const response = await api.session.request({
+    ...{ method: 'GET', path, accept: 'application/json', purpose: 'get the scale subresource' },
+    ...(signal === undefined ? {} : { signal }),
+  })
+  const value = await response.json()
+  return isObject(value) ? value : null
+}

@@ -1,0 +1,75 @@
+import { createManagerLookup, isAppliedBy } from '#shared/apiserver/apply/owners.ts'
+import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
+import { type FieldPath, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { isWithin } from '../plan/changes.ts'
+import { valueAt } from '../plan/fields.ts'
+import { applyBody, applyType, parseRequestBody } from '../plan/request.ts'
+import type { PlannedStep } from '../plan/step.ts'
+import { concurrentChangeError } from '../plan/update.ts'
+
+/**
+ * Throws if a field that the plan sets now has neither its reviewed nor its desired value. A patch or forced
+ * apply would silently overwrite it.
+ * @param before the object just before sending
+ * @throws AppError `conflict`
+ */
+export function assertNoConcurrentChanges(
+  { step, request, live, result }: PlannedStep,
+  before: KubeObject | null,
+): void {
+  if (request.method !== 'PATCH' && request.method !== 'PUT') return
+  // Otherwise an apply would recreate the object with only the edited fields.
+  if (live !== null && live.metadata.uid !== before?.metadata.uid) throw concurrentChangeError([])
+  if (before === null || before.metadata.resourceVersion === live?.metadata.resourceVersion) return
+  const applied = request.contentType === applyType ? parseRequestBody(request) : null
+  const changedPaths = [
+    ...step.changes.filter(({ cause }) => cause.by === 'mine').map(({ path }) => path),
+    ...(applied === null || live === null ? [] : findAffectedPaths(applied, request, live, before)),
+  ].filter(path => {
+    const current = valueAt(before, path)
+    return !isSame(current, valueAt(live, path)) && !isSame(current, valueAt(result ?? applied, path))
+  })
+  if (changedPaths.length > 0) throw concurrentChangeError(changedPaths)
+}
+
+/**
+ * An apply also sets fields that the review showed as unchanged, forces whole subtrees, and removes fields
+ * that another user has since applied under the same manager.
+ */
+function findAffectedPaths(
+  applied: unknown,
+  { forcedFields = [], query }: PlannedStep['request'],
+  live: KubeObject,
+  current: KubeObject,
+): readonly FieldPath[] {
+  const managedFields = (current.metadata.managedFields ?? []).filter(entry =>
+    isAppliedBy(entry, String(query?.fieldManager)),
+  )
+  const appliersOf = createManagerLookup({ ...current, metadata: { ...current.metadata, managedFields } })
+  return listChanges(compare(withoutServerFields(live), withoutServerFields(current)))
+    .map(({ path }) => path)
+    .filter(
+      path =>
+        valueAt(applied, path) !== undefined ||
+        appliersOf(path).length > 0 ||
+        forcedFields.some(field => isWithin(formatPath(path), field)),
+    )
+}
+
+/**
+ * Adds a precondition to an apply body, so that the checks made before sending still hold when the server
+ * writes. Returns null if the body is not an object.
+ */
+export function withPrecondition(
+  body: string,
+  { metadata }: KubeObject,
+  field: PreconditionField,
+): string | null {
+  const applied = parseRequestBody({ body })
+  if (!isMapping(applied?.metadata)) return null
+  return applyBody({ ...applied, metadata: { [field]: metadata[field], ...applied.metadata } })
+}
+
+export type PreconditionField = 'resourceVersion' | 'uid'
+
+const isSame = (a: unknown, b: unknown): boolean => compare(a, b).type === 'same'

@@ -1,0 +1,87 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { type Clock, systemClock } from '#shared/async/index.ts'
+import { LaunchHandler } from './launchHandler.ts'
+import type { NewRequest } from './requests.ts'
+
+let folder: string
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'handover-'))
+  await writeFile(join(folder, 'config'), 'kind: Config\napiVersion: v1\n')
+  await writeFile(join(folder, 'a.yaml'), 'kind: Pod\napiVersion: v1\n')
+  await writeFile(join(folder, 'b.yaml'), 'kind: Node\napiVersion: v1\n')
+  await mkdir(join(folder, 'dump'))
+})
+afterAll(() => rm(folder, { recursive: true }))
+
+const launch = async (...steps: readonly { links?: readonly string[]; paths?: readonly string[] }[]) => {
+  const requests: NewRequest[] = []
+  const errors: string[] = []
+  let pendingTimers = 0
+  const after: Clock['after'] = (delayMs, run) => {
+    pendingTimers++
+    return systemClock.after(delayMs, () => {
+      pendingTimers--
+      run()
+    })
+  }
+  const handler = new LaunchHandler({
+    clock: { ...systemClock, after },
+    onRequest: request => void requests.push(request),
+    onError: reason => void errors.push(reason),
+  })
+  for (const { links = [], paths = [] } of steps) {
+    handler.open({ links, paths: paths.map(path => join(folder, path)) })
+  }
+  // Wait for the batch to flush.
+  await expect.poll(() => pendingTimers === 0 && requests.length + errors.length > 0).toBe(true)
+  return { asked: requests, refused: errors }
+}
+
+it('batches files into one request per file type', async () => {
+  const { asked: requests, refused: errors } = await launch(
+    { paths: ['a.yaml'] },
+    { paths: ['config'] },
+    { paths: ['b.yaml', 'dump'] },
+  )
+  expect(errors).toEqual([])
+  expect(requests).toEqual([
+    { type: 'files', contentType: 'kubeconfig', paths: [join(folder, 'config')] },
+    {
+      type: 'files',
+      contentType: 'objects',
+      paths: ['a.yaml', 'b.yaml', 'dump'].map(name => join(folder, name)),
+    },
+  ])
+})
+
+it('deduplicates paths', async () => {
+  const { asked: requests } = await launch({ paths: ['a.yaml', 'a.yaml'] })
+  expect(requests).toMatchObject([{ paths: [join(folder, 'a.yaml')] }])
+})
+
+it('reports a missing file and opens the rest', async () => {
+  const { asked: requests, refused: errors } = await launch({ paths: ['none.yaml', 'a.yaml'] })
+  expect(requests).toHaveLength(1)
+  expect(errors).toEqual([`Cannot open “${join(folder, 'none.yaml')}”: file not found.`])
+})
+
+it.each([
+  ['links', { links: Array.from({ length: 50 }, (_, index) => `gatehouse://evil/${index}`) }],
+  ['files', { paths: Array.from({ length: 50 }, (_, index) => `none-${index}`) }],
+])('reports 50 invalid %s in one error', async (_name, targets) => {
+  const { refused: errors } = await launch(targets)
+  expect(errors).toHaveLength(1)
+  expect(errors[0]?.split('\n')).toHaveLength(6)
+  expect(errors[0]).toContain('45 more files or links could not be opened.')
+})
+
+it('converts a valid link to a route and reports an invalid link', async () => {
+  const { asked: requests, refused: errors } = await launch({
+    links: ['gatehouse://c/prod', 'gatehouse://evil'],
+  })
+  expect(requests).toEqual([{ type: 'link', route: '#/c/prod' }])
+  expect(errors).toEqual(['“gatehouse://evil” is not a valid Gatehouse link.'])
+})

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest'
+import { isAppError } from '#shared/errors/index.ts'
+import { browserHostHandlers } from './hostHandlers.ts'
+
+const signal = new AbortController().signal
+
+it('emits a single empty list of host requests', async () => {
+  let notified = 0
+  const handlers = browserHostHandlers({ trigger: () => undefined })
+  const state = handlers['host.requests']({}, () => {
+    notified += 1
+  })
+  await Promise.resolve()
+  expect(notified).toBe(1)
+  expect(state.take()).toEqual([])
+  expect(state.take()).toBeUndefined()
+})
+
+it('rejects the native file picker with an explanation', async () => {
+  const handlers = browserHostHandlers({ trigger: () => undefined })
+  const error = await handlers['host.pickPaths']({ title: 'x', mode: 'files' }, signal).catch(
+    (caught: unknown) => caught,
+  )
+  expect(isAppError(error) && error.body).toMatchObject({
+    kind: 'invalid',
+    message: expect.stringContaining('browser'),
+  })
+})
+
+it('wakes the engine when the browser comes back online', async () => {
+  let wakeCount = 0
+  const handlers = browserHostHandlers({
+    trigger: () => {
+      wakeCount += 1
+    },
+  })
+  await handlers['host.online']({}, signal)
+  expect(wakeCount).toBe(1)
+})

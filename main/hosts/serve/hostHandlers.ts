@@ -1,0 +1,37 @@
+import { Observable, observeState } from '#shared/async/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { HandlersOf } from '#shared/ipc/index.ts'
+import type { Throttled } from '../throttle.ts'
+import { WindowIndexes } from './windowIndexes.ts'
+
+/**
+ * Implements the `host.*` methods for a browser, which has no launch requests or native dialogs.
+ * @param wake triggered when the browser comes back online, since it runs on the same machine
+ */
+export function browserHostHandlers(wake: Pick<Throttled, 'trigger'>): HandlersOf<'host'> {
+  const indexes = new WindowIndexes()
+  const desktopOnly = async (): Promise<never> => {
+    throw new AppError({ kind: 'invalid', message: 'This action is available only in the desktop app.' })
+  }
+  return {
+    'host.window': ({ page }, notify) => {
+      const { index, release } = indexes.claim(page)
+      return { ...observeState(new Observable(index), notify), close: release }
+    },
+    'host.newWindow': desktopOnly,
+    'host.openLink': desktopOnly,
+    'host.requests': (_params, notify) => observeState(new Observable([]), notify),
+    'host.answered': async () => null,
+    'host.offer': async () => null,
+    'host.online': async () => {
+      wake.trigger()
+      return null
+    },
+    'host.pickPaths': async () => {
+      throw new AppError({
+        kind: 'invalid',
+        message: 'The file picker is unavailable in a browser. Type or paste the path instead.',
+      })
+    },
+  }
+}

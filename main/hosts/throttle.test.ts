@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest'
+import type { Clock } from '#shared/async/index.ts'
+import { throttle } from './throttle.ts'
+
+function fakeClock(): Clock & { advance(ms: number): void } {
+  let now = 0
+  let timers: { at: number; run: () => void }[] = []
+  return {
+    now: () => now,
+    elapsed: () => now,
+    after: (ms, run) => {
+      const timer = { at: now + ms, run }
+      timers.push(timer)
+      return {
+        cancel: () => {
+          timers = timers.filter(other => other !== timer)
+        },
+      }
+    },
+    advance: ms => {
+      now += ms
+      const due = timers.filter(({ at }) => at <= now)
+      timers = timers.filter(({ at }) => at > now)
+      for (const { run } of due) run()
+    },
+  }
+}
+
+it('runs immediately, and once more for all calls within the interval', () => {
+  const clock = fakeClock()
+  let runs = 0
+  const wake = throttle(
+    () => {
+      runs += 1
+    },
+    1000,
+    clock,
+  )
+  wake.trigger()
+  expect(runs).toBe(1)
+  for (let index = 0; index < 50; index++) wake.trigger()
+  expect(runs).toBe(1)
+  clock.advance(1000)
+  expect(runs).toBe(2)
+  clock.advance(1000)
+  expect(runs).toBe(2)
+  wake.trigger()
+  expect(runs).toBe(3)
+})
+
+it('drops the pending call when canceled', () => {
+  const clock = fakeClock()
+  let runs = 0
+  const wake = throttle(
+    () => {
+      runs += 1
+    },
+    1000,
+    clock,
+  )
+  wake.trigger()
+  wake.trigger()
+  wake.cancel()
+  clock.advance(5000)
+  expect(runs).toBe(1)
+})

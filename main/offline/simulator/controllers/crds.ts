@@ -1,0 +1,46 @@
+import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { crdFinalizer } from '../lifecycle/deletion.ts'
+import { text } from '../tables/index.ts'
+import { type Cluster, isTerminating, resourceTypes } from './cluster.ts'
+import { withoutFinalizer } from './garbageCollector.ts'
+
+/** Marks a CRD as established, or deletes its custom resources if it is terminating. */
+export function reconcileCrd(cluster: Cluster, crd: KubeObject): void {
+  if (isTerminating(crd)) removeObjects(cluster, crd)
+  else cluster.setStatus(resourceTypes.crds, crd, establishedStatus(crd, cluster.timestamp))
+}
+
+function establishedStatus(crd: KubeObject, now: string): object {
+  const { spec, status } = crd
+  const existing = listOf(at(status, 'conditions'))
+  const condition = (type: string, reason: string, message: string): object =>
+    (existing.find(item => at(item, 'type') === type && at(item, 'status') === 'True') as
+      | object
+      | undefined) ?? {
+      ...{ type, status: 'True', lastTransitionTime: now, reason, message },
+    }
+  const storage = listOf(at(spec, 'versions')).find(item => at(item, 'storage') === true)
+  const stored = listOf(at(status, 'storedVersions')).map(item => text(item))
+  return {
+    conditions: [
+      condition('NamesAccepted', 'NoConflicts', 'no conflicts found'),
+      condition('Established', 'InitialNamesAccepted', 'the initial names have been accepted'),
+    ],
+    acceptedNames: fieldsOf(at(spec, 'names')),
+    storedVersions: [...new Set([...stored, text(at(storage, 'name'))])].filter(item => item !== ''),
+  }
+}
+
+function removeObjects(cluster: Cluster, crd: KubeObject): void {
+  const finalizers = crd.metadata.finalizers ?? []
+  if (!finalizers.includes(crdFinalizer)) return
+  const resource = {
+    group: text(at(crd, 'spec', 'group')),
+    resource: text(at(crd, 'spec', 'names', 'plural')),
+  }
+  const objects = () => cluster.store.collection(resource).list()
+  for (const object of objects()) if (!isTerminating(object)) cluster.delete(resource, object)
+  const current = cluster.getLatest(resourceTypes.crds, crd)
+  if (current === null) return
+  if (objects().length === 0) cluster.update(resourceTypes.crds, withoutFinalizer(current, crdFinalizer))
+}

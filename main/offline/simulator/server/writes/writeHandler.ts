@@ -1,0 +1,507 @@
+import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
+import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
+import { authorizationStep } from '#shared/apiserver/plugins/authorization.ts'
+import { createsOnUpdate, toScale } from '#shared/apiserver/request/subresources.ts'
+import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
+import { prepareWrite } from '#shared/apiserver/schema/strategy.ts'
+import type { Clock } from '#shared/async/index.ts'
+import {
+  fieldsOf,
+  type GroupVersionKind,
+  isMapping,
+  type JsonObject,
+  type KubeObject,
+} from '#shared/kube/index.ts'
+import type { Catalog } from '../../catalog/catalog.ts'
+import type { ServedResource } from '../../catalog/served.ts'
+import { applyDeletion, type Deletion, deletionResponse } from '../../lifecycle/deletion.ts'
+import type { SnapshotStore, StoredResource } from '../../store/index.ts'
+import { text } from '../../tables/index.ts'
+import { parseJson, unsupportedMediaType } from '../body.ts'
+import { formatListItem } from '../format.ts'
+import { atVersion } from '../list.ts'
+import { objectNotFound, StatusError } from '../status.ts'
+import { bindPod, createSimulatedToken, serializeScale } from './actions.ts'
+import { toStatusError } from './admissionStatus.ts'
+import { ClusterStateProvider } from './clusterStateProvider.ts'
+import {
+  alreadyExists,
+  findDeleteConflict,
+  findUpdateConflict,
+  requireResourceVersion,
+  timeoutError,
+} from './conflicts.ts'
+import { checkEviction, recordDisruption } from './eviction.ts'
+import {
+  buildShape,
+  checkApply,
+  type FieldManagerContext,
+  serverSideApply,
+  updateManagedFields,
+} from './managers.ts'
+import { invalidOptions, isDryRun } from './options.ts'
+import { checkPatchType, isApply, parseApplyBody, patchObject } from './patches.ts'
+import { StoreWriter, type WriteListener } from './storeWriter.ts'
+import { applySubresourceUpdate, prepareForCreate, prepareForUpdate } from './strategy.ts'
+import { createWebhookSimulator, type WebhookScript } from './webhooks.ts'
+import {
+  createBaseRequest,
+  decodeObject,
+  ensureMatchesRoute,
+  resolveRequestKind,
+  resolveVerb,
+  type Write,
+  type WriteVerb,
+} from './write.ts'
+
+export interface WriteHandlerOptions {
+  readonly store: SnapshotStore
+  readonly catalog: Catalog
+  readonly clock: Clock
+  /** Kubernetes minor version. */
+  readonly minor: number
+  /** Scripted responses by webhook name. Other webhooks allow the request. */
+  readonly webhooks: ReadonlyMap<string, WebhookScript>
+  /** Called for each stored write, but not for dry runs. */
+  readonly onWrite?: WriteListener
+}
+
+export interface WriteResponse {
+  readonly code: number
+  readonly body: object
+  /** Whether `body` is an object of the resource, and so can be converted to other response formats. */
+  readonly isObject: boolean
+  readonly warnings: readonly string[]
+}
+
+/** Matches the API server's timeout for writes. */
+const requestTimeoutMs = 34_000
+
+interface WriteContext {
+  readonly write: Write
+  readonly verb: WriteVerb
+  readonly kind: GroupVersionKind
+  readonly baseRequest: TraceRequest
+  readonly cluster: ClusterState
+  /** Compared with `clock.elapsed()`. */
+  readonly deadline: number
+  /** Milliseconds since the epoch. */
+  readonly now: number
+}
+
+/** Runs writes through the admission chain with simulated webhooks. Dry runs are not stored. */
+export class WriteHandler {
+  readonly #setup: WriteHandlerOptions
+  readonly #stateProvider: ClusterStateProvider
+  readonly #compiledPolicies = new CompiledPolicies()
+  readonly #writer: StoreWriter
+
+  constructor(setup: WriteHandlerOptions) {
+    this.#setup = setup
+    this.#stateProvider = new ClusterStateProvider(setup.store, setup.catalog, setup.minor)
+    this.#writer = new StoreWriter(setup.store, setup.onWrite ?? (() => undefined))
+  }
+
+  getClusterState(): ClusterState {
+    const { store, clock, webhooks } = this.#setup
+    const now = clock.now()
+    return this.#stateProvider.getState(now, createWebhookSimulator(store, webhooks, now))
+  }
+
+  /** @throws StatusError if the write fails */
+  async handle(write: Write): Promise<WriteResponse> {
+    const { catalog, clock } = this.#setup
+    const verb = resolveVerb(write.method, write.resource, write.route)
+    const kind = resolveRequestKind(catalog, write, verb)
+    const baseRequest = createBaseRequest(write, verb, kind)
+    const cluster = this.getClusterState()
+    const { status } = authorizationStep(baseRequest, cluster)
+    const context = {
+      write,
+      verb,
+      kind,
+      baseRequest,
+      cluster,
+      now: cluster.now,
+      deadline: clock.elapsed() + requestTimeoutMs,
+    }
+    if (status !== undefined) throw toStatusError(status, baseRequest, { ...emptyTrace, status })
+    switch (verb) {
+      case 'create':
+        return this.#create(context, this.#parseBody(context))
+      case 'update':
+        return this.#update(context)
+      case 'patch':
+        return this.#patch(context)
+      case 'delete':
+        return this.#delete(context)
+      case 'deletecollection':
+        return this.#deleteCollection(context)
+    }
+  }
+
+  #parseBody({ write, kind }: WriteContext): JsonObject {
+    if (write.mediaType !== 'application/json') throw unsupportedMediaType(['application/json'])
+    const body = parseJson(write.body, `the object provided is unrecognized (must be of type ${kind.kind})`)
+    return decodeObject(body, kind, write)
+  }
+
+  #findStored({ write: { resource, route } }: WriteContext): KubeObject | null {
+    const object = this.#setup.store.get(resource.stored ?? resource, route.namespace, route.name)
+    return object === null ? null : atVersion(object, resource)
+  }
+
+  #requireStored(context: WriteContext): KubeObject {
+    const { resource, route } = context.write
+    const object = this.#findStored(context)
+    if (object === null) throw objectNotFound(resource.group, resource.resource, route.name)
+    return object
+  }
+
+  #create(context: WriteContext, submitted: JsonObject): WriteResponse {
+    const { write, baseRequest } = context
+    const { resource, route } = write
+    const { subresource } = route
+    const stored = subresource === '' ? null : this.#requireStored(context)
+    const object = stored === null ? this.#withManagedFields(context, null, submitted) : submitted
+    const name = route.name || text(fieldsOf(object.metadata).name)
+    const isNamespace = resource.group === '' && resource.resource === 'namespaces'
+    const target = { name, namespace: isNamespace ? name : baseRequest.namespace }
+    const trace = this.#admit(context, { ...baseRequest, ...target, operation: 'CREATE', object })
+    const admitted = trace.objects.at(-1) ?? object
+    if (stored !== null)
+      return { ...success(trace, 201, this.#createSubresource(context, stored, admitted)), isObject: false }
+    if (resource.resource === 'bindings') {
+      const pod = this.#setup.store.get({ group: '', resource: 'pods' }, route.namespace, name)
+      if (pod === null) throw objectNotFound('', 'pods', name)
+      return { ...success(trace, 201, this.#bind(context, pod, admitted)), isObject: false }
+    }
+    return this.#storeNew(context, admitted, trace)
+  }
+
+  #storeNew(context: WriteContext, admitted: JsonObject, trace: Trace): WriteResponse {
+    const { kind, now, write } = context
+    const { resource, route } = write
+    const prepared = prepareForCreate(admitted, { resource, kind, subresource: '', now })
+    const existing = this.#setup.store.get(resource.stored ?? resource, route.namespace, nameOf(prepared))
+    if (existing !== null) throw alreadyExists(resource, nameOf(prepared), trace.warnings)
+    if (isDryRun(write.options)) return success(trace, 201, prepared)
+    if (text(fieldsOf(admitted.metadata).resourceVersion) !== '') throw versionOnCreateError()
+    return success(
+      trace,
+      201,
+      this.#writer.create(resource.stored ?? resource, prepared as unknown as KubeObject),
+    )
+  }
+
+  /** Handles a POST to a subresource and returns the response body. */
+  #createSubresource(context: WriteContext, stored: KubeObject, admitted: JsonObject): object {
+    const { subresource } = context.write.route
+    if (subresource === 'eviction') return this.#evict(context, stored, admitted)
+    if (subresource === 'binding') return this.#bind(context, stored, admitted)
+    return subresource === 'token' ? createSimulatedToken(stored, admitted, context.now) : admitted
+  }
+
+  #bind({ write, now }: WriteContext, pod: KubeObject, binding: JsonObject): object {
+    const after = bindPod(pod, binding, now)
+    if (!isDryRun(write.options)) this.#writer.update({ group: '', resource: 'pods' }, pod, after)
+    return createdStatus
+  }
+
+  /** @throws StatusError 409, 429 */
+  #evict({ write, now }: WriteContext, pod: KubeObject, eviction: JsonObject): object {
+    const options = fieldsOf(eviction.deleteOptions) as JsonObject
+    const kind = { group: '', kind: 'Pod' }
+    const conflict = findDeleteConflict(kind, pod, fieldsOf(options.preconditions))
+    if (conflict !== null) throw conflict
+    const { store } = this.#setup
+    const pdb = checkEviction(store, pod)
+    if (isDryRun(write.options) || isDryRun(options)) return createdStatus
+    if (pdb !== null)
+      store.put(
+        { group: 'policy', resource: 'poddisruptionbudgets' },
+        recordDisruption(pdb, pod.metadata.name, now),
+      )
+    const pods = { group: '', resource: 'pods' }
+    this.#applyDeletion(pods, pod, applyDeletion(pod as unknown as JsonObject, pods, options, now))
+    return createdStatus
+  }
+
+  #update(context: WriteContext): WriteResponse {
+    const { resource, route } = context.write
+    const object = this.#parseBody(context)
+    const stored = this.#findStored(context)
+    if (stored !== null) {
+      if (resource.isCustom) requireResourceVersion(resource, route.name, fieldsOf(object.metadata))
+      return this.#replace(context, stored, object)
+    }
+    const isNew = route.subresource === '' && createsOnUpdate(resource)
+    if (!isNew) throw objectNotFound(resource.group, resource.resource, route.name)
+    return this.#create(context, withName(object, route.name))
+  }
+
+  #patch(context: WriteContext): WriteResponse {
+    const { write, kind } = context
+    const schema = write.resource.isCustom ? null : this.#stateProvider.schema(kind)
+    const type = schema?.state === 'known' ? schema : null
+    checkPatchType(write.mediaType, type)
+    if (isApply(write.mediaType)) return this.#apply(context)
+    if (write.force)
+      throw invalidOptions('PatchOptions', {
+        reason: 'FieldValueForbidden',
+        message: 'Forbidden: may not be specified for non-apply patch',
+        field: 'force',
+      })
+    const stored = this.#requireStored(context)
+    const before = this.#toRequestKind(context, stored)
+    const after = patchObject(before, write.body, write.mediaType, type)
+    return this.#replace(
+      context,
+      stored,
+      ensureMatchesRoute(decodeObject(after, kind, write), write.route, write.resource),
+    )
+  }
+
+  #apply(context: WriteContext): WriteResponse {
+    const { write, kind } = context
+    const { resource, route } = write
+    const body = parseApplyBody(write.body)
+    const applied = withName(decodeObject(body, kind, write), route.name)
+    checkApply(applied as unknown as KubeObject, write.options.fieldManager)
+    const stored = this.#findStored(context)
+    if (stored === null && route.subresource !== '')
+      throw objectNotFound(resource.group, resource.resource, route.name)
+    const live = stored === null ? null : this.#applyDefaults(context, this.#toRequestKind(context, stored))
+    const conflict = stored === null ? null : findUpdateConflict(resource, stored, fieldsOf(applied.metadata))
+    if (conflict !== null) throw conflict
+    const managerContext = { ...this.#getManagerContext(context), live: live as unknown as KubeObject | null }
+    const object = serverSideApply(
+      applied as unknown as KubeObject,
+      write.force,
+      managerContext,
+    ) as unknown as JsonObject
+    return stored === null
+      ? this.#createApplied(context, object)
+      : this.#admitAndUpdate(context, stored, object)
+  }
+
+  #createApplied(context: WriteContext, object: JsonObject): WriteResponse {
+    const isNamespace = context.kind.group === '' && context.kind.kind === 'Namespace'
+    const namespace = isNamespace ? context.write.route.name : context.baseRequest.namespace
+    const trace = this.#admit(context, { ...context.baseRequest, namespace, operation: 'CREATE', object })
+    return this.#storeNew(context, trace.objects.at(-1) ?? object, trace)
+  }
+
+  #getManagerContext({ write, kind, now }: WriteContext): Omit<FieldManagerContext, 'live'> {
+    const builtInSchema = this.#stateProvider.schema({ group: '', version: 'v1', kind: 'ConfigMap' })
+    return { manager: write.manager, shape: buildShape(this.#stateProvider.schema(kind), builtInSchema), now }
+  }
+
+  #applyDefaults({ write, kind }: WriteContext, object: JsonObject): JsonObject {
+    return write.resource.isCustom ? object : withDefaults(kind, object).object
+  }
+
+  /** Updates managedFields. The writer also owns the defaulted fields. */
+  #withManagedFields(context: WriteContext, live: JsonObject | null, submitted: JsonObject): JsonObject {
+    const { resource, route } = context.write
+    const { subresource } = route
+    const hasStatus = resource.subresources.includes('status')
+    const defaulted = this.#applyDefaults(context, submitted)
+    const before = live === null ? null : this.#applyDefaults(context, live)
+    const isFullObject = subresource === '' || subresource === 'status'
+    const updated = isFullObject ? prepareWrite(defaulted, before, { subresource, hasStatus }) : defaulted
+    const managerContext = {
+      ...this.#getManagerContext(context),
+      live: before as unknown as KubeObject | null,
+    }
+    const managedFields = updateManagedFields(updated as unknown as KubeObject, subresource, managerContext)
+    if (submitted.metadata !== undefined && !isMapping(submitted.metadata)) return submitted
+    return {
+      ...submitted,
+      metadata: { ...fieldsOf(submitted.metadata), managedFields } as unknown as JsonObject,
+    }
+  }
+
+  /** Returns the object's Scale for the scale subresource, otherwise the object itself. */
+  #toRequestKind({ write }: WriteContext, stored: KubeObject): JsonObject {
+    return (write.route.subresource === 'scale' ? toScale(stored) : stored) as unknown as JsonObject
+  }
+
+  #replace(context: WriteContext, stored: KubeObject, object: JsonObject): WriteResponse {
+    const isScale = context.write.route.subresource === 'scale'
+    const managed = isScale
+      ? object
+      : this.#withManagedFields(context, this.#toRequestKind(context, stored), object)
+    return this.#admitAndUpdate(context, stored, managed)
+  }
+
+  #admitAndUpdate(context: WriteContext, stored: KubeObject, object: JsonObject): WriteResponse {
+    const { write, baseRequest, kind, now } = context
+    const { resource, route } = write
+    const { subresource } = route
+    const oldObject = this.#toRequestKind(context, stored)
+    const conflict = findUpdateConflict(resource, stored, fieldsOf(object.metadata))
+    const trace = this.#trace(context, { ...baseRequest, object, oldObject })
+    if (conflict !== null && !isDeniedDuringMutation(trace)) throw conflict
+    this.#throwIfDenied(trace, { ...baseRequest, object })
+    const mutated = trace.objects.at(-1) ?? object
+    const isScale = subresource === 'scale'
+    const admitted = applySubresourceUpdate(subresource, mutated, oldObject)
+    const prepared = prepareForUpdate(admitted, oldObject, { resource, kind, subresource, now })
+    const isObject = !isScale && subresource !== 'finalize'
+    if (isDryRun(write.options))
+      return { ...success(trace, 200, isScale ? serializeScale(prepared) : prepared), isObject }
+    const result = isScale
+      ? this.#storeScale(context, stored, prepared)
+      : this.#storeUpdate(context, stored, prepared)
+    return {
+      ...success(trace, 200, isScale ? serializeScale(toScale(result)) : atVersion(result, resource)),
+      isObject,
+    }
+  }
+
+  #storeUpdate({ write, kind }: WriteContext, stored: KubeObject, prepared: JsonObject): KubeObject {
+    const { resource } = write
+    const previous = resource.isCustom
+      ? stored
+      : (withDefaults(kind, stored as unknown as JsonObject).object as unknown as KubeObject)
+    return this.#writer.update(resource.stored ?? resource, previous, prepared as unknown as KubeObject)
+  }
+
+  /** Writes a Scale's replica count to its parent object. */
+  #storeScale(context: WriteContext, stored: KubeObject, scale: JsonObject): KubeObject {
+    const { resource } = context.write
+    const { group, version, kind: name } = resource
+    const kind = { group, version, kind: name }
+    const old = stored as unknown as JsonObject
+    const scaled = { ...old, spec: { ...fieldsOf(old.spec), replicas: fieldsOf(scale.spec).replicas ?? 0 } }
+    const managed = this.#withManagedFields({ ...context, kind }, old, scaled as unknown as JsonObject)
+    const prepared = prepareForUpdate(managed, old, { resource, kind, subresource: '', now: context.now })
+    return this.#storeUpdate({ ...context, kind }, stored, prepared)
+  }
+
+  #delete(context: WriteContext): WriteResponse {
+    const { write, baseRequest } = context
+    const { resource, route } = write
+    if (route.subresource !== '') throw objectNotFound(resource.group, resource.resource, route.name)
+    const stored = this.#requireStored(context)
+    const conflict = findDeleteConflict(resource, stored, fieldsOf(write.options.preconditions))
+    if (conflict !== null) throw conflict
+    const oldObject = stored as unknown as JsonObject
+    const trace = this.#admit(context, { ...baseRequest, oldObject })
+    const deletion = applyDeletion(oldObject, resource, write.options, context.now)
+    const result = isDryRun(write.options) ? deletion.object : this.#applyDeletion(resource, stored, deletion)
+    const body = deletionResponse(oldObject, { ...deletion, object: result as JsonObject }, resource)
+    const isObject = !('status' in body && body.status === 'Success')
+    return { code: 200, body, isObject, warnings: trace.warnings }
+  }
+
+  /** @returns the updated object, or its final state if it was removed */
+  #applyDeletion(
+    resource: ServedResource | StoredResource,
+    stored: KubeObject,
+    { object, isRemoved }: Deletion,
+  ): object {
+    const storageResource = ('stored' in resource ? resource.stored : undefined) ?? resource
+    if (!isRemoved) return this.#writer.update(storageResource, stored, object as unknown as KubeObject)
+    this.#writer.remove(storageResource, stored)
+    return object
+  }
+
+  /** Yields to the event loop after each object so that other requests are not blocked. */
+  async #deleteCollection(context: WriteContext): Promise<WriteResponse> {
+    const { write, baseRequest } = context
+    const { resource, route, matches } = write
+    const items: object[] = []
+    const warnings = new Set<string>()
+    const { store } = this.#setup
+    const storageResource = resource.stored ?? resource
+    for (const { metadata } of store.collection(storageResource).list(route.namespace)) {
+      const namespace = metadata.namespace ?? ''
+      const stored = store.get(storageResource, namespace, metadata.name)
+      // Skip objects that were deleted concurrently, like the API server.
+      if (stored === null || (matches !== null && !matches(stored))) continue
+      const object = atVersion(stored, resource)
+      const oldObject = object as unknown as JsonObject
+      const trace = this.#admit(context, { ...baseRequest, namespace, name: metadata.name, oldObject })
+      for (const warning of trace.warnings) warnings.add(warning)
+      if (!isDryRun(write.options))
+        this.#applyDeletion(resource, stored, applyDeletion(oldObject, resource, write.options, context.now))
+      // List items of built-in kinds omit apiVersion and kind.
+      items.push(formatListItem({ kind: 'object' }, resource, object, context.now))
+      await new Promise(setImmediate)
+    }
+    const { group, version, kind } = resource
+    const body = {
+      kind: `${kind}List`,
+      apiVersion: group === '' ? version : `${group}/${version}`,
+      metadata: { resourceVersion: String(store.version) },
+      items,
+    }
+    return { code: 200, body, isObject: false, warnings: [...warnings] }
+  }
+
+  /** @throws StatusError if admission denies the request */
+  #admit(context: WriteContext, request: TraceRequest): Trace {
+    const trace = this.#trace(context, request)
+    this.#throwIfDenied(trace, request)
+    return trace
+  }
+
+  #throwIfDenied(trace: Trace, request: TraceRequest): void {
+    if (trace.status !== null) throw toStatusError(trace.status, request, trace)
+  }
+
+  #trace({ cluster, deadline }: WriteContext, request: TraceRequest): Trace {
+    const { clock } = this.#setup
+    const isTimedOut = (): boolean => clock.elapsed() > deadline
+    if (isTimedOut()) throw timeoutError()
+    const engines = { hasRealResponses: true }
+    const trace = traceRequest(request, cluster, {
+      compiled: this.#compiledPolicies,
+      isCancelled: isTimedOut,
+      engines,
+    })
+    if (isTimedOut()) throw timeoutError()
+    const unknownStep = trace.steps.find(step => step.certainty === 'unknown' && step.isNotReached !== true)
+    if (trace.status !== null || unknownStep === undefined) return trace
+    return {
+      ...trace,
+      warnings: [...trace.warnings, `the simulated API server cannot evaluate this: ${unknownStep.reason}`],
+    }
+  }
+}
+
+const emptyTrace: Trace = {
+  ...{ verdict: 'denied', status: null, steps: [], warnings: [], auditAnnotations: {} },
+  ...{ objects: [], assumptions: [], gaps: [], dependencies: [] },
+}
+
+function success(trace: Trace, code: number, body: object): WriteResponse {
+  return { code, body, isObject: true, warnings: trace.warnings }
+}
+
+const nameOf = (object: JsonObject): string => text(fieldsOf(object.metadata).name)
+
+/** Conflicts are detected after mutation but before validation, so only these denials take precedence. */
+function isDeniedDuringMutation({ status, steps }: Trace): boolean {
+  const deniedStep = steps.find(step => step.outcome === 'denied' && step.isNotReached !== true)
+  return (
+    status !== null &&
+    deniedStep !== undefined &&
+    ['mutatingPolicy', 'mutatingWebhook'].includes(deniedStep.phase)
+  )
+}
+
+const withName = (object: JsonObject, name: string): JsonObject => ({
+  ...object,
+  metadata: { ...fieldsOf(object.metadata), name } as JsonObject,
+})
+
+/** Evictions and bindings are not stored, so the response is a success Status. */
+const createdStatus = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
+
+/** The real API server also returns 500, because the error comes from the storage layer. */
+const versionOnCreateError = (): StatusError =>
+  new StatusError(500, '', 'resourceVersion should not be set on objects to be created')

@@ -1,0 +1,197 @@
+import { rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import type { Worker } from 'node:worker_threads'
+import { isOutOfMemory, spawnWorker } from '#main/platform/workers/spawn.ts'
+import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
+import type { Snapshot } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { createPrivateAddress, type SocketAddress } from '../address.ts'
+import { getMemoryLimit } from '../memory.ts'
+import { defaultWorkerUrl, type SnapshotWorkerData, type SnapshotWorkerMessage } from '../workerProtocol.ts'
+
+export interface OpenSnapshotOptions {
+  readonly context: ContextId
+  readonly name: string
+  readonly paths: readonly string[]
+  readonly assumeComplete?: boolean
+  readonly log: (text: string) => void
+  /** Called when `state` changes. */
+  readonly onChange: () => void
+  readonly folder?: string
+  readonly workerUrl?: URL
+  /** Heap limit of the worker. */
+  readonly heapMegabytes?: number
+}
+
+type LoadState = Pick<Snapshot, 'status' | 'problems' | 'problemCount' | 'notes' | 'warnings'>
+
+/**
+ * Owns the worker that loads a snapshot and serves it on a private socket. The worker starts on the first
+ * call to `ready`, and `close` terminates it immediately.
+ */
+export class OpenSnapshot {
+  readonly #options: OpenSnapshotOptions
+  #address: Promise<SocketAddress> | null = null
+  #worker: Worker | null = null
+  #ready: Promise<void> | null = null
+  /** Has no effect once `#ready` has settled. */
+  #rejectReady: (error: AppError) => void = () => undefined
+  #isClosed = false
+  #isDamaged = false
+  #state: LoadState = { status: { phase: 'closed' }, problems: [], problemCount: 0 }
+
+  constructor(options: OpenSnapshotOptions) {
+    this.#options = options
+  }
+
+  get state(): LoadState {
+    return this.#state
+  }
+
+  async socketPath(): Promise<string> {
+    this.#address ??= createPrivateAddress(this.#options.folder ?? tmpdir())
+    return (await this.#address).socketPath
+  }
+
+  /**
+   * Resolves once the snapshot is being served.
+   * @throws AppError
+   */
+  ready(): Promise<void> {
+    if (this.#isClosed) return Promise.reject(this.#closedError())
+    this.#ready ??= this.#start()
+    return this.#ready
+  }
+
+  get isDamaged(): boolean {
+    return this.#isDamaged
+  }
+
+  /** After a failure, makes the next call to `ready` load the snapshot again. */
+  retry(): void {
+    if (this.#state.status.phase === 'failed') this.#ready = null
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#rejectReady(this.#closedError())
+    await this.#worker?.terminate()
+    await (await this.#address)?.remove()
+  }
+
+  #start(): Promise<void> {
+    this.#setState({ phase: 'reading', files: 0, objects: 0, bytes: 0, bytesTotal: null }, emptyReport)
+    const ready = new Promise<void>((resolve, reject) => {
+      this.#rejectReady = reject
+      this.#run(resolve).catch((error: unknown) => this.#fail(unexpectedError(error, this.#options.name)))
+    })
+    // Avoid an unhandled rejection. The status also reports the error.
+    ready.catch(() => undefined)
+    return ready
+  }
+
+  async #run(resolve: () => void): Promise<void> {
+    const {
+      paths,
+      name,
+      workerUrl,
+      log,
+      assumeComplete = false,
+      heapMegabytes = getHeapLimitMb(),
+    } = this.#options
+    const socketPath = await this.socketPath()
+    // A failed worker leaves its socket behind.
+    if (process.platform !== 'win32') await rm(socketPath, { force: true })
+    if (this.#isClosed) return
+    const workerData: SnapshotWorkerData = { mode: 'dump', socketPath, paths, name, assumeComplete }
+    const worker = spawnWorker({
+      url: workerUrl ?? defaultWorkerUrl,
+      memoryMb: heapMegabytes,
+      data: workerData,
+      onExit: error => {
+        if (this.#worker === worker)
+          this.#fail(isOutOfMemory(error) ? outOfMemoryError(name) : unexpectedError(error, name))
+      },
+    })
+    this.#worker = worker
+    worker.on('message', (message: SnapshotWorkerMessage) => {
+      if (this.#isClosed || this.#worker !== worker) return
+      if (message.kind === 'log') log(message.text)
+      else this.#handleMessage(message, resolve)
+    })
+  }
+
+  #handleMessage(
+    message: Exclude<SnapshotWorkerMessage, { readonly kind: 'log' }>,
+    resolve: () => void,
+  ): void {
+    switch (message.kind) {
+      case 'progress':
+        this.#setState({ phase: 'reading', ...message.progress }, this.#state)
+        return
+      case 'read': {
+        const { files, objects, kinds, includedKinds, latestTimestamp, report } = message
+        this.#isDamaged = message.isDamaged
+        this.#setState(
+          { phase: 'ready', files, objects, kinds, resources: includedKinds, newest: latestTimestamp },
+          report,
+        )
+        // The worker should keep the process alive only while it is loading.
+        this.#worker?.unref()
+        resolve()
+        return
+      }
+      case 'failed':
+        this.#fail({ ...message.error }, message.report)
+        return
+      case 'ready':
+        return
+    }
+  }
+
+  #fail(error: AppErrorBody, report: Omit<LoadState, 'status'> = this.#state): void {
+    if (this.#isClosed || this.#state.status.phase === 'failed') return
+    const body = { ...error, context: this.#options.context }
+    const worker = this.#worker
+    this.#worker = null
+    void worker?.terminate()
+    this.#setState({ phase: 'failed', error: body }, report)
+    // Later connection attempts must fail too.
+    const failed = Promise.reject(new AppError(body))
+    failed.catch(() => undefined)
+    this.#ready = failed
+    this.#rejectReady(new AppError(body))
+  }
+
+  #setState(
+    status: LoadState['status'],
+    { problems, problemCount, notes, warnings }: Omit<LoadState, 'status'>,
+  ): void {
+    this.#state = { status, problems, problemCount, ...(notes && { notes }), ...(warnings && { warnings }) }
+    this.#options.onChange()
+  }
+
+  #closedError(): AppError {
+    const { context, name } = this.#options
+    return new AppError({ kind: 'cancelled', context, message: `The snapshot ${name} was closed.` })
+  }
+}
+
+const emptyReport = { problems: [], problemCount: 0 } as const
+
+/** The objects themselves are stored outside the heap. */
+function getHeapLimitMb(): number {
+  return Math.round(Math.min(4096, Math.max(512, getMemoryLimit() / 2 ** 20)))
+}
+
+function outOfMemoryError(name: string): AppErrorBody {
+  return {
+    kind: 'badConfig',
+    message: `Not enough memory to open the snapshot ${name}. Open a subfolder or fewer files.`,
+  }
+}
+
+function unexpectedError(error: unknown, name: string): AppErrorBody {
+  const reason = errorMessage(error)
+  return { kind: 'internal', message: `Cannot open the snapshot ${name}: ${reason}.` }
+}

@@ -1,0 +1,280 @@
+import { createHash } from 'node:crypto'
+import { stat } from 'node:fs/promises'
+import path from 'node:path'
+import { Observable, type ReadonlyObservable, type Unsubscribe } from '#shared/async/index.ts'
+import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
+import type { ContextEntry, Snapshot } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { getSnapshotNames } from './names.ts'
+import { OpenSnapshot } from './openSnapshot.ts'
+
+export interface SavedSnapshot {
+  readonly id: ContextId
+  readonly paths: readonly string[]
+  readonly assumeComplete?: true | undefined
+}
+
+export interface SnapshotRegistryOptions {
+  /** The user's home folder, for paths that begin with `~/`. */
+  readonly home: string
+  /** Snapshots saved in the settings, in the order they were added. */
+  readonly saved: ReadonlyObservable<readonly SavedSnapshot[]>
+  /** Writes the list to the settings, which then updates `saved`. */
+  readonly save: (snapshots: readonly SavedSnapshot[]) => void
+  readonly closeContext: (context: ContextId) => void
+  readonly log: (text: string) => void
+  /** Parent of the private socket folders. Defaults to the system temp directory. */
+  readonly folder?: string
+  /** Overrides the worker script. */
+  readonly workerUrl?: URL
+}
+
+/** The server of an open snapshot. `ready` resolves once the files are loaded. */
+export interface SnapshotTarget {
+  readonly socketPath: string
+  /** @throws AppError if the snapshot cannot be read or was closed */
+  readonly ready: () => Promise<void>
+  readonly getLoadError: () => AppErrorBody | undefined
+}
+
+/** Tracks the known snapshots and which of them are open. */
+export interface SnapshotRegistry {
+  readonly list: ReadonlyObservable<readonly Snapshot[]>
+  /** The snapshots as contexts. Each is loaded on first connection. */
+  readonly entries: ReadonlyObservable<readonly ContextEntry[]>
+  has(context: ContextId): boolean
+  /**
+   * Registers the paths as one context.
+   * @throws AppError `invalid` if a path does not exist
+   */
+  add(paths: readonly string[], options: { readonly persist: boolean }): Promise<ContextId>
+  remove(context: ContextId): void
+  /** Whether the files are assumed to be the whole cluster. */
+  isComplete(context: ContextId): boolean
+  /** Changes that assumption, and closes the snapshot so that it is read again. */
+  setComplete(context: ContextId, isComplete: boolean, options?: { readonly persist: boolean }): void
+  /** @throws AppError `gone` if the snapshot is not registered */
+  target(context: ContextId): Promise<SnapshotTarget>
+  /** Allows a snapshot that failed to load to be read again. Has no effect otherwise. */
+  retry(context: ContextId): void
+  /**
+   * The latest timestamp in the snapshot, in milliseconds since the epoch. Null if the context is not a
+   * loaded snapshot.
+   */
+  takenAt(context: ContextId): number | null
+  /** Stops loading or serving the snapshot immediately. */
+  close(context: ContextId): void
+  closeAll(): Promise<void>
+}
+
+export function createSnapshotRegistry(options: SnapshotRegistryOptions): SnapshotRegistry {
+  return new DefaultSnapshotRegistry(options)
+}
+
+const corruptionError: AppErrorBody = {
+  kind: 'invalid',
+  reason: 'DamagedSnapshot',
+  message:
+    'Part of the snapshot could not be read, so objects may be missing. Fix or remove the damaged files.',
+}
+
+const closedState = { status: { phase: 'closed' }, problems: [], problemCount: 0 } as const
+
+class DefaultSnapshotRegistry implements SnapshotRegistry {
+  readonly list = new Observable<readonly Snapshot[]>([])
+  readonly entries = new Observable<readonly ContextEntry[]>([])
+  readonly #options: SnapshotRegistryOptions
+  readonly #openSnapshots = new Map<ContextId, OpenSnapshot>()
+  readonly #pendingCloses = new Set<Promise<void>>()
+  readonly #unsubscribe: Unsubscribe
+  /** Snapshots passed on the command line, which are not saved. */
+  #transient: readonly SavedSnapshot[] = []
+  /** Overrides the stored `assumeComplete` until the program ends. */
+  readonly #completeOverrides = new Map<ContextId, boolean>()
+
+  constructor(options: SnapshotRegistryOptions) {
+    this.#options = options
+    this.#unsubscribe = options.saved.subscribe(() => this.#publishAll())
+    this.#publishAll()
+  }
+
+  has(context: ContextId): boolean {
+    return this.#find(context) !== undefined
+  }
+
+  async add(inputs: readonly string[], { persist }: { readonly persist: boolean }): Promise<ContextId> {
+    const paths = await Promise.all(inputs.map(input => resolveExistingPath(input, this.#options.home)))
+    const snapshot = { id: computeContextId(paths), paths: [...new Set(paths)] }
+    const { saved, save } = this.#options
+    if (persist) {
+      if (!saved.get().some(({ id }) => id === snapshot.id)) save([...saved.get(), snapshot])
+    } else if (!this.has(snapshot.id)) {
+      this.#transient = [...this.#transient, snapshot]
+      this.#publishAll()
+    }
+    return snapshot.id
+  }
+
+  remove(context: ContextId): void {
+    this.#options.closeContext(context)
+    this.close(context)
+    const { saved, save } = this.#options
+    this.#completeOverrides.delete(context)
+    this.#transient = this.#transient.filter(({ id }) => id !== context)
+    if (saved.get().some(({ id }) => id === context)) save(saved.get().filter(({ id }) => id !== context))
+    this.#publishAll()
+  }
+
+  isComplete(context: ContextId): boolean {
+    return this.#completeOverrides.get(context) ?? this.#find(context)?.assumeComplete === true
+  }
+
+  setComplete(context: ContextId, isComplete: boolean, { persist } = { persist: true }): void {
+    if (!this.has(context) || this.isComplete(context) === isComplete) return
+    const { saved, save, closeContext } = this.#options
+    this.#completeOverrides.set(context, isComplete)
+    if (this.#openSnapshots.has(context)) closeContext(context)
+    this.close(context)
+    const update = ({ id, paths }: SavedSnapshot): SavedSnapshot =>
+      isComplete ? { id, paths, assumeComplete: true } : { id, paths }
+    if (persist) save(saved.get().map(snapshot => (snapshot.id === context ? update(snapshot) : snapshot)))
+    this.#publishList()
+  }
+
+  async target(context: ContextId): Promise<SnapshotTarget> {
+    const snapshot = this.#find(context)
+    if (snapshot === undefined)
+      throw new AppError({
+        kind: 'gone',
+        context,
+        message: 'This snapshot was removed from the list. Open its files again.',
+      })
+    const existing = this.#openSnapshots.get(context)
+    const open = existing ?? this.#openSnapshot(snapshot)
+    return {
+      socketPath: await open.socketPath(),
+      ready: () => open.ready(),
+      getLoadError: () => (open.isDamaged ? corruptionError : undefined),
+    }
+  }
+
+  retry(context: ContextId): void {
+    this.#openSnapshots.get(context)?.retry()
+  }
+
+  takenAt(context: ContextId): number | null {
+    const status = this.#openSnapshots.get(context)?.state.status
+    return status?.phase === 'ready' ? status.newest : null
+  }
+
+  close(context: ContextId): void {
+    const open = this.#openSnapshots.get(context)
+    if (open === undefined) return
+    this.#openSnapshots.delete(context)
+    const closing = open.close()
+    this.#pendingCloses.add(closing)
+    void closing.finally(() => this.#pendingCloses.delete(closing))
+    this.#publishList()
+  }
+
+  async closeAll(): Promise<void> {
+    this.#unsubscribe()
+    for (const context of [...this.#openSnapshots.keys()]) this.close(context)
+    await Promise.all(this.#pendingCloses)
+  }
+
+  #openSnapshot(snapshot: SavedSnapshot): OpenSnapshot {
+    const { log, folder, workerUrl } = this.#options
+    const open = new OpenSnapshot({
+      context: snapshot.id,
+      name: this.list.get().find(({ context }) => context === snapshot.id)?.name ?? '',
+      paths: snapshot.paths,
+      assumeComplete: this.isComplete(snapshot.id),
+      log,
+      onChange: () => this.#publishList(),
+      ...(folder === undefined ? {} : { folder }),
+      ...(workerUrl === undefined ? {} : { workerUrl }),
+    })
+    this.#openSnapshots.set(snapshot.id, open)
+    return open
+  }
+
+  #all(): readonly SavedSnapshot[] {
+    const saved = this.#options.saved.get()
+    const savedIds = new Set(saved.map(({ id }) => id))
+    return [...saved, ...this.#transient.filter(({ id }) => !savedIds.has(id))]
+  }
+
+  #find(context: ContextId): SavedSnapshot | undefined {
+    return this.#all().find(({ id }) => id === context)
+  }
+
+  #publishAll(): void {
+    const before = this.list.get()
+    this.#publishList()
+    const after = this.list.get()
+    const isSame =
+      before.length === after.length &&
+      after.every(
+        ({ context, name }, index) => before[index]?.context === context && before[index]?.name === name,
+      )
+    if (!isSame) this.entries.set(after.map(toContextEntry))
+  }
+
+  #publishList(): void {
+    const snapshots = this.#all()
+    const names = getSnapshotNames(snapshots.map(({ paths }) => paths))
+    this.list.set(
+      snapshots.map(({ id, paths }, index) => ({
+        context: id,
+        name: names[index] ?? id,
+        paths,
+        ...(this.isComplete(id) ? { assumeComplete: true as const } : {}),
+        ...(this.#openSnapshots.get(id)?.state ?? closedState),
+      })),
+    )
+  }
+}
+
+/** The ID does not depend on the order of the paths. */
+function computeContextId(paths: readonly string[]): ContextId {
+  const text = [...new Set(paths)].sort().join('\n')
+  return `snapshot-${createHash('sha256').update(text).digest('hex').slice(0, 20)}`
+}
+
+/** @throws AppError `invalid` */
+async function resolveExistingPath(input: string, home: string): Promise<string> {
+  const expanded = input === '~' || /^~[/\\]/.test(input) ? path.join(home, input.slice(1)) : input
+  const absolute = path.resolve(expanded)
+  try {
+    await stat(absolute)
+  } catch (error) {
+    const code = error instanceof Error && 'code' in error ? error.code : ''
+    const reason =
+      code === 'EACCES' || code === 'EPERM'
+        ? 'cannot be read: permission denied'
+        : 'does not exist. Check the path'
+    throw new AppError({ kind: 'invalid', message: `${absolute} ${reason}.` }, { cause: error })
+  }
+  return absolute
+}
+
+function toContextEntry({ context, name, paths }: Snapshot): ContextEntry {
+  return {
+    id: context,
+    name,
+    label: name,
+    source: paths.join(', '),
+    origin: 'snapshot',
+    cluster: 'dump',
+    server: '',
+    user: '',
+    signIn: { type: 'none' },
+    namespace: '',
+    isCurrent: false,
+    isReadOnly: false,
+    color: 0,
+    mergeNotes: [],
+    needsConsent: false,
+  }
+}

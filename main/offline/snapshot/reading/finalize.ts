@@ -1,0 +1,177 @@
+import type { ExtraKinds } from '#main/offline/simulator/catalog/inferred.ts'
+import { PackedObject, SnapshotStore, type StoredResource } from '#main/offline/simulator/store/index.ts'
+import { type KubeObject, parseExact } from '#shared/kube/index.ts'
+import { convertToV1 } from './conversion.ts'
+import { type CrdKind, parseCrdKind } from './crdKind.ts'
+import { getExtraKinds, type KindMapping, resolveKindMapping } from './kindMapping.ts'
+import type { BuiltInKinds } from './kinds.ts'
+import { type CollectedObject, compareAge, type KindBucket, type ObjectCollector } from './objectCollector.ts'
+
+/** A loaded snapshot, ready to be served. */
+export interface LoadedSnapshot {
+  readonly store: SnapshotStore
+  readonly kinds: ExtraKinds
+  /** `group/resource` of each kind that has objects or an empty List in the snapshot. */
+  readonly includedKinds: ReadonlySet<string>
+  /** Number of kinds with at least one object. */
+  readonly kindCount: number
+  readonly objects: number
+  /** Number of placeholders added for namespaces that are referenced but not in the snapshot. */
+  readonly addedNamespaces: number
+}
+
+const namespaces: StoredResource = { group: '', resource: 'namespaces' }
+
+/** Moves the collected objects into a store, leaving the collector empty. */
+export function finalizeSnapshot(collector: ObjectCollector, builtIn: BuiltInKinds): LoadedSnapshot {
+  convertOldVersions(collector)
+  const crdKinds = collectCrdKinds(collector)
+  const mappings = new Map<KindBucket, KindMapping>()
+  for (const bucket of collector.kinds.values())
+    mappings.set(bucket, resolveKindMapping(bucket, builtIn, crdKinds))
+  const store = new SnapshotStore({ firstVersion: latestVersion(collector) })
+  const referencedNamespaces = new Set<string>()
+  for (const [bucket, mapping] of mappings) {
+    normalizeNamespaces(bucket, mapping, collector)
+    for (const { namespace } of bucket.objectCount.values())
+      if (namespace !== '') referencedNamespaces.add(namespace)
+  }
+  for (const [bucket, { stored }] of mappings) loadObjects(store, stored, bucket, mappings)
+  const addedNamespaces = addNamespaces(store, referencedNamespaces, collector)
+  const nonEmpty = [...collector.kinds.values()].filter(({ objectCount }) => objectCount.size > 0)
+  const kindCount = new Set(nonEmpty.map(({ group, kind }) => `${group}/${kind}`)).size
+  const includedKinds = new Set([...mappings.values()].map(discoveryKey))
+  const { objectCount } = collector
+  collector.kinds.clear()
+  return {
+    store,
+    kinds: getExtraKinds(mappings),
+    includedKinds,
+    kindCount,
+    objects: objectCount,
+    addedNamespaces,
+  }
+}
+
+/** Returns `group/resource` as shown in discovery, which can differ from the storage key. */
+function discoveryKey({ stored, inferred }: KindMapping): string {
+  const { group, resource } = inferred ?? stored
+  return `${group}/${resource}`
+}
+
+/** Adds v1 copies of older CRDs and admission configurations, because the views expect v1. */
+function convertOldVersions(collector: ObjectCollector): void {
+  for (const { group, version, kind, objectCount } of [...collector.kinds.values()]) {
+    if (version === 'v1' || (group !== 'admissionregistration.k8s.io' && group !== 'apiextensions.k8s.io'))
+      continue
+    const key = `${group}/v1/${kind}`
+    const target = collector.kinds.get(key) ?? {
+      group,
+      version: 'v1',
+      kind,
+      objectCount: new Map(),
+      plural: '',
+    }
+    for (const [name, entry] of objectCount) {
+      const converted = target.objectCount.has(name) ? null : convertToV1(group, version, parseObject(entry))
+      if (converted !== null) target.objectCount.set(name, collector.pack(converted, entry))
+    }
+    if (target.objectCount.size > 0) collector.kinds.set(key, target)
+  }
+}
+
+function collectCrdKinds(collector: ObjectCollector): ReadonlyMap<string, CrdKind> {
+  const crdKinds = new Map<string, CrdKind>()
+  const crds = collector.kinds.get('apiextensions.k8s.io/v1/CustomResourceDefinition')
+  for (const entry of crds?.objectCount.values() ?? []) {
+    const kind = parseCrdKind(parseObject(entry))
+    if (kind !== null) crdKinds.set(`${kind.group}/${kind.kind}`, kind)
+  }
+  return crdKinds
+}
+
+function parseObject({ bytes }: CollectedObject): KubeObject {
+  return parseExact(bytes.toString('utf8')) as KubeObject
+}
+
+/** Adds or removes namespaces to match the kind's scope, which is known only after all CRDs are read. */
+function normalizeNamespaces(
+  { objectCount, kind }: KindBucket,
+  { namespaced }: KindMapping,
+  collector: ObjectCollector,
+): void {
+  for (const [key, entry] of [...objectCount]) {
+    if ((entry.namespace !== '') === namespaced) continue
+    objectCount.delete(key)
+    const object = parseObject(entry)
+    const { namespace: _namespace, ...metadata } = object.metadata
+    const normalized = { ...object, metadata: namespaced ? { ...metadata, namespace: 'default' } : metadata }
+    collector.merge(objectCount, collector.pack(normalized, entry), kind)
+  }
+}
+
+function loadObjects(
+  store: SnapshotStore,
+  stored: StoredResource,
+  { objectCount }: KindBucket,
+  mappings: ReadonlyMap<KindBucket, KindMapping>,
+): void {
+  // If an object appears in several versions of the same CRD, keep the newest copy.
+  const otherVersions = [...mappings]
+    .filter(
+      ([entry, other]) =>
+        entry.objectCount !== objectCount &&
+        other.stored.group === stored.group &&
+        other.stored.resource === stored.resource,
+    )
+    .map(([entry]) => entry)
+  for (const entry of objectCount.values()) {
+    const key = `${entry.namespace}/${entry.name}`
+    if (otherVersions.every(other => !isOlder(entry, other.objectCount.get(key))))
+      store.loadPacked(stored, new PackedObject(key, entry.bytes))
+  }
+}
+
+function isOlder(entry: CollectedObject, other: CollectedObject | undefined): boolean {
+  return other !== undefined && compareAge(entry, other) < 0
+}
+
+function latestVersion(collector: ObjectCollector): number {
+  let latest = 1
+  for (const { objectCount } of collector.kinds.values())
+    for (const { resourceVersion } of objectCount.values())
+      if (resourceVersion > latest) latest = resourceVersion
+  return latest
+}
+
+/** Adds placeholders for missing namespaces so that they can be selected in the UI. */
+function addNamespaces(
+  store: SnapshotStore,
+  referencedNamespaces: ReadonlySet<string>,
+  collector: ObjectCollector,
+): number {
+  let added = 0
+  for (const name of referencedNamespaces) {
+    if (store.get(namespaces, '', name) !== null) continue
+    const object: KubeObject = {
+      apiVersion: 'v1',
+      kind: 'Namespace',
+      metadata: {
+        name,
+        uid: `named-${name}`,
+        resourceVersion: '1',
+        annotations: {
+          'gatehouse/not-in-dump':
+            'The snapshot has objects in this namespace, but not the Namespace object itself.',
+        },
+      },
+      status: { phase: 'NotInDump' },
+    }
+    store.loadPacked(
+      namespaces,
+      new PackedObject(`/${name}`, collector.pack(object, { file: '', line: 0 }).bytes),
+    )
+    added++
+  }
+  return added
+}

@@ -1,0 +1,75 @@
+import type { ExtraKinds, InferredKind } from '#main/offline/simulator/catalog/inferred.ts'
+import type { StoredResource } from '#main/offline/simulator/store/index.ts'
+import { resourceOfKind } from '#shared/kube/index.ts'
+import type { CrdKind } from './crdKind.ts'
+import type { BuiltInKinds } from './kinds.ts'
+import type { KindBucket } from './objectCollector.ts'
+
+/** How a kind and version is stored and served. */
+export interface KindMapping {
+  readonly stored: StoredResource
+  readonly namespaced: boolean
+  /** Discovery data for a kind that is neither built in nor served by a CRD. */
+  readonly inferred: InferredKind | null
+  /** The built-in `group/version/resource` to hide if it has no objects, or empty. */
+  readonly replaces: string
+}
+
+/** Maps a kind using the built-in kinds, then the snapshot's CRDs, then the objects themselves. */
+export function resolveKindMapping(
+  bucket: KindBucket,
+  builtIn: BuiltInKinds,
+  crdKinds: ReadonlyMap<string, CrdKind>,
+): KindMapping {
+  const { group, version, kind } = bucket
+  const exact = builtIn.find(group, version, kind)
+  if (exact !== null) return { stored: exact, namespaced: exact.namespaced, inferred: null, replaces: '' }
+  const otherVersion = builtIn.findInAnyVersion(group, kind)
+  if (otherVersion !== null)
+    return createInferredMapping(
+      bucket,
+      otherVersion.resource,
+      otherVersion.namespaced,
+      `${group}/${otherVersion.version}/${otherVersion.resource}`,
+    )
+  const crd = crdKinds.get(`${group}/${kind}`)
+  if (crd !== undefined) {
+    const { plural, namespaced, servedVersions } = crd
+    if (!servedVersions.has(version)) return createInferredMapping(bucket, plural, namespaced, '')
+    return { stored: { group, resource: plural }, namespaced, inferred: null, replaces: '' }
+  }
+  const unserved = builtIn.findUnserved(group, kind)
+  if (unserved !== null) return createInferredMapping(bucket, unserved.resource, unserved.namespaced, '')
+  const isNamespaced = [...bucket.objectCount.values()].some(({ namespace }) => namespace !== '')
+  return createInferredMapping(bucket, bucket.plural || resourceOfKind(kind), isNamespaced, '')
+}
+
+function createInferredMapping(
+  { group, version, kind }: KindBucket,
+  resource: string,
+  namespaced: boolean,
+  replaces: string,
+): KindMapping {
+  // Store each version separately, because no conversion between them is available.
+  const stored = { group, resource: `${version}/${resource}` }
+  return {
+    stored,
+    namespaced,
+    inferred: { group, version, kind, resource, namespaced, stored },
+    replaces,
+  }
+}
+
+/** Returns the kinds to add to and hide from discovery. */
+export function getExtraKinds(mappings: ReadonlyMap<KindBucket, KindMapping>): ExtraKinds {
+  const nonEmpty = new Set(
+    [...mappings]
+      .filter(([{ objectCount }, { inferred }]) => inferred === null && objectCount.size > 0)
+      .map(([{ version }, { stored }]) => `${stored.group}/${version}/${stored.resource}`),
+  )
+  const all = [...mappings.values()]
+  return {
+    inferred: all.flatMap(({ inferred }) => (inferred === null ? [] : [inferred])),
+    hidden: new Set(all.map(({ replaces }) => replaces).filter(key => key !== '' && !nonEmpty.has(key))),
+  }
+}

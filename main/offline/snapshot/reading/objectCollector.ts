@@ -1,0 +1,268 @@
+import {
+  type Fields,
+  fieldsOf,
+  isMapping,
+  type KubeObject,
+  kindError,
+  maxNameLengths,
+  parseApiVersion,
+  stringOf,
+} from '#shared/kube/index.ts'
+import { fillEmptyLabels } from '#shared/manifest/emptyLabels.ts'
+import { listItems } from '#shared/manifest/lists.ts'
+import { notAnObject } from '#shared/manifest/parse.ts'
+import type { BuiltInKinds } from './kinds.ts'
+import { isKustomizeConfig } from './kustomization.ts'
+import { normalizeObject } from './normalizeObject.ts'
+import type { PathHint } from './pathHint.ts'
+import type { Problems } from './problems.ts'
+import { SlabAllocator } from './slabs.ts'
+import { findLatestTimestamp } from './times.ts'
+
+export interface SourceLocation {
+  readonly file: string
+  /** 1-based, or 0 if unknown. */
+  readonly line: number
+  readonly hint: PathHint | null
+}
+
+/** A serialized object, with the fields needed to pick the newer of two duplicates. */
+export interface CollectedObject {
+  readonly bytes: Buffer
+  readonly namespace: string
+  readonly name: string
+  readonly uid: string
+  readonly resourceVersion: number
+  readonly generation: number
+  /** The latest creation or managedFields timestamp, unparsed. */
+  readonly time: string
+  readonly file: string
+  readonly line: number
+}
+
+/** All objects of one kind in one version. */
+export interface KindBucket {
+  readonly group: string
+  readonly version: string
+  readonly kind: string
+  /** By namespace and name. */
+  readonly objectCount: Map<string, CollectedObject>
+  /** Plural inferred from a file path, or empty. */
+  plural: string
+}
+
+/** Thrown when the collected objects exceed the memory limit. */
+export class SnapshotTooLargeError extends Error {}
+
+/** Collects the objects from all files, keeping the newest of any duplicates. */
+export class ObjectCollector {
+  readonly kinds = new Map<string, KindBucket>()
+  /** Files that contain Kustomize configuration instead of objects. */
+  readonly kustomizations = new Set<string>()
+  readonly #problems: Problems
+  readonly #builtIn: BuiltInKinds
+  readonly #maxBytes: number
+  readonly #slabs = new SlabAllocator()
+  #objectCount = 0
+  #kubeletVersion = ''
+  #latestTimestamp = 0
+
+  constructor(problems: Problems, builtIn: BuiltInKinds, maxBytes: number) {
+    this.#problems = problems
+    this.#builtIn = builtIn
+    this.#maxBytes = maxBytes
+  }
+
+  get objectCount(): number {
+    return this.#objectCount
+  }
+
+  /** The highest kubelet version of any Node, or empty. */
+  get kubeletVersion(): string {
+    return this.#kubeletVersion
+  }
+
+  /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
+  get latestTimestamp(): number {
+    return this.#latestTimestamp
+  }
+
+  /** Adds an object or a List. Anything else is reported as a problem. */
+  addDocument(value: unknown, location: SourceLocation): void {
+    if (value === null || value === undefined) return
+    for (const { value: item } of listItems(fillEmptyLabels(value))) {
+      if (isMapping(item)) this.#addObject(item, location)
+      else this.#problems.add(location.file, location.line, notAnObject)
+    }
+    this.recordListKind(fieldsOf(value))
+  }
+
+  /** Records the kind of a typed List: an empty one shows that the kind has no objects. */
+  recordListKind(list: Fields): void {
+    if (!stringOf(list.kind).endsWith('List')) return
+    const { group, version } = parseApiVersion(stringOf(list.apiVersion))
+    const kind = stringOf(list.kind).slice(0, -'List'.length)
+    if (this.#builtIn.find(group, version, kind) !== null) this.#getBucket({ group, version, kind })
+  }
+
+  #addObject(value: Fields, location: SourceLocation): void {
+    const { file, line } = location
+    if (isKustomizeConfig(value, file)) {
+      this.kustomizations.add(file)
+      return
+    }
+    const apiVersion = stringOf(value.apiVersion)
+    const kind = stringOf(value.kind)
+    const typeError = this.#typeError(apiVersion, kind)
+    if (typeError !== undefined) {
+      const isUnrelated = !['apiVersion', 'kind', 'metadata', 'items'].some(field => field in value)
+      this.#problems.add(file, line, typeError, isUnrelated ? 'unrelated' : undefined)
+      return
+    }
+    if (kind === 'Config' && ('clusters' in value || 'contexts' in value || 'users' in value)) {
+      this.#problems.add(file, line, 'Skipped: this file is a kubeconfig, not a manifest.', 'unrelated')
+      return
+    }
+    const { group, version } = parseApiVersion(apiVersion)
+    const metadata = fieldsOf(value.metadata)
+    const name = nameOf(metadata)
+    if (name === '' || /[/%]/.test(version) || version === '' || /[/%\s]/.test(group)) {
+      const problem = name === '' ? 'has no name (metadata.name)' : `has an invalid apiVersion: ${apiVersion}`
+      this.#problems.add(file, line, `This ${kind} ${problem}.`)
+      return
+    }
+    const tooLong = findTooLongField({ group, version, name, namespace: stringOf(metadata.namespace) })
+    if (tooLong !== undefined) {
+      this.#problems.add(file, line, `The ${tooLong} of this ${kind} is too long.`)
+      return
+    }
+    const builtInKind = this.#builtIn.find(group, version, kind)
+    const declaredNamespace = stringOf(metadata.namespace)
+    const namespace =
+      builtInKind === null ? declaredNamespace : builtInKind.namespaced ? declaredNamespace || 'default' : ''
+    this.#store(normalizeObject(value, apiVersion, kind, name, namespace), { group, version, kind }, location)
+  }
+
+  #typeError(apiVersion: string, kind: string): string | undefined {
+    if (apiVersion === '' || kind === '')
+      return 'This is not a Kubernetes object: it has no apiVersion or no kind.'
+    return kindError(kind, this.#builtIn.canonicalName(parseApiVersion(apiVersion).group, kind))
+  }
+
+  #store(
+    object: KubeObject,
+    gvk: Pick<KindBucket, 'group' | 'version' | 'kind'>,
+    location: SourceLocation,
+  ): void {
+    const entry = this.pack(object, location)
+    const bucket = this.#getBucket(gvk)
+    const { hint } = location
+    if (hint !== null && hint.group === gvk.group && bucket.plural === '') bucket.plural = hint.plural
+    this.#recordKubeletVersion(object)
+    this.#latestTimestamp = Math.max(this.#latestTimestamp, findLatestTimestamp(fieldsOf(object), entry.time))
+    if (this.merge(bucket.objectCount, entry, gvk.kind)) this.#objectCount++
+  }
+
+  pack(object: KubeObject, { file, line }: Pick<SourceLocation, 'file' | 'line'>): CollectedObject {
+    const { metadata } = object
+    const bytes = this.#slabs.store(JSON.stringify(object))
+    if (this.#slabs.bytes > this.#maxBytes) throw new SnapshotTooLargeError()
+    return {
+      bytes,
+      namespace: copyString(metadata.namespace ?? ''),
+      name: copyString(metadata.name),
+      uid: copyString(metadata.uid ?? ''),
+      resourceVersion: Number(metadata.resourceVersion),
+      generation: metadata.generation ?? 0,
+      time: copyString(latestTime(metadata)),
+      file,
+      line,
+    }
+  }
+
+  /** Returns false for a duplicate. The newer copy is kept, and a problem is reported if they differ. */
+  merge(objects: Map<string, CollectedObject>, entry: CollectedObject, kind: string): boolean {
+    const key = `${entry.namespace}/${entry.name}`
+    const existing = objects.get(key)
+    if (existing === undefined) {
+      objects.set(key, entry)
+      return true
+    }
+    if (Buffer.compare(existing.bytes, entry.bytes) === 0) return false
+    const age = compareAge(entry, existing)
+    // The same revision in two forms, such as without managedFields or in another API version.
+    if (age === 0 && entry.uid === existing.uid && entry.resourceVersion > 1) return false
+    const isNewer = age > 0
+    if (isNewer) objects.set(key, entry)
+    const [older, newer] = isNewer ? [existing, entry] : [entry, existing]
+    const displayName = entry.namespace === '' ? entry.name : `${entry.namespace}/${entry.name}`
+    const newerLocation = newer.file === older.file ? `line ${newer.line}` : newer.file
+    this.#problems.add(
+      older.file,
+      older.line,
+      `${kind} ${displayName} appears twice with different content. This copy was skipped because it ${age === 0 ? 'was read second' : 'is older'}. The copy at ${newerLocation} is used.`,
+      'duplicate',
+    )
+    return false
+  }
+
+  #getBucket({ group, version, kind }: Pick<KindBucket, 'group' | 'version' | 'kind'>): KindBucket {
+    const key = `${group}/${version}/${kind}`
+    const bucket = this.kinds.get(key) ?? { group, version, kind, objectCount: new Map(), plural: '' }
+    this.kinds.set(key, bucket)
+    return bucket
+  }
+
+  #recordKubeletVersion({ apiVersion, kind, status }: KubeObject): void {
+    if (kind !== 'Node' || apiVersion !== 'v1') return
+    const version = stringOf(fieldsOf(fieldsOf(status).nodeInfo).kubeletVersion)
+    if (/^v\d+\.\d+/.test(version) && compareVersions(version, this.#kubeletVersion) > 0)
+      this.#kubeletVersion = version
+  }
+}
+
+function findTooLongField(fields: Readonly<Record<'group' | 'version' | 'name' | 'namespace', string>>) {
+  return (['group', 'version', 'name', 'namespace'] as const).find(
+    part => fields[part].length > maxNameLengths[part],
+  )
+}
+
+/** A copy, because in V8 a substring of 13 or more characters keeps the whole text in memory. */
+function copyString(text: string): string {
+  return text.length < 13 ? text.toWellFormed() : Buffer.from(text).toString('utf8')
+}
+
+function nameOf({ name, generateName }: Fields): string {
+  if (typeof name === 'string' && name !== '') return name
+  if (typeof name === 'number' || typeof name === 'boolean') return String(name)
+  return typeof generateName === 'string' && generateName !== '' ? `${generateName}unnamed` : ''
+}
+
+function latestTime({ managedFields = [], creationTimestamp = '' }: KubeObject['metadata']): string {
+  let latest = creationTimestamp
+  for (const entry of managedFields as readonly unknown[]) {
+    const time = stringOf(fieldsOf(entry).time)
+    if (time > latest) latest = time
+  }
+  return latest
+}
+
+/**
+ * Positive if `a` is newer. Timestamps take priority if the UIDs differ, because resource versions from
+ * different clusters are not comparable.
+ */
+export function compareAge(a: CollectedObject, b: CollectedObject): number {
+  const byTime = a.time === b.time ? 0 : a.time > b.time ? 1 : -1
+  if (a.uid !== b.uid) return byTime || a.resourceVersion - b.resourceVersion
+  return a.resourceVersion - b.resourceVersion || a.generation - b.generation || byTime
+}
+
+function compareVersions(a: string, b: string): number {
+  const numbers = (text: string): readonly number[] => (text.match(/\d+/g) ?? []).slice(0, 3).map(Number)
+  const [left, right] = [numbers(a), numbers(b)]
+  for (let index = 0; index < 3; index++) {
+    const difference = (left[index] ?? -1) - (right[index] ?? -1)
+    if (difference !== 0) return difference
+  }
+  return 0
+}

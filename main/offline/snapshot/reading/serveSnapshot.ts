@@ -1,0 +1,118 @@
+import { createSnapshotServer } from '#main/offline/simulator/server/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import { getMemoryLimit } from '../memory.ts'
+import type {
+  SnapshotLoadProgress,
+  SnapshotLoadReport,
+  SnapshotWorkerData,
+  SnapshotWorkerMessage,
+} from '../workerProtocol.ts'
+import { LimitExceededError } from './files.ts'
+import { defaultLimits } from './limits.ts'
+import { SnapshotTooLargeError } from './objectCollector.ts'
+import { Problems } from './problems.ts'
+import { type ReadSnapshotResult, readSnapshot } from './readSnapshot.ts'
+import { createSnapshotPodLogs } from './snapshotLogs.ts'
+
+/** Reads a snapshot, reports the result and serves it until the worker is terminated. */
+export async function serveSnapshot(
+  { paths, name, socketPath, assumeComplete = false }: Extract<SnapshotWorkerData, { readonly mode: 'dump' }>,
+  postMessage: (message: SnapshotWorkerMessage) => void,
+): Promise<void> {
+  const problems = new Problems()
+  const report = (snapshot?: ReadSnapshotResult): SnapshotLoadReport => ({
+    problems: problems.items,
+    problemCount: problems.count,
+    notes: snapshot?.notes ?? [],
+    ...(snapshot?.warnings.length ? { warnings: snapshot.warnings } : {}),
+  })
+  try {
+    const limits = {
+      ...defaultLimits,
+      totalObjectBytes: Math.min(defaultLimits.totalObjectBytes, getMemoryLimit()),
+    }
+    const onProgress = (progress: SnapshotLoadProgress): void => postMessage({ kind: 'progress', progress })
+    const snapshot = await readSnapshot({ paths, limits, onProgress }, problems)
+    const { files, objects, kindCount, includedKinds, latestTimestamp } = snapshot
+    if (objects === 0) {
+      postMessage({ kind: 'failed', error: noObjectsError(name, problems), report: report(snapshot) })
+      return
+    }
+    if (assumeComplete && problems.count > 0) {
+      postMessage({ kind: 'failed', error: incompleteError(name, problems), report: report(snapshot) })
+      return
+    }
+    // Loaded on demand, because it needs the admission code.
+    if (assumeComplete) (await import('./complete.ts')).completeStore(snapshot.store)
+    const server = createSnapshotServer(snapshot.store, {
+      kinds: snapshot.kinds,
+      hasKind: ({ group, resource }) =>
+        assumeComplete || includedKinds.has(`${group}/${resource}`) || resource === 'namespaces',
+      versionInfo: inferVersionInfo(snapshot),
+      logs: createSnapshotPodLogs(snapshot.logs),
+      user: { username: '', groups: [] },
+      readOnlyReason: `${name} is an offline snapshot and cannot be changed`,
+      noDryRunReason: `dry run is unavailable because ${name} is an offline snapshot`,
+      log: text => postMessage({ kind: 'log', text }),
+    })
+    await server.listen(socketPath)
+    postMessage({
+      kind: 'read',
+      files,
+      objects,
+      kinds: kindCount,
+      includedKinds: [...includedKinds],
+      latestTimestamp,
+      isDamaged: problems.hasDataLoss,
+      report: report(snapshot),
+    })
+  } catch (error) {
+    const errorBody = toErrorBody(error, name)
+    if (errorBody === null) throw error
+    postMessage({ kind: 'failed', error: errorBody, report: report() })
+  }
+}
+
+function noObjectsError(name: string, problems: Problems): AppErrorBody {
+  const reason =
+    problems.count === 0
+      ? 'The files contain no Kubernetes objects. Open the output of `kubectl get -o yaml`, a must-gather, or manifests.'
+      : 'The files could not be parsed. See the list of problems.'
+  return {
+    kind: 'badConfig',
+    message: `No objects found in ${name}. ${reason}`,
+    causes: firstProblems(problems),
+  }
+}
+
+/** The unreadable part may be the policy that changes a verdict. */
+function incompleteError(name: string, problems: Problems): AppErrorBody {
+  return {
+    kind: 'badConfig',
+    message: `Cannot assume that ${name} is complete, because part of it could not be read. Fix the files, or open them without that option.`,
+    causes: firstProblems(problems),
+  }
+}
+
+function firstProblems({ items }: Problems): readonly string[] {
+  return items
+    .slice(0, 3)
+    .map(({ file, line, message }) => `${file}${line === undefined ? '' : `:${line}`}: ${message}`)
+}
+
+function toErrorBody(error: unknown, name: string): AppErrorBody | null {
+  if (error instanceof LimitExceededError)
+    return { kind: 'badConfig', message: `Cannot open ${name}. ${error.message}` }
+  if (!(error instanceof SnapshotTooLargeError)) return null
+  return {
+    kind: 'badConfig',
+    message: `Not enough memory to open the snapshot ${name}. Open a subfolder or fewer files.`,
+  }
+}
+
+/** Snapshots do not record the server version, so use the kubelet version as a lower bound. */
+function inferVersionInfo({ kubeletVersion }: ReadSnapshotResult): object {
+  const [, major = '', minor = ''] = /^v(\d+)\.(\d+)/.exec(kubeletVersion) ?? []
+  if (kubeletVersion === '') return { major, minor, gitVersion: 'dump' }
+  return { major, minor, gitVersion: `nodes ${kubeletVersion}`, kubeletVersion }
+}

@@ -1,0 +1,78 @@
+import type { ResourceUsage } from '#shared/ipc/index.ts'
+import { formatShare, formatUsage, formatUsageWithUnit, type Unit } from './format.ts'
+
+/** How close usage is to its limit. */
+export type Level = 'plain' | 'warning' | 'bad'
+
+/** The values needed to render a usage bar. */
+export interface UsageDisplay {
+  readonly text: string
+  /** The filled fraction, from 0 to 1. Null without metrics, or without a limit or request. */
+  readonly share: number | null
+  /** The request's position on the bar. Null unless both a request and a limit are set. */
+  readonly mark: number | null
+  readonly level: Level
+  /** A full description for tooltips and screen readers. */
+  readonly description: string
+}
+
+const criticalThreshold = 0.95
+const warningThreshold = 0.8
+
+/** The label of the upper bound. */
+export type BoundLabel = 'limit' | 'allocatable' | 'quota'
+
+/** Compares usage with the limit, or with the request if there is no limit. */
+export function toUsageDisplay(unit: Unit, usage: ResourceUsage, bound: BoundLabel = 'limit'): UsageDisplay {
+  const { used, requests, limits } = usage
+  const capacity = limits ?? requests
+  const share = used === null || capacity === null || capacity === 0 ? null : used / capacity
+  return {
+    text: used === null ? '' : formatUsage(unit, used),
+    share: share === null ? null : Math.min(1, share),
+    mark: limits !== null && limits > 0 && requests !== null ? Math.min(1, requests / limits) : null,
+    level: share === null || limits === null ? 'plain' : levelOf(share),
+    description: describeUsage(unit, usage, bound),
+  }
+}
+
+export function levelOf(share: number): Level {
+  return share >= criticalThreshold ? 'bad' : share >= warningThreshold ? 'warning' : 'plain'
+}
+
+function describeUsage(unit: Unit, { used, requests, limits }: ResourceUsage, bound: BoundLabel): string {
+  const percentSuffix = (total: number): string => (used === null ? '' : ` (${formatShare(used, total)})`)
+  const parts = [
+    used === null ? 'no metrics' : `${formatUsageWithUnit(unit, used)} used`,
+    requests === null ? null : `${formatUsage(unit, requests)} requested${percentSuffix(requests)}`,
+    limits === null ? null : `${bound} ${formatUsage(unit, limits)}${percentSuffix(limits)}`,
+    requests === null && limits === null ? 'resource request and limit are not set or unknown' : null,
+  ]
+  return parts.filter(part => part !== null).join(', ')
+}
+
+/** The sparkline's size in pixels. */
+export const sparkWidth = 44
+export const sparkHeight = 14
+
+/**
+ * Returns an SVG path for a sparkline, with gaps for null values. Empty if there are fewer than two points.
+ */
+export function sparkPath(history: readonly (number | null)[]): string {
+  const peak = history.reduce<number>((max, value) => Math.max(max, value ?? 0), 0)
+  if (history.filter(value => value !== null).length < 2) return ''
+  const step = sparkWidth / Math.max(1, history.length - 1)
+  let path = ''
+  let isDrawing = false
+  for (const [index, value] of history.entries()) {
+    if (value === null) {
+      isDrawing = false
+      continue
+    }
+    const x = Math.round(index * step * 10) / 10
+    const y = Math.round((sparkHeight - 1 - (peak === 0 ? 0 : value / peak) * (sparkHeight - 2)) * 10) / 10
+    path += `${isDrawing ? 'L' : 'M'}${x} ${y}`
+    isDrawing = true
+  }
+  return path
+}

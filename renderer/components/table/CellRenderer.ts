@@ -1,0 +1,183 @@
+import { formatDuration, formatTimestamp } from '#renderer/components/ui/index.ts'
+import { currentContexts } from '#renderer/platform/live/index.ts'
+import { assertNever } from '#shared/errors/index.ts'
+import type { CellModel } from './cellModel.ts'
+import type { DisplayColumn } from './columns.ts'
+import { MetricRenderer } from './MetricRenderer.ts'
+import styles from './VirtualTable.module.css'
+
+/** The DOM structure of a cell. */
+type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'figure' | 'own'
+
+/**
+ * Renders one cell. Nodes are created once per shape and updated in place, and unchanged text is not touched,
+ * which minimizes browser layout work.
+ */
+export class CellRenderer {
+  readonly element = document.createElement('div')
+  #context = ''
+  readonly #text = document.createTextNode('')
+  readonly #baseClass: string
+  #shape: Shape = 'empty'
+  #nodes: readonly ChildNode[] = []
+  #className = ''
+  #inner: HTMLElement | null = null
+  #innerClass = ''
+  #tail: Text | null = null
+  #metric: MetricRenderer | null = null
+  #age: Extract<CellModel, { readonly type: 'age' }> | null = null
+
+  readonly #hasHistory: boolean
+
+  constructor(column: DisplayColumn, columnIndex: number) {
+    this.#hasHistory = column.type === 'figure' && column.hideSparkline !== true
+    const isNumber = column.type === 'cell' && column.isNumber
+    this.#baseClass = `${styles.cell} ${styles[column.type]}${isNumber ? ` ${styles.number}` : ''}`
+    this.element.setAttribute('role', 'gridcell')
+    this.element.setAttribute('aria-colindex', String(columnIndex + 1))
+    this.element.style.left = `var(--left-${columnIndex})`
+    this.element.style.width = `var(--width-${columnIndex})`
+    this.#setClass('')
+  }
+
+  draw(model: CellModel, now: number): void {
+    this.#age = model.type === 'age' ? model : null
+    switch (model.type) {
+      case 'text':
+        this.#setShape('text')
+        this.#setClass(model.isFaint ? (styles.faint ?? '') : '')
+        this.#setText(this.#text, model.text)
+        return
+      case 'chip':
+        this.#setShape('chip')
+        this.#setInnerClass(`${styles.chip} ${styles[model.meaning]}`)
+        this.#setText(this.#text, model.text)
+        return
+      case 'name':
+        this.#setShape(model.isDeleting ? 'deleting' : 'text')
+        this.#setClass('')
+        this.#setText(this.#text, model.text)
+        return
+      case 'context':
+        this.#setShape('context')
+        this.#context = model.id
+        this.#inner?.setAttribute('data-context-colour', String(model.color))
+        this.#setText(this.#text, model.text)
+        return
+      case 'age':
+        this.#setShape(model.tail === '' ? 'text' : 'bracket')
+        this.#setClass('')
+        this.tick(now)
+        return
+      case 'figure':
+        this.#setShape('figure')
+        this.#metric?.draw(model.metric)
+        return
+      case 'own':
+        this.#setShape('own')
+        this.#setClass(styles.custom ?? '')
+        return
+      default:
+        assertNever(model)
+    }
+  }
+
+  /** Updates the age text, if the cell has one. */
+  tick(now: number): void {
+    if (this.#age === null) return
+    const { head, tail, since, suffix } = this.#age
+    const ageText = `${tail}${formatDuration(now - since)}${suffix}`
+    this.#setText(this.#text, this.#tail === null ? head + ageText : head)
+    if (this.#tail !== null) this.#setText(this.#tail, ageText)
+  }
+
+  /** Sets the tooltip, such as the timestamp of an age or the full value of truncated text. */
+  updateTooltip(): void {
+    if (this.#shape === 'own') return
+    const isTruncated = this.element.scrollWidth > this.element.clientWidth
+    const text = this.#shape === 'figure' ? (this.#metric?.description ?? '') : this.#fullText(isTruncated)
+    if (text === '') this.element.removeAttribute('title')
+    else this.element.title = text
+  }
+
+  #fullText(isTruncated: boolean): string {
+    if (this.#age !== null) return formatTimestamp(this.#age.since)
+    if (this.#shape === 'context') return currentContexts().find(({ id }) => id === this.#context)?.name ?? ''
+    return isTruncated ? this.#text.data : ''
+  }
+
+  #setText(node: Text, text: string): void {
+    if (node.data !== text) node.data = text
+  }
+
+  #setClass(extraClass: string): void {
+    const className = extraClass === '' ? this.#baseClass : `${this.#baseClass} ${extraClass}`
+    if (className === this.#className) return
+    this.#className = className
+    this.element.className = className
+  }
+
+  #setInnerClass(className: string): void {
+    if (this.#inner === null || className === this.#innerClass) return
+    this.#innerClass = className
+    this.#inner.className = className
+  }
+
+  #setShape(shape: Shape): void {
+    if (shape === this.#shape) return
+    this.#shape = shape
+    this.#tail = null
+    this.#inner = null
+    this.#innerClass = ''
+    this.#setClass('')
+    // Remove only this class's nodes. React owns any custom content.
+    for (const node of this.#nodes) node.remove()
+    this.#nodes = this.#createNodes(shape)
+    this.element.append(...this.#nodes)
+  }
+
+  #createNodes(shape: Shape): readonly ChildNode[] {
+    switch (shape) {
+      case 'empty':
+      case 'own':
+        return []
+      case 'text':
+        return [this.#text]
+      case 'chip': {
+        this.#inner = document.createElement('span')
+        const mark = document.createElement('span')
+        mark.className = styles.mark ?? ''
+        this.#inner.append(mark, this.#text)
+        return [this.#inner]
+      }
+      case 'deleting':
+        return [this.#text, createTerminatingChip()]
+      case 'context': {
+        this.#inner = document.createElement('span')
+        this.#inner.className = styles.dot ?? ''
+        return [this.#inner, this.#text]
+      }
+      case 'figure':
+        this.#metric ??= new MetricRenderer(this.#hasHistory)
+        return [this.#metric.element]
+      case 'bracket': {
+        const tail = document.createElement('span')
+        tail.className = styles.faint ?? ''
+        this.#tail = document.createTextNode('')
+        tail.append(this.#tail)
+        return [this.#text, tail]
+      }
+      default:
+        return assertNever(shape)
+    }
+  }
+}
+
+function createTerminatingChip(): HTMLElement {
+  const chip = document.createElement('span')
+  chip.className = `${styles.chip} ${styles.warning} ${styles.inlineChip}`
+  const mark = document.createElement('span')
+  mark.className = styles.mark ?? ''
+  chip.append(mark, 'Terminating')
+  return chip
+}

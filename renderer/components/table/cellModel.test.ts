@@ -1,0 +1,100 @@
+import { expect, it } from 'vitest'
+import type { Cell, Row } from '#shared/ipc/index.ts'
+import { getCellModel, type RowRenderOptions } from './cellModel.ts'
+import type { DisplayColumn } from './columns.ts'
+
+const createRow = (cell: Cell): Row => ({
+  key: 'k',
+  context: 'c',
+  namespace: 'shop',
+  name: 'web\u202E',
+  uid: '',
+  cells: [cell],
+  created: 0,
+  deleting: true,
+  changed: 0,
+})
+const createColumn = (name: string, isDate = false): DisplayColumn => ({
+  type: 'cell',
+  name,
+  description: '',
+  index: 0,
+  isNumber: false,
+  isDate,
+})
+const options: RowRenderOptions = { columns: [], contextName: () => 'prod', contextColor: () => 3 }
+
+it.each<[string, DisplayColumn, Cell, object]>([
+  [
+    'a known problem is a chip',
+    createColumn('Status'),
+    'Failed',
+    { type: 'chip', text: 'Failed', meaning: 'bad' },
+  ],
+  ['a row without checked health is never green', createColumn('Status'), 'Running', { type: 'text' }],
+  ['an unknown state is text', createColumn('Status'), 'Odd', { type: 'text', text: 'Odd', isFaint: false }],
+  ['a state in another column is text', createColumn('Reason'), 'Running', { type: 'text', text: 'Running' }],
+  ['a placeholder is dimmed', createColumn('Node'), '<none>', { type: 'text', isFaint: true }],
+  ['a missing cell is empty', createColumn('Node'), null, { type: 'text', text: '' }],
+  ['zero is a value', createColumn('Restarts'), 0, { type: 'text', text: '0' }],
+  [
+    'a timestamp is shown as an age',
+    createColumn('Age', true),
+    1000,
+    { type: 'age', head: '', tail: '', since: 1000 },
+  ],
+  [
+    'a parenthesized age is split from its prefix',
+    createColumn('Restarts'),
+    { prefix: '3 (', since: 1000, suffix: ' ago)' },
+    { type: 'age', head: '3 ', tail: '(', since: 1000, suffix: ' ago)' },
+  ],
+  ['hidden characters are shown', createColumn('Node'), 'a\u202Eb', { type: 'text', text: 'a⟨U+202E⟩b' }],
+  [
+    'the name of a deleting object is marked Terminating',
+    { type: 'name', name: 'Name', description: '' },
+    null,
+    { type: 'name', text: 'web⟨U+202E⟩', isDeleting: true },
+  ],
+  [
+    'a context has its color',
+    { type: 'context', name: 'Context', description: '' },
+    null,
+    { type: 'context', text: 'prod', color: 3 },
+  ],
+])('%s', (_rule, column, cell, expected) => {
+  expect(getCellModel(createRow(cell), column, options)).toMatchObject(expected)
+})
+
+it('returns an empty cell for a row that has not loaded', () => {
+  expect(getCellModel(undefined, createColumn('Status'), options)).toEqual({
+    type: 'text',
+    text: '',
+    isFaint: false,
+  })
+})
+
+it('uses renderCell and falls back to the default if it returns undefined', () => {
+  const customOptions: RowRenderOptions = {
+    ...options,
+    renderCell: (_row, { name }) => (name === 'Own' ? 'mine' : undefined),
+  }
+  expect(getCellModel(createRow('x'), createColumn('Own'), customOptions)).toEqual({
+    type: 'own',
+    node: 'mine',
+  })
+  expect(getCellModel(createRow('x'), createColumn('Other'), customOptions)).toMatchObject({
+    type: 'text',
+    text: 'x',
+  })
+})
+
+it.each([
+  ['2/2', 'healthy', '', { text: '2/2', meaning: 'good' }],
+  ['0/2', 'degraded', '', { text: '0/2', meaning: 'bad' }],
+  ['2/2', 'degraded', 'FailedCreate', { text: '2/2, FailedCreate', meaning: 'bad' }],
+] as const)('a Ready cell of %s shows the health %s %s', (ready, state, reason, chip) => {
+  const row = { ...createRow(ready), health: { state, reason, ready } }
+  const column = { ...createColumn('Ready'), showsHealth: true }
+  expect(getCellModel(row, column, options)).toEqual({ type: 'chip', ...chip })
+})

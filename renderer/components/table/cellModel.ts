@@ -1,0 +1,100 @@
+import type { ReactNode } from 'react'
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Cell, Row } from '#shared/ipc/index.ts'
+import { healthMeaning, statusTextMeaning } from '#shared/kinds/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { type DisplayColumn, healthCellText, isStatusColumn } from './columns.ts'
+import type { CellMetric, RowMetrics } from './metrics.ts'
+
+/** The minimal data needed to render one cell. */
+export type CellModel =
+  | { readonly type: 'text'; readonly text: string; readonly isFaint: boolean }
+  | { readonly type: 'chip'; readonly text: string; readonly meaning: Meaning }
+  | { readonly type: 'name'; readonly text: string; readonly isDeleting: boolean }
+  | { readonly type: 'context'; readonly id: string; readonly text: string; readonly color: number }
+  /** `head` is followed by dimmed text that starts at `tail`, as in `3 (5m ago)`. */
+  | {
+      readonly type: 'age'
+      readonly head: string
+      readonly tail: string
+      readonly since: number
+      readonly suffix: string
+    }
+  /** The metric is undefined if there is no data. */
+  | { readonly type: 'figure'; readonly metric: CellMetric | undefined }
+  /** Rendered by the caller's `renderCell`. */
+  | { readonly type: 'own'; readonly node: ReactNode }
+
+export interface RowRenderOptions {
+  readonly columns: readonly DisplayColumn[]
+  readonly contextName: (row: Row) => string
+  readonly contextColor: (row: Row) => number
+  /** Renders a custom cell. Return undefined for the default rendering. */
+  readonly renderCell?: ((row: Row, column: DisplayColumn) => ReactNode | undefined) | undefined
+  /** The data source for metric columns. */
+  readonly metrics?: RowMetrics | undefined
+}
+
+/** Longer than the widest column can show, but short enough to lay out thousands of cells. */
+const maxTextLength = 1000
+
+/** Truncates long text and makes invisible characters visible. */
+function toDisplayText(text: string): string {
+  return visibleText(text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text)
+}
+
+const emptyCell: CellModel = { type: 'text', text: '', isFaint: false }
+
+/** Returns an empty cell if the row has not loaded yet. */
+export function getCellModel(
+  row: Row | undefined,
+  column: DisplayColumn,
+  options: RowRenderOptions,
+): CellModel {
+  if (row === undefined) return emptyCell
+  const node = options.renderCell?.(row, column)
+  if (node !== undefined) return { type: 'own', node }
+  switch (column.type) {
+    case 'name':
+      return { type: 'name', text: toDisplayText(row.name), isDeleting: row.deleting }
+    case 'namespace':
+      return { type: 'text', text: toDisplayText(row.namespace), isFaint: false }
+    case 'context':
+      return {
+        type: 'context',
+        id: row.context,
+        text: toDisplayText(options.contextName(row)),
+        color: options.contextColor(row),
+      }
+    case 'figure':
+      return { type: 'figure', metric: options.metrics?.get(row, column.name) }
+    case 'cell': {
+      const meaning = column.showsHealth ? healthMeaning(row.health?.state ?? null) : null
+      if (meaning !== null) return { type: 'chip', text: toDisplayText(healthCellText(row, column)), meaning }
+      return getValueModel(row.cells[column.index], column.name, column.isDate ?? false)
+    }
+  }
+}
+
+function getValueModel(cell: Cell | undefined, column: string, isDate: boolean): CellModel {
+  if (cell === null || cell === undefined || cell === '') return emptyCell
+  if (typeof cell === 'object') return getAgeModel(cell.prefix, cell.since, cell.suffix)
+  if (isDate && typeof cell === 'number') return getAgeModel('', cell, '')
+  const text = String(cell)
+  const meaning = isStatusColumn(column) ? statusTextMeaning(text) : null
+  if (meaning !== null) return { type: 'chip', text: toDisplayText(text), meaning }
+  return { type: 'text', text: toDisplayText(text), isFaint: text === '<none>' || text === '<unset>' }
+}
+
+function getAgeModel(prefix: string, since: number, suffix: string): CellModel {
+  const parenIndex = prefix.lastIndexOf('(')
+  const head = parenIndex < 0 ? prefix : prefix.slice(0, parenIndex)
+  const tail = parenIndex < 0 ? '' : prefix.slice(parenIndex)
+  return {
+    type: 'age',
+    head: toDisplayText(head),
+    tail: toDisplayText(tail),
+    since,
+    suffix: toDisplayText(suffix),
+  }
+}

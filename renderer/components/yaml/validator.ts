@@ -1,0 +1,93 @@
+import { createBirpc } from 'birpc'
+import type { CelSetup } from '#renderer/components/cel/targets.ts'
+import type { SchemaSet } from '#shared/diff/index.ts'
+import type { ValidatorApi } from './reading.worker.ts'
+import { schemaKey } from './schemaKey.ts'
+import type { TextForm, ValidationResult } from './validation.ts'
+
+export type SchemaLoader = (apiVersion: string, kind: string) => Promise<SchemaSet | null>
+
+/**
+ * Validates text in a worker, one run at a time, always using the latest text. Loads the schemas of the kinds
+ * that it finds.
+ */
+export class ManifestValidator {
+  readonly #worker = new Worker(new URL('./reading.worker.ts', import.meta.url), { type: 'module' })
+  readonly #rpc = createBirpc<ValidatorApi>(
+    {},
+    {
+      post: data => this.#worker.postMessage(data),
+      on: listener => this.#worker.addEventListener('message', ({ data }) => listener(data)),
+      timeout: -1,
+    },
+  )
+  readonly #schemas = new Map<string, SchemaSet | null>()
+  readonly #loadSchema: SchemaLoader
+  readonly #onResult: (result: ValidationResult, version: number) => void
+  #version = 0
+  #isBusy = false
+  #pendingText: string | null = null
+  #latestText = ''
+  #isClosed = false
+  #form: TextForm = 'whole'
+
+  /** @param onResult Receives the result for the latest text, and the version that `validate` returned. */
+  constructor(loadSchema: SchemaLoader, onResult: (result: ValidationResult, version: number) => void) {
+    this.#loadSchema = loadSchema
+    this.#onResult = onResult
+  }
+
+  /** Returns a cached schema. On a cache miss, starts loading it and returns null. */
+  readonly getSchema = (apiVersion: string, kind: string): SchemaSet | null => {
+    if (apiVersion === '' || kind === '') return null
+    const schema = this.#schemas.get(schemaKey(apiVersion, kind))
+    if (schema === undefined) void this.#fetchSchema(apiVersion, kind)
+    return schema ?? null
+  }
+
+  validate(text: string): number {
+    this.#latestText = text
+    this.#version += 1
+    if (this.#isBusy) this.#pendingText = text
+    else void this.#send(text)
+    return this.#version
+  }
+
+  setForm(form: TextForm): number {
+    this.#form = form
+    return this.validate(this.#latestText)
+  }
+
+  setCel(setup: CelSetup | null): number {
+    void this.#rpc.setCel(setup)
+    return this.validate(this.#latestText)
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#worker.terminate()
+  }
+
+  async #send(text: string): Promise<void> {
+    const version = this.#version
+    this.#isBusy = true
+    this.#pendingText = null
+    const result = await this.#rpc.validate(text, this.#form).finally(() => {
+      this.#isBusy = false
+    })
+    if (this.#pendingText !== null) void this.#send(this.#pendingText)
+    else this.#onResult(result, version)
+    for (const { apiVersion, kind } of result.kinds) this.getSchema(apiVersion, kind)
+  }
+
+  async #fetchSchema(apiVersion: string, kind: string): Promise<void> {
+    const key = schemaKey(apiVersion, kind)
+    this.#schemas.set(key, null)
+    // Without a schema, validation is limited and the dry run reports the remaining errors.
+    const schema = await this.#loadSchema(apiVersion, kind).catch(() => null)
+    if (this.#isClosed) return
+    this.#schemas.set(key, schema)
+    void this.#rpc.setSchema(key, schema)
+    this.validate(this.#latestText)
+  }
+}

@@ -1,0 +1,229 @@
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { getRowForKey } from '#renderer/components/matrix/rowKeys.ts'
+import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
+import { StatusIcon } from '#renderer/components/ui/index.ts'
+import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { currentContexts } from '#renderer/platform/live/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import styles from './Clusters.module.css'
+import {
+  type ComparedCluster,
+  type ComparisonCell,
+  type ComparisonRow,
+  type RowKind,
+  rowKinds,
+  type SelectedCell,
+} from './matrix.ts'
+
+export interface ClustersGridProps {
+  readonly rows: readonly ComparisonRow[]
+  readonly members: readonly ComparedCluster[]
+  readonly getContextName: (context: ContextId) => string
+  readonly selected: SelectedCell | null
+  readonly onSelect: (cell: SelectedCell | null) => void
+}
+
+const titles: Readonly<Record<RowKind, string>> = {
+  validatingPolicy: 'Validating policies',
+  mutatingPolicy: 'Mutating policies',
+  mutatingWebhook: 'Mutating webhooks',
+  validatingWebhook: 'Validating webhooks',
+  kyverno: 'Kyverno policies',
+  gatekeeper: 'Gatekeeper policies',
+}
+
+/**
+ * A grid with one row per policy or webhook and one column per context. Arrow keys move the cursor, and Enter
+ * opens the comparison.
+ */
+export function ClustersGrid({ rows, members, getContextName, selected, onSelect }: ClustersGridProps) {
+  const [cursor, setCursor] = useState({ row: 0, column: 0 })
+  const tableRef = useRef<HTMLTableElement>(null)
+  const hasMoved = useRef(false)
+  const position = {
+    row: Math.min(cursor.row, rows.length - 1),
+    column: Math.min(cursor.column, members.length - 1),
+  }
+  useEffect(() => {
+    if (!hasMoved.current) return
+    hasMoved.current = false
+    tableRef.current?.querySelector<HTMLElement>('td[tabindex="0"]')?.focus()
+  })
+  // The comparison pane shrinks the grid, so scroll the selected cell back into view.
+  useEffect(() => {
+    if (selected !== null)
+      tableRef.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
+  }, [selected])
+  const selectCell = (row: number, column: number) => {
+    const [targetRow, member] = [rows[row], members[column]]
+    if (targetRow !== undefined && member !== undefined)
+      onSelect({ row: targetRow.id, context: member.context })
+  }
+  const onKeyDown = (event: KeyboardEvent) => {
+    const command = commandOf(event)
+    const row = getRowForKey(command, position.row, rows.length)
+    const columnDelta = command === 'ArrowLeft' ? -1 : command === 'ArrowRight' ? 1 : 0
+    if (command === 'Enter' || command === ' ') selectCell(position.row, position.column)
+    else if (command === 'Escape' && selected !== null) onSelect(null)
+    else if (row === null && columnDelta === 0) return
+    else {
+      hasMoved.current = true
+      const column = Math.max(0, Math.min(members.length - 1, position.column + columnDelta))
+      setCursor({ row: row ?? position.row, column })
+    }
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  return (
+    <div className={styles.scroller}>
+      <table
+        ref={tableRef}
+        className={styles.grid}
+        // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table with selectable cells is a grid
+        role="grid"
+        aria-label="Policies and webhooks by context"
+        onKeyDown={onKeyDown}
+      >
+        <thead>
+          <tr>
+            <th scope="col">Policy or webhook</th>
+            {members.map(({ context }, index) => (
+              <th key={context} scope="col">
+                <span
+                  className={styles.context}
+                  title={currentContexts().find(({ id }) => id === context)?.name}
+                >
+                  {visibleText(getContextName(context))}
+                </span>
+                {index === 0 && members.length > 1 && <span className={styles.note}>reference</span>}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {rowKinds.map(kind => {
+          const groupRows = rows.filter(row => row.kind === kind)
+          if (groupRows.length === 0) return null
+          return (
+            <tbody key={kind}>
+              <tr className={styles.group}>
+                <th colSpan={members.length + 1} scope="colgroup">
+                  {titles[kind]}
+                </th>
+              </tr>
+              {groupRows.map(row => {
+                const index = rows.indexOf(row)
+                return (
+                  <tr key={row.id}>
+                    <th scope="row" className={styles.name}>
+                      <BreakableName name={row.name} />
+                      {row.configuration !== '' && (
+                        <span className={styles.configuration}>
+                          <BreakableName name={row.configuration} />
+                        </span>
+                      )}
+                    </th>
+                    {row.cells.map((cell, column) => (
+                      <Cell
+                        key={cell.context}
+                        cell={cell}
+                        isCursor={index === position.row && column === position.column}
+                        isSelected={row.id === selected?.row && cell.context === selected.context}
+                        onSelect={() => {
+                          setCursor({ row: index, column })
+                          selectCell(index, column)
+                        }}
+                      />
+                    ))}
+                  </tr>
+                )
+              })}
+            </tbody>
+          )
+        })}
+      </table>
+    </div>
+  )
+}
+
+interface CellProps {
+  readonly cell: ComparisonCell
+  readonly isCursor: boolean
+  readonly isSelected: boolean
+  readonly onSelect: () => void
+}
+
+function Cell({ cell, isCursor, isSelected, onSelect }: CellProps) {
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the parent grid handles keyboard events
+    <td
+      // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: grid cells are selectable
+      role="gridcell"
+      className={`${styles.cell} ${styles[cell.state]} ${isSelected ? styles.selected : ''}`}
+      tabIndex={isCursor ? 0 : -1}
+      aria-selected={isSelected}
+      {...(isCursor ? rowKeyTargetProps : {})}
+      onClick={onSelect}
+    >
+      <CellContent cell={cell} />
+    </td>
+  )
+}
+
+function CellContent({
+  cell: { state, facts, differences, hasParameters },
+}: {
+  readonly cell: ComparisonCell
+}) {
+  switch (state) {
+    case 'reading':
+      return (
+        <span className={`${styles.state} ${styles.muted}`}>
+          <span className={styles.indent} /> loading…
+        </span>
+      )
+    case 'unreadable':
+      return (
+        <span className={styles.state}>
+          <StatusIcon meaning="unknown" /> unknown
+        </span>
+      )
+    case 'notInDump':
+      return (
+        <span className={styles.state}>
+          <StatusIcon meaning="unknown" /> not in snapshot
+        </span>
+      )
+    case 'absent':
+      return (
+        <span className={styles.state}>
+          <span className={styles.indent} /> missing
+        </span>
+      )
+    case 'different':
+      return (
+        <>
+          {differences.map((difference, index) => (
+            <span key={difference} className={styles.state}>
+              {index === 0 ? <StatusIcon meaning="warning" /> : <span className={styles.indent} />}
+              <span>{visibleText(difference)}</span>
+            </span>
+          ))}
+        </>
+      )
+    case 'same':
+      return (
+        <span className={styles.state}>
+          <StatusIcon meaning={hasParameters ? 'unknown' : 'good'} />
+          {hasParameters ? 'parameters not compared' : 'same'}
+        </span>
+      )
+    default:
+      return (
+        <span className={styles.state}>
+          <span className={styles.indent} />
+          <span>{visibleText(facts.join(' · '))}</span>
+        </span>
+      )
+  }
+}

@@ -1,0 +1,95 @@
+import { useMemo, useState } from 'react'
+import { Banner, Button, EmptyState, SplitPane } from '#renderer/components/ui/index.ts'
+import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { CellDetail } from './CellDetail.tsx'
+import { ClusterBanners, NoRows } from './ClusterBanners.tsx'
+import { ClustersGrid } from './ClustersGrid.tsx'
+import { compareClusters, filterComparisonRows, type SelectedCell } from './matrix.ts'
+import { skippedContexts } from './sources.ts'
+import { useClusterInventories } from './useClusterInventories.ts'
+
+/** Compares the policies and webhooks of all open contexts, using the current one as the reference. */
+export function ClustersView({ context }: { readonly context: ContextId }) {
+  const { members, failures } = useClusterInventories(context)
+  const entries = useContextList()?.contexts ?? []
+  const sessions = useSessions() ?? []
+  const getContextName = useContextLabels()
+  const [filter, setFilter] = useState({ text: '', onlyDifferences: false })
+  const [selected, setSelected] = useState<SelectedCell | null>(null)
+  const rows = useMemo(() => compareClusters(members), [members])
+  const visibleRows = filterComparisonRows(rows, filter)
+  const row = visibleRows.find(({ id }) => id === selected?.row) ?? null
+  const skipped = skippedContexts(entries, sessions)
+  const differenceCount = rows.filter(({ hasDifferences }) => hasDifferences).length
+  const bannerProps = { members, failures, getContextName }
+  if (rows.length === 0) return <NoRows {...bannerProps} />
+  return (
+    <div className={viewStyles.view}>
+      <div className={viewStyles.toolbar}>
+        <FilterText
+          label="Filter policies and webhooks"
+          value={filter.text}
+          onChange={text => setFilter({ ...filter, text })}
+        />
+        {(differenceCount > 0 || filter.onlyDifferences) && (
+          <Button
+            isPressed={filter.onlyDifferences}
+            onPress={() => setFilter({ ...filter, onlyDifferences: !filter.onlyDifferences })}
+          >
+            {`Only differences (${differenceCount})`}
+          </Button>
+        )}
+        <span className={viewStyles.gap} />
+        <span className={viewStyles.hint}>
+          {skipped.length > 0
+            ? `Not compared: ${skipped.join(', ')}`
+            : `${pluralize(members.length, 'context')}`}
+        </span>
+        {skipped.length > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
+      </div>
+      <ClusterBanners {...bannerProps} />
+      {members.length === 1 && (
+        <Banner meaning="unknown">
+          {`Only ${visibleText(getContextName(context))} is connected. Open another context to compare policies and webhooks.`}
+        </Banner>
+      )}
+      {visibleRows.length === 0 ? (
+        <EmptyState
+          title="No policies or webhooks match the filter"
+          actions={<Button onPress={() => setFilter({ text: '', onlyDifferences: false })}>Show all</Button>}
+        />
+      ) : (
+        <SplitPane
+          direction="rows"
+          label="Resize comparison pane"
+          initialPercent={45}
+          first={
+            <ClustersGrid
+              rows={visibleRows}
+              members={members}
+              getContextName={getContextName}
+              selected={selected}
+              onSelect={setSelected}
+            />
+          }
+          second={
+            row === null || selected === null ? null : (
+              <CellDetail
+                key={`${selected.row} ${selected.context}`}
+                row={row}
+                context={selected.context}
+                getContextName={getContextName}
+                onClose={() => setSelected(null)}
+              />
+            )
+          }
+        />
+      )}
+    </div>
+  )
+}

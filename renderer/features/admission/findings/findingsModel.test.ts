@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest'
+import { type Finding, foldFindings } from '#shared/admission/findings/types.ts'
+import type { FindingsView } from '#shared/ipc/index.ts'
+import {
+  countBySeverity,
+  filterFindings,
+  formatExtraChecks,
+  formatLoadErrors,
+  formatProgress,
+  noFilter,
+} from './findingsModel.ts'
+
+const object = (name: string, version = 'v1') => ({
+  kind: 'ValidatingWebhookConfiguration',
+  ref: {
+    resource: { group: 'admissionregistration.k8s.io', version, resource: 'validatingwebhookconfigurations' },
+    namespace: '',
+    name,
+  },
+})
+
+const finding = (key: string, severity: Finding['severity'], name: string): Finding => ({
+  id: 'service-missing',
+  key,
+  severity,
+  title: 'Service not found',
+  objects: [object(name)],
+  evidence: [`Service platform/${name} was not found.`],
+  why: '',
+  fix: { words: '' },
+  docs: '',
+})
+
+const view: FindingsView = {
+  readsSecrets: false,
+  asksServers: false,
+  findings: [finding('a', 'high', 'kyverno'), finding('b', 'low', 'images'), finding('c', 'high', 'images')],
+  omitted: 0,
+  sources: [],
+  notes: [],
+  loading: 0,
+  trials: { done: 0, wanted: 0 },
+  engines: [
+    {
+      id: 'kyverno',
+      name: 'Kyverno',
+      purpose: '',
+      recognizedBy: '',
+      objects: [object('kyverno', 'v1beta1')],
+      sources: [],
+    },
+  ],
+  webhooks: [],
+  policies: [],
+  measures: { state: 'notRead', reason: '' },
+}
+
+const keys = (filter: Partial<typeof noFilter>) =>
+  filterFindings(view, { ...noFilter, ...filter }).map(({ key }) => key)
+
+describe('findings', () => {
+  it.each([
+    [{}, ['a', 'b', 'c']],
+    [{ severity: 'high' as const }, ['a', 'c']],
+    [{ text: 'IMAGES  found' }, ['b', 'c']],
+    [{ text: 'images nothing' }, []],
+    [{ engine: 'kyverno' }, ['a']],
+    [{ engine: 'gone' }, []],
+  ])('filters by %j to %j', (filter, expected) => expect(keys(filter)).toEqual(expected))
+
+  it('groups by title and severity but counts each finding', () => {
+    const duplicates = view.findings.map(item => ({ ...item, id: 'service-missing' as const, title: 'Same' }))
+    expect(foldFindings(duplicates).map(({ severity, members }) => [severity, members.length])).toEqual([
+      ['high', 2],
+      ['low', 1],
+    ])
+    expect(countBySeverity(view.findings)).toEqual({ high: 2, medium: 0, low: 1, info: 0 })
+  })
+
+  it('formats the check progress', () => {
+    expect(formatProgress(view)).toBe('')
+    expect(formatProgress({ ...view, loading: 3 })).toBe('Loading 3 more resources…')
+    expect(formatProgress({ ...view, trials: { done: 4, wanted: 9 } })).toContain('4 of 9')
+  })
+
+  it('lists the additional checks and reports unavailable metrics', () => {
+    const denied = { state: 'unreadable', error: { kind: 'denied', message: 'You may not.' } } as const
+    const text = formatExtraChecks({ ...view, measures: denied, readsSecrets: true })
+    expect(text).toMatch(/last hour and serving certificates\. Metrics unavailable: You may not\.$/)
+  })
+})
+
+it('lists forbidden kinds on one line and other errors separately', () => {
+  const source = (kind: string, error: 'denied' | 'serverFault') =>
+    ({ kind, state: 'unreadable', error: { kind: error, message: 'm' } }) as const
+  const sources = [source('A', 'denied'), source('B', 'serverFault'), source('C', 'denied')]
+  expect(formatLoadErrors({ ...view, sources })).toEqual(['No permission to list A, C.', 'B: m'])
+})

@@ -1,0 +1,203 @@
+import { lazy, type ReactNode, Suspense, useMemo } from 'react'
+import { SplitPane } from '#renderer/components/ui/index.ts'
+import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import { useCall, useContextEntry, useDiscovery, useSession } from '#renderer/platform/live/index.ts'
+import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
+import type { Discovery, KindSchema } from '#shared/ipc/index.ts'
+import { apiVersionOf, type ContextId, minorOf, visibleText } from '#shared/kube/index.ts'
+import { RequestBar } from '../trace/RequestBar.tsx'
+import { findResourceInfo, type ResolvedRequest, resolveRequest } from '../trace/resolveRequest.ts'
+import { InputControls } from './InputControls.tsx'
+import styles from './Playground.module.css'
+import { parseParamKind } from './paramKind.ts'
+import { Results } from './Results.tsx'
+import { useEvaluation } from './useEvaluation.ts'
+import { useStoredPolicy } from './useStoredPolicy.ts'
+
+const CelField = lazy(async () => ({ default: (await import('./CelField.tsx')).CelField }))
+const YamlEditor = lazy(async () => ({
+  default: (await import('#renderer/components/yaml/index.ts')).YamlEditor,
+}))
+
+export interface PlaygroundProps {
+  readonly context: ContextId
+  readonly input: PlaygroundParams
+  readonly query: AdmissionQuery
+  readonly onInputChange: (patch: Partial<PlaygroundParams>) => void
+  readonly onQueryChange: (patch: Partial<AdmissionQuery>) => void
+  /** Rendered at the end of the toolbar. */
+  readonly children?: ReactNode
+}
+
+/** Evaluates an expression or policy against a request as the user types. */
+export function Playground(props: PlaygroundProps) {
+  const { context, input, query, onInputChange, onQueryChange } = props
+  const discovery = useDiscovery(context)
+  const defaultNamespace = useContextEntry(context)?.namespace || 'default'
+  const candidate = resolveRequest(query, { discovery, defaultNamespace })
+  // Expressions that need no object are still evaluated if the kind is missing.
+  const resolved: ResolvedRequest =
+    candidate.type === 'question' && candidate.kindError !== undefined
+      ? { type: 'missing', field: 'kind' }
+      : candidate
+  const stored = useStoredPolicy(context, input)
+  const text = input.text === '' ? (stored.text ?? '') : input.text
+  const isEmpty = text.trim() === ''
+  const request =
+    resolved.type === 'question'
+      ? resolved.request
+      : resolved.field === 'discovery'
+        ? null
+        : createEmptyRequest(query, defaultNamespace)
+  const evaluation = useEvaluation(context, isEmpty ? null : { type: input.type, text }, request)
+  const kind = resolved.type === 'question' ? resolved.kind : findResourceInfo(discovery, query.resource)
+  const { value: schema } = useCall(
+    'resources.schema',
+    kind === null ? null : { context, group: kind.group, version: kind.version, kind: kind.kind },
+  )
+  const params = useParamSchema(context, discovery, input.type === 'policy' ? text : '')
+  const minor = minorOf(useSession(context)?.serverVersion)
+  const { result } = evaluation
+  const expressions = result?.state === 'evaluated' ? result.expressions : noExpressions
+  const field = (
+    <section className={styles.editorPane} aria-label="Playground">
+      <Suspense fallback={null}>
+        <CelField
+          key={input.type}
+          type={input.type}
+          text={text}
+          onChange={next => onInputChange({ text: next })}
+          expressions={expressions}
+          schema={schema}
+          params={params}
+          minor={minor}
+        />
+      </Suspense>
+    </section>
+  )
+  return (
+    <div className={viewStyles.view}>
+      <div className={viewStyles.toolbar}>
+        <InputControls
+          context={context}
+          input={input}
+          onInputChange={onInputChange}
+          onQueryChange={onQueryChange}
+        />
+        {stored.problem !== null && <span className={viewStyles.hint}>{visibleText(stored.problem)}</span>}
+        <span className={viewStyles.gap} />
+        <span className={viewStyles.hint}>{`Kubernetes 1.${minor}`}</span>
+        {props.children}
+      </div>
+      <RequestBar
+        context={context}
+        discovery={discovery}
+        query={query}
+        request={resolved.type === 'question' ? resolved.request : null}
+        kind={kind}
+        onChange={onQueryChange}
+        hasObject
+        hasWebhooks={false}
+      >
+        {null}
+      </RequestBar>
+      <SplitPane
+        direction="columns"
+        label="Resize results pane"
+        initialPercent={46}
+        first={
+          query.object.type === 'text' ? (
+            <SplitPane
+              direction="rows"
+              label="Resize object YAML pane"
+              initialPercent={50}
+              first={field}
+              second={<ObjectEditor query={query} onQueryChange={onQueryChange} result={result} />}
+            />
+          ) : (
+            field
+          )
+        }
+        second={
+          <Results
+            schema={schema}
+            evaluation={evaluation}
+            missingInputHint={describeMissingInput(resolved, query)}
+            isEmpty={isEmpty}
+          />
+        }
+      />
+    </div>
+  )
+}
+
+/** Loads the schema of a policy's `paramKind`. */
+function useParamSchema(context: ContextId, discovery: Discovery | null, policy: string): KindSchema | null {
+  const paramKind = useMemo(() => parseParamKind(policy), [policy])
+  const info =
+    paramKind === null
+      ? undefined
+      : discovery?.resources.find(
+          resource => resource.kind === paramKind.kind && apiVersionOf(resource) === paramKind.apiVersion,
+        )
+  const { value } = useCall(
+    'resources.schema',
+    info === undefined ? null : { context, group: info.group, version: info.version, kind: info.kind },
+  )
+  return value
+}
+
+const noExpressions: readonly never[] = []
+
+function ObjectEditor({
+  query,
+  onQueryChange,
+  result,
+}: Pick<PlaygroundProps, 'query' | 'onQueryChange'> & {
+  readonly result: ReturnType<typeof useEvaluation>['result']
+}) {
+  const hasSyntaxError = result?.state === 'invalid' && result.part === 'request' && result.line !== undefined
+  return (
+    <section className={styles.editorPane} aria-label="Object">
+      <Suspense fallback={null}>
+        <YamlEditor
+          label="Object YAML"
+          text={query.object.type === 'text' ? query.object.text : ''}
+          onChange={text => onQueryChange({ object: { type: 'text', text } })}
+          problem={hasSyntaxError ? { line: result.line ?? 1, message: result.error.message } : null}
+          placeholder={'Paste the YAML of a test object,\nor select “existing” in the Object menu.'}
+        />
+      </Suspense>
+    </section>
+  )
+}
+
+/** Builds a request without an object, for expressions that do not need one. */
+function createEmptyRequest(query: AdmissionQuery, defaultNamespace: string) {
+  const { operation, resource, subresource, namespace, user, assumeWebhooks } = query
+  return {
+    operation,
+    resource: resource ?? { group: '', version: 'v1', resource: 'pods' },
+    subresource,
+    namespace: namespace || defaultNamespace,
+    name: '',
+    object: { type: 'unknown' as const },
+    user,
+    assumeWebhooks,
+  }
+}
+
+function describeMissingInput(resolved: ResolvedRequest, query: AdmissionQuery): string {
+  if (resolved.type === 'question')
+    return query.isTextAway ? 'This link does not include the object’s YAML. Paste the YAML again.' : ''
+  switch (resolved.field) {
+    case 'kind':
+      return 'No kind selected. An empty Pod is used, so only its kind and namespace are known.'
+    case 'name':
+      return 'No object selected, so only the kind and namespace are known. Enter a name or paste YAML.'
+    case 'text':
+      return 'No object entered, so only the kind and namespace are known.'
+    default:
+      return ''
+  }
+}

@@ -1,0 +1,43 @@
+import { useRef } from 'react'
+import { type AdmissionQuery, addressOf, navigate, type PlaygroundParams } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { Playground } from './Playground.tsx'
+
+export interface PlaygroundViewProps {
+  readonly context: ContextId
+  readonly scratch: PlaygroundParams
+  readonly question: AdmissionQuery
+}
+
+/** A Playground that stores all of its state in the URL. */
+export function PlaygroundView({ context, scratch, question }: PlaygroundViewProps) {
+  const effectiveQuery: AdmissionQuery =
+    question.object.type === 'unknown' ? { ...question, object: { type: 'stored' } } : question
+  // One click can make two changes before the URL updates, so accumulate them in a ref.
+  const latest = useRef({ input: scratch, query: effectiveQuery })
+  latest.current = { input: scratch, query: effectiveQuery }
+  const updateUrl = (replace: boolean) => {
+    const { input: nextInput, query: nextQuery } = latest.current
+    navigate(addressOf.playground(context, nextInput, nextQuery), { replace })
+  }
+  return (
+    <Playground
+      context={context}
+      input={scratch}
+      query={effectiveQuery}
+      onInputChange={patch => {
+        const isTyping = patch.text !== undefined && patch.text !== '' && patch.type === undefined
+        latest.current = { ...latest.current, input: { ...latest.current.input, ...patch } }
+        updateUrl(isTyping)
+      }}
+      onQueryChange={patch => {
+        const isTyping = latest.current.query.object.type === 'text' && patch.object !== undefined
+        latest.current = {
+          ...latest.current,
+          query: { ...latest.current.query, ...patch, isTextAway: false },
+        }
+        updateUrl(isTyping)
+      }}
+    />
+  )
+}

@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest'
+import { describeIssue } from '#shared/policy/authoring/issues.ts'
+import { formatEvaluationError } from './evaluationErrors.ts'
+
+const eof = "Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', NUM_FLOAT}"
+
+describe('compile errors', () => {
+  it.each([
+    ['foo(', eof, "Unexpected end of expression: missing ')'."],
+    ["[1, '(', ", eof, "Unexpected end of expression: missing ']'."],
+    ['a +', eof, 'Unexpected end of expression.'],
+    ['a b', "Syntax error: extraneous input 'b'", "Syntax error: extraneous input 'b'"],
+  ])('describes the syntax error in %j', (source, message, expected) => {
+    expect(describeIssue(message, source)).toBe(expected)
+  })
+})
+
+describe('evaluation errors', () => {
+  const schema = { root: 'a', schemas: { a: { properties: { replicas: {}, selector: {} } }, b: null } }
+  const emptyExpression = { source: 'x', parts: [] }
+
+  it.each([
+    ['replicaz', 'no such key: replicaz. Did you mean replicas?'],
+    ['template', 'no such key: template'],
+  ])('suggests a similar field for %s if one exists', (key, expected) => {
+    expect(formatEvaluationError(`no such key: ${key}`, emptyExpression, schema)).toBe(expected)
+    expect(formatEvaluationError(`no such key: ${key}`, emptyExpression, null)).toBe(`no such key: ${key}`)
+  })
+
+  it('reports the operand types when no overload matches', () => {
+    const source = 'object.metadata.name + 1 == 2'
+    const message = 'no such overload'
+    const parts = [
+      { start: 0, end: source.length, text: message },
+      { start: 0, end: 24, text: message },
+      { start: 0, end: 20, text: '"web"' },
+      { start: 0, end: 15, text: '{…}' },
+      { start: 23, end: 24, text: '1' },
+    ]
+    const rawMessage = `expression '${source}' resulted in error: ${message}`
+    expect(formatEvaluationError(rawMessage, { source, parts }, null)).toBe('no such overload: string + int')
+    expect(formatEvaluationError(message, emptyExpression, null)).toBe(message)
+  })
+})

@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest'
+import { reportBudget } from '#test/support/budget.ts'
+import { findServedKind, parseManifestIdentity } from './manifestIdentity.ts'
+
+const web = { apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web' }
+
+it.each([
+  ['apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  namespace: shop\nspec: {}\n', web],
+  [
+    '# a comment\nkind: "Deployment" # of a web\napiVersion: \'apps/v1\'\nmetadata:\n    labels:\n        name: other\n    name: web\n    namespace: shop',
+    web,
+  ],
+  ['apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: shop}\n', web],
+  ['{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"namespace":"shop","name":"web"}}', web],
+  ['apiVersion: apps/v1\r\nkind: Deployment\r\nmetadata:\r\n  name: web\r\n  namespace: shop\r\n', web],
+  [
+    'metadata:\n  generateName: web-\nkind: Deployment\n',
+    { apiVersion: '', kind: 'Deployment', namespace: '', name: '' },
+  ],
+  ['spec:\n  kind: Deployment\n', { apiVersion: '', kind: '', namespace: '', name: '' }],
+  ['', { apiVersion: '', kind: '', namespace: '', name: '' }],
+  ['::: not yaml {{{', { apiVersion: '', kind: '', namespace: '', name: '' }],
+])('finds the identity of %j', (text, names) => expect(parseManifestIdentity(text)).toEqual(names))
+
+it('searches only the start of a long text', () => {
+  const before = performance.now()
+  const long = parseManifestIdentity(`kind: Pod\nmetadata:\n${'  a: b\n'.repeat(400_000)}  name: late\n`)
+  const braces = parseManifestIdentity('{'.repeat(1_000_000))
+  reportBudget('trace.object-name', performance.now() - before, 'ms', 500)
+  expect(long).toEqual({ apiVersion: '', kind: 'Pod', namespace: '', name: '' })
+  expect(braces).toEqual({ apiVersion: '', kind: '', namespace: '', name: '' })
+})
+
+it('finds no resource for a kind that is not served', () => {
+  const info = { group: 'apps', version: 'v1', kind: 'Deployment', resource: 'deployments' }
+  const discovery = { resources: [info] } as unknown as Parameters<typeof findServedKind>[0]
+  expect(findServedKind(discovery, web)).toBe(info)
+  expect(findServedKind(discovery, { ...web, apiVersion: 'apps/v2' })).toBeNull()
+  expect(findServedKind(null, web)).toBeNull()
+})

@@ -1,0 +1,213 @@
+import type { ReactNode } from 'react'
+import { Chip, type Meaning } from '#renderer/components/ui/index.ts'
+import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import type { ServicePath } from '#shared/admission/inventory/callPath.ts'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { type Certificate, commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { pluralize } from '#shared/text/index.ts'
+import styles from './ConnectionPath.module.css'
+
+export interface ConnectionPathProps {
+  readonly context: ContextId
+  readonly entry: WebhookEntry
+}
+
+/** Shows each hop of a webhook call: URL, CA bundle, Service, EndpointSlices and Pods. */
+export function ConnectionPath({ context, entry }: ConnectionPathProps) {
+  const { path, webhook } = entry
+  const { service } = path
+  if (path.address === '')
+    return <p className={styles.note}>Neither clientConfig.service nor clientConfig.url is set.</p>
+  return (
+    <ol className={styles.hops}>
+      <Hop>
+        <span className={styles.address}>{path.address}</span>
+      </Hop>
+      <li className={styles.connector}>
+        the serving certificate must be valid for <code>{path.serverName}</code>
+      </li>
+      <BundleHop entry={entry} />
+      {service !== null && <ServiceHops context={context} service={service} />}
+      {webhook.client.type === 'both' && (
+        <li className={styles.connector}>clientConfig sets both url and service, but only one is allowed</li>
+      )}
+    </ol>
+  )
+}
+
+function Hop({
+  children,
+  state,
+  meaning,
+}: {
+  readonly children: ReactNode
+  readonly state?: string
+  readonly meaning?: Meaning | undefined
+}) {
+  return (
+    <li className={styles.hop}>
+      <span className={styles.label}>{children}</span>
+      {state !== undefined && <Chip meaning={meaning}>{state}</Chip>}
+    </li>
+  )
+}
+
+function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
+  const { bundle, certificate, webhook } = entry
+  if (bundle === null) {
+    return (
+      <Hop state={certificate.label} meaning={certificate.meaning}>
+        CA bundle{' '}
+        <span className={styles.aside}>
+          {' '}
+          {webhook.client.type === 'url' ? 'none (uses the API server’s system roots)' : 'none'}{' '}
+        </span>
+      </Hop>
+    )
+  }
+  const now = Date.now()
+  const { certificates } = bundle
+  return (
+    <li className={styles.hop}>
+      <div className={styles.bundle}>
+        <div className={styles.header}>
+          <span className={styles.label}>
+            CA bundle{' '}
+            <span className={styles.aside}>
+              {' '}
+              {certificates.length === 0
+                ? 'cannot be decoded'
+                : pluralize(certificates.length, 'certificate')}{' '}
+              {bundle.rejected > 0 && `, ${pluralize(bundle.rejected, 'invalid PEM block')}`}{' '}
+            </span>
+          </span>
+          <Chip meaning={certificate.meaning === 'good' ? undefined : certificate.meaning}>
+            {certificate.label}
+          </Chip>
+        </div>
+        {certificates.slice(0, 5).map(cert => (
+          <CertificateLine key={cert.fingerprint} certificate={cert} now={now} />
+        ))}
+        {certificates.length > 5 && <span className={styles.aside}>and {certificates.length - 5} more</span>}
+      </div>
+    </li>
+  )
+}
+
+const dateFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium' })
+
+function CertificateLine({ certificate, now }: { readonly certificate: Certificate; readonly now: number }) {
+  const issuer =
+    certificate.issuer === certificate.subject ? 'self-signed' : `issued by ${commonName(certificate.issuer)}`
+  const expiryText =
+    certificate.notAfter > now
+      ? `${formatTimeUntil(certificate.notAfter, now)} left`
+      : formatTimeUntil(certificate.notAfter, now)
+  return (
+    <div
+      className={styles.certificate}
+      title={`serial ${certificate.serial}\nSHA-256 ${certificate.fingerprint}`}
+    >
+      <span className={styles.name}>{certificate.subject}</span>
+      <span className={styles.aside}>
+        {issuer}
+        {certificate.isCertificateAuthority ? '' : ' · not a CA'} · {dateFormat.format(certificate.notBefore)}{' '}
+        – {dateFormat.format(certificate.notAfter)} · {expiryText}
+      </span>
+    </div>
+  )
+}
+
+const stateLabels = {
+  exists: 'exists',
+  missing: 'does not exist',
+  unreadable: 'unknown',
+  loading: 'loading…',
+} as const
+function getStateLabel(state: keyof typeof stateLabels, error: AppErrorBody | null): string {
+  return state === 'unreadable' && isNotInSnapshot(error) ? 'not in snapshot' : stateLabels[state]
+}
+
+const stateMeanings = {
+  exists: undefined,
+  missing: 'bad',
+  unreadable: 'unknown',
+  loading: undefined,
+} as const
+
+function ServiceHops({ context, service }: { readonly context: ContextId; readonly service: ServicePath }) {
+  const { servicePort } = service
+  return (
+    <>
+      <Hop state={getStateLabel(service.state, service.error)} meaning={stateMeanings[service.state]}>
+        Service <ServiceName context={context} service={service} />{' '}
+        <span className={styles.aside}>
+          port {service.port}
+          {service.isPortExplicit ? '' : ' (default)'}
+          {servicePort !== null && ` → ${servicePort.target}`}
+        </span>
+      </Hop>
+      {service.state === 'exists' && servicePort === null && (
+        <Hop state="port not found" meaning="bad">
+          Port {service.port}
+        </Hop>
+      )}
+      {service.externalName !== '' && <Hop>ExternalName {service.externalName}</Hop>}
+      {service.state === 'exists' && service.externalName === '' && (
+        <EndpointHops context={context} service={service} />
+      )}
+    </>
+  )
+}
+
+function ServiceName({ context, service }: { readonly context: ContextId; readonly service: ServicePath }) {
+  if (service.state === 'exists') return <ObjectLink context={context} target={service.ref} />
+  return (
+    <code>
+      {service.ref.namespace || '(no namespace)'}/{service.ref.name}
+    </code>
+  )
+}
+
+function EndpointHops({ context, service }: { readonly context: ContextId; readonly service: ServicePath }) {
+  if (service.slices.length === 0) {
+    return (
+      <Hop state={stateLabels[service.slicesState]} meaning={stateMeanings[service.slicesState]}>
+        EndpointSlice <span className={styles.aside}>for this Service</span>
+      </Hop>
+    )
+  }
+  return (
+    <>
+      {service.slices.map(({ ref, ready, total }) => (
+        <Hop
+          key={ref.name}
+          state={`${ready}/${total} ready`}
+          meaning={ready === 0 ? 'bad' : ready < total ? 'warning' : undefined}
+        >
+          EndpointSlice{' '}
+          <ObjectLink context={context} target={ref}>
+            {ref.name}
+          </ObjectLink>
+        </Hop>
+      ))}
+      {service.pods.slice(0, 6).map(pod => (
+        <Hop
+          key={pod.ref.name}
+          state={pod.isTerminating ? 'terminating' : pod.isReady ? 'ready' : 'not ready'}
+          meaning={pod.isReady && !pod.isTerminating ? undefined : 'bad'}
+        >
+          Pod{' '}
+          <ObjectLink context={context} target={pod.ref}>
+            {pod.ref.name}
+          </ObjectLink>
+        </Hop>
+      ))}
+      {service.pods.length > 6 && (
+        <li className={styles.connector}>and {service.pods.length - 6} more Pods</li>
+      )}
+    </>
+  )
+}

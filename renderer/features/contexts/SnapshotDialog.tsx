@@ -1,0 +1,139 @@
+import { type KeyboardEvent, useState } from 'react'
+import { openFilesToApply } from '#renderer/components/panels/review.ts'
+import { announce, Button, ConfirmDialog, Icon, PathField } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { usePathCompletions, waitForContext } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { errorBody } from '#shared/errors/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { ApplyFiles } from './ApplyFiles.tsx'
+import styles from './Snapshot.module.css'
+
+export interface SnapshotDialogProps {
+  readonly paths: readonly string[]
+  readonly onClose: () => void
+}
+
+/** Collects the files, folders and archives to open as one snapshot context. */
+export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogProps) {
+  const [paths, setPaths] = useState(initialPaths)
+  const [input, setInput] = useState('')
+  const [error, setError] = useState<string>()
+  const [isBusy, setIsBusy] = useState(false)
+  const completions = usePathCompletions(input)
+  const allPaths = withPath(paths, input)
+  const add = () => {
+    setPaths(allPaths)
+    setInput('')
+    setError(undefined)
+  }
+  const runAction = async (action: (paths: readonly string[]) => Promise<void>) => {
+    if (allPaths.length === 0) return setError('Enter the path of a file, folder or archive.')
+    setIsBusy(true)
+    try {
+      await action(allPaths)
+      onClose()
+    } catch (cause) {
+      setError(errorBody(cause).message)
+    }
+    setIsBusy(false)
+  }
+  const open = () => runAction(openSnapshot)
+  // Pressing Enter in the empty field opens the paths added so far.
+  const submit = () => (input.trim() === '' ? void open() : add())
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
+    event.preventDefault()
+    void open()
+  }
+  return (
+    <ConfirmDialog
+      title="Open snapshot or YAML"
+      isWide
+      onClose={onClose}
+      actions={
+        <ApplyFiles
+          isDisabled={isBusy}
+          onApply={context => void runAction(files => openFilesToApply(context, files))}
+        />
+      }
+      primary={{
+        text: allPaths.length > 1 ? `Open ${allPaths.length} files and folders` : 'Open',
+        keys: 'Mod ↵',
+        isDisabled: isBusy || allPaths.length === 0,
+        onPress: () => void open(),
+      }}
+    >
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: only handles the keyboard shortcut for the Open button */}
+      <div className={styles.form} onKeyDown={onKeyDown}>
+        <p className={styles.note}>
+          Open the output of <code>kubectl get -o yaml</code>, <code>-o json</code>, must-gather or{' '}
+          <code>cluster-info dump</code>. You can add files, folders, and tar.gz or zip archives. A snapshot
+          is read-only and stays on this computer. If you choose to apply the files, they open in the editor
+          first.
+        </p>
+        {paths.length > 0 && (
+          <ul className={styles.paths} aria-label="Paths to open">
+            {paths.map(path => (
+              <li key={path} className={styles.path}>
+                <code>{visibleText(path)}</code>
+                <Button
+                  variant="quiet"
+                  label={`Remove ${path}`}
+                  onPress={() => setPaths(paths.filter(other => other !== path))}
+                >
+                  <Icon name="close" />
+                </Button>
+              </li>
+            ))}
+          </ul>
+        )}
+        <div className={styles.entry}>
+          <PathField
+            label={paths.length === 0 ? 'Path' : 'Additional path'}
+            value={input}
+            completions={completions}
+            placeholder="~/Downloads/must-gather.tar.gz"
+            hint={
+              <>
+                A local path (<code>~/</code> is your home folder). Press Tab to complete the path, the arrow
+                keys to select a suggestion, and Enter to add the path.
+              </>
+            }
+            error={error}
+            autoFocus
+            onChange={value => {
+              setInput(value)
+              setError(undefined)
+            }}
+            onSubmit={submit}
+          />
+          <Button isDisabled={input.trim() === ''} onPress={add}>
+            <Icon name="plus" />
+            Add
+          </Button>
+        </div>
+      </div>
+    </ConfirmDialog>
+  )
+}
+
+function withPath(paths: readonly string[], input: string): readonly string[] {
+  const path = input.trim()
+  return path === '' || paths.includes(path) ? paths : [...paths, path]
+}
+
+/**
+ * Adds the paths as a snapshot context, navigates to it and starts loading.
+ * @throws AppError if a path does not exist
+ */
+export async function openSnapshot(paths: readonly string[]): Promise<void> {
+  const { context } = await engine.call('snapshots.add', { paths: [...paths] })
+  await waitForContext(context)
+  navigate(addressOf.context(context))
+  // The context's view shows loading progress and errors. Only report a failure to start.
+  engine.call('contexts.open', { context }).catch((error: unknown) => {
+    const body = errorBody(error)
+    if (body.kind !== 'cancelled') announce(body.message)
+  })
+}

@@ -1,0 +1,120 @@
+import { useState } from 'react'
+import { create } from 'zustand'
+import { Banner, Button, copyText, Dialog, FilterField } from '#renderer/components/ui/index.ts'
+import type { Snapshot } from '#shared/ipc/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import styles from './Snapshot.module.css'
+import {
+  filterProblems,
+  formatProblemLocation,
+  hasOnlyDuplicates,
+  summarizeProblems,
+} from './snapshotText.ts'
+
+/** The contexts whose banner the user has dismissed. */
+const useDismissed = create<{ readonly dismissed: ReadonlySet<ContextId> }>()(() => ({
+  dismissed: new Set(),
+}))
+
+/** Warns about read errors and duplicate objects in a snapshot. */
+export function SnapshotBanner({ snapshot }: { readonly snapshot: Snapshot }) {
+  const isDismissed = useDismissed(state => state.dismissed.has(snapshot.context))
+  const summary = summarizeProblems(snapshot)
+  if (summary === null || isDismissed) return null
+  return (
+    <Banner
+      meaning={hasOnlyDuplicates(snapshot) ? 'unknown' : 'warning'}
+      actions={
+        <>
+          <SnapshotProblemsButton snapshot={snapshot} />
+          <Button
+            variant="quiet"
+            onPress={() =>
+              useDismissed.setState(({ dismissed }) => ({
+                dismissed: new Set(dismissed).add(snapshot.context),
+              }))
+            }
+          >
+            Hide
+          </Button>
+        </>
+      }
+    >
+      <strong>{summary}.</strong>{' '}
+      {hasOnlyDuplicates(snapshot)
+        ? 'Showing the newest version of each object.'
+        : 'Some objects may be missing.'}{' '}
+      {snapshot.notes?.join(' ')}
+    </Banner>
+  )
+}
+
+/** Opens the list of problems. Hidden if there are none. */
+export function SnapshotProblemsButton({ snapshot }: { readonly snapshot: Snapshot }) {
+  const [isOpen, setIsOpen] = useState(false)
+  if (snapshot.problems.length === 0) return null
+  return (
+    <>
+      <Button onPress={() => setIsOpen(true)}>Show details</Button>
+      {isOpen && <ProblemsDialog snapshot={snapshot} onClose={() => setIsOpen(false)} />}
+    </>
+  )
+}
+
+interface ProblemsDialogProps {
+  readonly snapshot: Snapshot
+  readonly onClose: () => void
+}
+
+function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
+  const [filter, setFilter] = useState('')
+  const { problems, problemCount, notes = [] } = snapshot
+  const visible = filterProblems(problems, filter)
+  const copy = () => {
+    const lines = visible.map(problem => `${formatProblemLocation(problem)}\t${problem.message}`)
+    void copyText(`${lines.join('\n')}\n`, `${visible.length} problems`)
+  }
+  return (
+    <Dialog
+      title={
+        hasOnlyDuplicates(snapshot)
+          ? `Duplicate objects in ${visibleText(snapshot.name)}`
+          : `Read errors in ${visibleText(snapshot.name)}`
+      }
+      isWide
+      onClose={onClose}
+      actions={
+        <Button isDisabled={visible.length === 0} onPress={copy}>
+          {`Copy ${visible.length === problems.length ? 'all' : visible.length}`}
+        </Button>
+      }
+      primary={{ text: 'Close', onPress: onClose }}
+    >
+      <div className={styles.problemTools}>
+        <div className={styles.problemFilter}>
+          <FilterField label="Filter problems" value={filter} onChange={setFilter} hasShortcut={false} />
+        </div>
+        <span className={styles.note} role="status">
+          {formatCount(visible.length, problems.length, problemCount)}
+        </span>
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must take focus */}
+      <ul className={styles.problems} aria-label="Problems" tabIndex={0}>
+        {visible.map((problem, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the list is static and can contain duplicates
+          <li key={index} className={styles.problem}>
+            <span className={styles.location}>{visibleText(formatProblemLocation(problem))}</span>
+            <span>{visibleText(problem.message)}</span>
+          </li>
+        ))}
+      </ul>
+      {notes.length > 0 && <p className={styles.note}>{visibleText(notes.join(' '))}</p>}
+    </Dialog>
+  )
+}
+
+function formatCount(visible: number, stored: number, total: number): string {
+  const { format } = new Intl.NumberFormat()
+  if (visible < stored) return `${format(visible)} of ${format(stored)}`
+  return stored < total ? `First ${format(stored)} of ${format(total)}` : `${format(total)}`
+}

@@ -1,0 +1,12 @@
+import type { ContextList } from '#shared/ipc/index.ts'
+import type { ContextOpener } from './useOpenContext.tsx'
+
+/** Props shared by the start page's header and table. */
+export interface ContextListProps {
+  readonly list: ContextList
+  readonly filter: string
+  readonly onFilter: (filter: string) => void
+  readonly hasDetails: boolean
+  readonly onToggleDetails: () => void
+  readonly opener: ContextOpener
+}

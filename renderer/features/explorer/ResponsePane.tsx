@@ -1,0 +1,217 @@
+import { useMemo, useState } from 'react'
+import {
+  Banner,
+  Button,
+  CodeBlock,
+  copyText,
+  DefinitionList,
+  EmptyState,
+  Section,
+  Tabs,
+} from '#renderer/components/ui/index.ts'
+import { assertNever } from '#shared/errors/index.ts'
+import type { ApiCallResponse, ApiOperation } from '#shared/ipc/index.ts'
+import { formatBytes } from '#shared/text/index.ts'
+import { ChannelResponse } from './ChannelResponse.tsx'
+import styles from './Explorer.module.css'
+import { Headers, RequestError, StatusChip } from './ResponseParts.tsx'
+import { jsonToYaml, parseTable, prettyPrintJson, truncateForDisplay } from './responseText.ts'
+import { StreamResponse } from './StreamResponse.tsx'
+import type { RequestSender } from './useRequestSender.ts'
+
+/** Shows the server's response, or the state of the pending request. */
+export function ResponsePane({
+  operation,
+  sender,
+}: {
+  readonly operation: ApiOperation
+  readonly sender: RequestSender
+}) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
+    <div className={styles.response} tabIndex={0}>
+      <Content operation={operation} sender={sender} />
+    </div>
+  )
+}
+
+function Content({
+  operation,
+  sender,
+}: {
+  readonly operation: ApiOperation
+  readonly sender: RequestSender
+}) {
+  const { state } = sender
+  switch (state.type) {
+    case 'nothing':
+      return (
+        <EmptyState title="No response yet" detail="Send the request to see its status, headers and body." />
+      )
+    case 'waiting':
+      return <EmptyState title={state.route === 'plan' ? 'Preparing review…' : 'Waiting for response…'} />
+    case 'failed':
+      return <RequestError error={state.error} />
+    case 'planned':
+      return (
+        <EmptyState
+          title="Opened for review"
+          detail="The request is sent after you confirm it. The response appears in the Changes panel."
+        />
+      )
+    case 'answer':
+      return <HttpResponse response={state.response} />
+    case 'stream':
+      return <StreamResponse operation={operation} frame={state.frame} entries={state.entries} />
+    case 'channel':
+      return <ChannelResponse frame={state.frame} messages={state.messages} onInput={state.input} />
+    default:
+      return assertNever(state)
+  }
+}
+
+function HttpResponse({ response }: { readonly response: ApiCallResponse }) {
+  return (
+    <Section
+      title="Response"
+      aside={<StatusChip status={response.status} reason={response.error?.reason} />}
+      actions={
+        response.body === '' ? undefined : (
+          <Button variant="quiet" onPress={() => void copyText(response.body, 'the response body')}>
+            Copy body
+          </Button>
+        )
+      }
+    >
+      <ResponseDetails response={response} />
+      {response.error !== undefined && <RequestError error={response.error} />}
+      {response.error === undefined && <Body response={response} />}
+    </Section>
+  )
+}
+
+function ResponseDetails({ response }: { readonly response: ApiCallResponse }) {
+  const { warnings, auditId, headers, headersMs, totalMs, bytes, contentType } = response
+  return (
+    <>
+      {warnings.map(warning => (
+        <Banner key={warning} meaning="warning">
+          {warning}
+        </Banner>
+      ))}
+      <DefinitionList
+        items={[
+          {
+            term: 'Time',
+            description: `${Math.round(totalMs)} ms (headers in ${Math.round(headersMs)} ms)`,
+          },
+          ...(response.error === undefined
+            ? [
+                {
+                  term: 'Size',
+                  description: `${formatBytes(bytes)}${contentType === '' ? '' : `, ${contentType}`}`,
+                },
+              ]
+            : []),
+          {
+            term: 'Audit ID',
+            description: auditId === '' ? 'None' : <code>{auditId}</code>,
+          },
+        ]}
+      />
+      <Headers headers={headers} />
+    </>
+  )
+}
+
+function Body({ response }: { readonly response: ApiCallResponse }) {
+  const [format, setFormat] = useState('')
+  const table = useMemo(() => (response.format === 'json' ? parseTable(response.body) : null), [response])
+  const text = useMemo(() => bodyText(response, format), [response, format])
+  const formats = [
+    ...(table === null ? [] : [{ id: 'table', title: 'Table' }]),
+    ...(response.format === 'json'
+      ? [
+          { id: 'yaml', title: 'YAML' },
+          { id: 'json', title: 'JSON' },
+        ]
+      : []),
+  ]
+  const selected = format || (formats[0]?.id ?? '')
+  const { text: preview, isTruncated } = truncateForDisplay(text)
+  const notes = [
+    response.isMasked && response.body === ''
+      ? 'The body is hidden because Secret values cannot be masked in this format.'
+      : '',
+    response.isMasked && response.body !== '' ? 'Secret values are masked.' : '',
+    response.isTruncated ? 'The response was truncated at 8 MB.' : '',
+    isTruncated ? 'Only the start of the response body is shown. Select “Copy body” to get the rest.' : '',
+    response.format === 'binary' ? 'The start of the binary response is shown in hexadecimal.' : '',
+  ].filter(note => note !== '')
+  const content =
+    selected === 'table' && table !== null ? (
+      <ResponseTable table={table} />
+    ) : preview === '' ? (
+      <p className={styles.faint}>The body is empty.</p>
+    ) : (
+      <CodeBlock label="Response body">{preview}</CodeBlock>
+    )
+  return (
+    <>
+      {notes.map(note => (
+        <p key={note} className={styles.faint} role="note">
+          {note}
+        </p>
+      ))}
+      {formats.length === 0 ? (
+        content
+      ) : (
+        <Tabs label="Body format" items={formats} selected={selected} onSelect={setFormat}>
+          <div className={styles.body}>{content}</div>
+        </Tabs>
+      )}
+    </>
+  )
+}
+
+function bodyText(response: ApiCallResponse, format: string): string {
+  if (response.format !== 'json') return response.body
+  return format === 'json' ? prettyPrintJson(response.body) : (jsonToYaml(response.body) ?? response.body)
+}
+
+const maxRows = 500
+
+function ResponseTable({ table }: { readonly table: NonNullable<ReturnType<typeof parseTable>> }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
+    <section className={styles.tableContainer} aria-label="Response table" tabIndex={0}>
+      <table className={styles.table}>
+        <thead>
+          <tr>
+            {table.columns.map(column => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {table.rows.slice(0, maxRows).map((cells, row) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the rows of a response are never reordered
+            <tr key={row}>
+              {cells.map((cell, column) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: cells are identified by position
+                <td key={column}>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {table.rows.length > maxRows && (
+        <p
+          className={styles.faint}
+        >{`${table.rows.length - maxRows} more rows. See the YAML or JSON tab.`}</p>
+      )}
+    </section>
+  )
+}

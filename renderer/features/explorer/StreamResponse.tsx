@@ -1,0 +1,110 @@
+import { useState } from 'react'
+import {
+  Banner,
+  Button,
+  Chip,
+  CodeBlock,
+  EmptyState,
+  type Meaning,
+  Section,
+} from '#renderer/components/ui/index.ts'
+import type { ApiOperation, ApiStreamEntry, ApiStreamFrame } from '#shared/ipc/index.ts'
+import { formatBytes } from '#shared/text/index.ts'
+import styles from './Explorer.module.css'
+import { Headers, RequestError, StatusChip } from './ResponseParts.tsx'
+import { jsonToYaml, truncateForDisplay } from './responseText.ts'
+import { maxBufferedEntries } from './useRequestSender.ts'
+
+interface StreamResponseProps {
+  readonly operation: ApiOperation
+  readonly frame: Omit<ApiStreamFrame, 'entries'>
+  readonly entries: readonly ApiStreamEntry[]
+}
+
+/** The number of entries rendered while live. Pausing shows all buffered entries. */
+const maxLiveEntries = 200
+
+/** Lists a stream's entries, newest first. Pausing freezes the list. */
+export function StreamResponse({ frame, entries }: StreamResponseProps) {
+  const [paused, setPaused] = useState<readonly ApiStreamEntry[] | null>(null)
+  const [expanded, setExpanded] = useState<ApiStreamEntry | null>(null)
+  const visible = paused ?? entries
+  const newCount = paused === null ? 0 : frame.total - (paused.at(-1)?.seq ?? -1) - 1
+  const { phase, total, skipped, status, error } = frame
+  return (
+    <Section
+      title="Stream"
+      aside={<StatusChip status={status} reason={phase} />}
+      actions={
+        <Button
+          variant="quiet"
+          isPressed={paused !== null}
+          onPress={() => setPaused(paused === null ? entries : null)}
+        >
+          {paused === null ? 'Pause' : newCount > 0 ? `Resume (${newCount} new)` : 'Resume'}
+        </Button>
+      }
+    >
+      {frame.warnings.map(warning => (
+        <Banner key={warning} meaning="warning">
+          {warning}
+        </Banner>
+      ))}
+      <p className={styles.faint} role="note">
+        {[
+          `${total} received, ${formatBytes(frame.bytes)}`,
+          total > maxBufferedEntries ? `showing the latest ${maxBufferedEntries}` : '',
+          skipped > 0 ? `${skipped} ${skipped === 1 ? 'entry' : 'entries'} dropped` : '',
+          frame.auditId === '' ? '' : `audit ID ${frame.auditId}`,
+          frame.isMasked ? 'Secret values are masked' : '',
+        ]
+          .filter(part => part !== '')
+          .join(' · ')}
+      </p>
+      <Headers headers={frame.headers} />
+      {error !== undefined && <RequestError error={error} />}
+      {total === 0 && phase === 'open' && <EmptyState title="No data yet" />}
+      <ol className={styles.entries} aria-label="Stream entries, newest first">
+        {visible
+          .slice(paused === null ? -maxLiveEntries : 0)
+          .toReversed()
+          .map(entry => (
+            <li key={entry.seq}>
+              <Entry
+                entry={entry}
+                isExpanded={expanded?.seq === entry.seq}
+                onToggle={() => setExpanded(expanded?.seq === entry.seq ? null : entry)}
+              />
+            </li>
+          ))}
+      </ol>
+    </Section>
+  )
+}
+
+const meanings: Readonly<Record<string, Meaning>> = { ADDED: 'good', DELETED: 'bad', ERROR: 'bad' }
+
+interface EntryProps {
+  readonly entry: ApiStreamEntry
+  readonly isExpanded: boolean
+  readonly onToggle: () => void
+}
+
+function Entry({ entry, isExpanded, onToggle }: EntryProps) {
+  if (entry.type === 'LINE') return <code className={styles.lineEntry}>{entry.text}</code>
+  return (
+    <>
+      <button type="button" className={styles.entry} aria-expanded={isExpanded} onClick={onToggle}>
+        <time className={styles.faint}>{new Date(entry.at).toLocaleTimeString()}</time>
+        <Chip meaning={meanings[entry.type]}>{entry.type}</Chip>
+        <span className={styles.entryTitle}>{entry.title}</span>
+        <span className={styles.faint}>{entry.resourceVersion}</span>
+      </button>
+      {isExpanded && (
+        <CodeBlock label={`Content of ${entry.title}`}>
+          {truncateForDisplay(jsonToYaml(entry.text) ?? entry.text).text}
+        </CodeBlock>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest'
+import { systemClock } from '#shared/async/index.ts'
+import type { LogFilter, LogView, PodLogFrame, PodLogLine } from '#shared/ipc/index.ts'
+import { LogFeed } from '../feed/LogFeed.ts'
+import { LineWindow } from './LineWindow.ts'
+
+const matchAll: LogFilter = {
+  text: '',
+  isPattern: false,
+  isCaseSensitive: false,
+  isInverted: false,
+  levels: [],
+  fields: [],
+  hidden: [],
+  around: 0,
+}
+const line = (number: number): PodLogLine => ({
+  type: 'line',
+  number,
+  source: 0,
+  time: '',
+  text: `line ${number}`,
+  spans: [],
+  level: null,
+  fields: null,
+  truncatedLength: 0,
+  isHit: false,
+  isContext: false,
+})
+
+/** A fake of the main process's log buffer, which evicts its oldest lines. */
+class FakeLogBuffer {
+  readonly feed: LogFeed
+  readonly lines: LineWindow
+  first = 0
+  end = 1000
+  /** The window's start among all matching lines, including evicted ones. */
+  #start = 0
+  #view: LogView = {
+    window: { start: 'end', count: 100 },
+    filter: matchAll,
+    search: null,
+    isPaused: false,
+  }
+
+  constructor() {
+    this.feed = new LogFeed('session', this.#view, systemClock, () => undefined)
+    this.feed.connect({ update: update => this.#update(update.view) })
+    this.lines = new LineWindow(this.feed)
+  }
+
+  #matchesFilter(number: number): boolean {
+    const { text } = this.#view.filter
+    return text === '' || String(number).includes(text)
+  }
+
+  #numbers(from: number, to: number): readonly number[] {
+    return Array.from({ length: to - from }, (_, index) => from + index).filter(number =>
+      this.#matchesFilter(number),
+    )
+  }
+
+  #update(view: LogView): void {
+    this.#view = view
+    if (view.window.start !== 'end') this.#start = view.window.start + this.#numbers(0, this.first).length
+  }
+
+  drop(lines: number): void {
+    this.first += lines
+    this.end += lines
+  }
+
+  frame(): PodLogFrame {
+    const all = this.#numbers(this.first, this.end)
+    const { window } = this.#view
+    const evicted = this.#numbers(0, this.first).length
+    const requestedStart = window.start === 'end' ? all.length : this.#start - evicted
+    const start = Math.max(0, Math.min(requestedStart, all.length - window.count))
+    return {
+      sources: [],
+      problems: [],
+      start,
+      entries: all.slice(start, start + window.count).map(line),
+      total: all.length,
+      buffered: all.length,
+      dropped: this.first,
+      bytes: 0,
+      rate: 0,
+      behind: 0,
+      keys: [],
+      levels: {},
+      hits: null,
+    }
+  }
+
+  /** Sends frames until one is accepted, and returns the anchor's new index. */
+  send(anchorIndex: number): number {
+    for (let round = 0; round < 20; round++) {
+      const frame = this.frame()
+      this.feed.receive(frame, false)
+      const update = this.lines.applyAnchored(frame, anchorIndex)
+      if (update !== null) return anchorIndex + update.shift
+      if (this.lines.isDetached) return anchorIndex
+    }
+    throw new Error('no frame was accepted')
+  }
+}
+
+/** Creates a buffer that shows its end and is anchored at the given index. */
+function createAnchoredBuffer(anchorIndex: number): FakeLogBuffer {
+  const buffer = new FakeLogBuffer()
+  buffer.lines.replace(buffer.frame())
+  buffer.lines.anchorAt(anchorIndex)
+  buffer.feed.updateView({ window: { start: anchorIndex - 50, count: 100 }, isPaused: true })
+  return buffer
+}
+
+describe('scroll anchoring', () => {
+  it('finds the anchor if it moved before the pause took effect', () => {
+    const buffer = createAnchoredBuffer(950)
+    buffer.drop(300)
+    expect(buffer.lines.entry(buffer.send(950))?.number).toBe(950)
+  })
+
+  it('keeps the anchor while earlier lines are evicted', () => {
+    const buffer = createAnchoredBuffer(950)
+    let anchorIndex = buffer.send(950)
+    for (let round = 0; round < 20; round++) {
+      buffer.drop(40)
+      anchorIndex = buffer.send(anchorIndex)
+      expect(buffer.lines.entry(anchorIndex)?.number).toBe(950)
+    }
+  })
+
+  it('keeps the visible lines after the anchor itself is evicted', () => {
+    const buffer = createAnchoredBuffer(950)
+    let anchorIndex = buffer.send(950)
+    for (let round = 0; round < 20; round++) {
+      buffer.drop(100)
+      anchorIndex = buffer.send(anchorIndex)
+      expect(buffer.lines.entry(anchorIndex)?.number).toBe(950)
+    }
+    expect(buffer.lines.isDetached).toBe(true)
+    expect(buffer.lines.total).toBe(100)
+  })
+
+  it.each([
+    ['keeps the anchor if it matches a new filter', '95', 950],
+    ['moves to the next matching line if the anchor is filtered out', '96', 960],
+  ])('%s', (_rule, text, number) => {
+    const buffer = createAnchoredBuffer(950)
+    const anchorIndex = buffer.send(950)
+    buffer.feed.updateView({ filter: { ...matchAll, text } })
+    expect(buffer.lines.entry(buffer.send(anchorIndex))?.number).toBe(number)
+  })
+})

@@ -1,0 +1,136 @@
+import { Fragment, type ReactNode } from 'react'
+import { type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { formatPorts } from '#shared/network/ports.ts'
+import {
+  type Decision,
+  describeDecision,
+  type NetworkPath,
+  type NetworkVerdict,
+  type ReachabilityResult,
+} from '#shared/network/reachability.ts'
+import styles from './Network.module.css'
+import { RefLink } from './RefLink.tsx'
+
+interface ConnectionResultProps {
+  readonly context: ContextId
+  readonly result: ReachabilityResult | string
+  readonly isIncomplete: boolean
+}
+
+const verdicts: Readonly<Record<NetworkVerdict, { readonly title: string; readonly meaning: Meaning }>> = {
+  allowed: { title: 'Allowed', meaning: 'good' },
+  denied: { title: 'Denied', meaning: 'bad' },
+  partial: { title: 'Partly allowed', meaning: 'warning' },
+  unknown: { title: 'Unknown', meaning: 'unknown' },
+}
+
+const maxPaths = 20
+
+export function ConnectionResult({ context, result, isIncomplete }: ConnectionResultProps): ReactNode {
+  if (typeof result === 'string') return <p>{visibleText(result)}</p>
+  const { verdict, paths } = result
+  const { title, meaning } = verdicts[verdict]
+  const [singlePath] = paths.length === 1 ? paths : []
+  const headline =
+    verdict === 'partial' && singlePath?.ports.length
+      ? `Allowed only on ${formatPorts(singlePath.ports)}`
+      : title
+  return (
+    <>
+      <h2 className={styles.verdict}>
+        <StatusIcon meaning={isIncomplete ? 'unknown' : meaning} />
+        {isIncomplete ? 'Unknown: not all policies could be evaluated' : headline}
+      </h2>
+      {paths.slice(0, maxPaths).map(path => (
+        <Path
+          key={JSON.stringify(path)}
+          context={context}
+          path={path}
+          showsVerdict={singlePath === undefined && !isIncomplete}
+          isIncomplete={isIncomplete}
+        />
+      ))}
+      {paths.length > maxPaths && (
+        <p>{`${paths.length - maxPaths} more paths. Choose a narrower source or destination.`}</p>
+      )}
+    </>
+  )
+}
+
+function Path({
+  context,
+  path,
+  showsVerdict,
+  isIncomplete,
+}: {
+  readonly context: ContextId
+  readonly path: NetworkPath
+  readonly showsVerdict: boolean
+  readonly isIncomplete: boolean
+}): ReactNode {
+  return (
+    <dl className={styles.path}>
+      {(['egress', 'ingress'] as const).map(direction => (
+        <Fragment key={direction}>
+          <dt>
+            {direction === 'egress' ? 'Egress from ' : 'Ingress to '}
+            <RefLink context={context} target={direction === 'egress' ? path.from : path.to} />
+          </dt>
+          <dd>
+            {path[direction].map(decision => (
+              <DecisionLine
+                key={JSON.stringify(decision)}
+                context={context}
+                decision={decision}
+                isIncomplete={isIncomplete}
+                isRest={path[direction].length > 1 && decision.field === '' && decision.ports.length > 2}
+              />
+            ))}
+            {(direction === 'ingress' || path.egress.length === 0) && path.exemption}
+          </dd>
+        </Fragment>
+      ))}
+      {showsVerdict && (
+        <>
+          <dt>Result</dt>
+          <dd>
+            {path.verdict === 'partial' && path.ports.length > 0
+              ? formatPorts(path.ports)
+              : verdicts[path.verdict].title}
+          </dd>
+        </>
+      )}
+    </dl>
+  )
+}
+
+function DecisionLine({
+  context,
+  decision,
+  isRest,
+  isIncomplete,
+}: {
+  readonly context: ContextId
+  readonly decision: Decision
+  readonly isRest: boolean
+  readonly isIncomplete: boolean
+}): ReactNode {
+  const { ports, policies, field, ruleName, doubt } = decision
+  return (
+    <div>
+      {isRest && doubt === '' ? 'Other ports' : formatPorts(ports)}: {doubt === '' ? '' : 'possibly '}
+      {describeDecision(decision, isIncomplete)}
+      {policies.map((policy, index) => (
+        <Fragment key={policy.name}>
+          {index === 0 ? ` ${policy.kind} ` : ', '}
+          <RefLink context={context} target={policy} />
+        </Fragment>
+      ))}
+      <span className={styles.note}>
+        {' '}
+        {visibleText([field, ruleName && `(${ruleName})`, doubt].filter(Boolean).join(' '))}
+      </span>
+    </div>
+  )
+}

@@ -1,0 +1,147 @@
+import type { Unit } from '#renderer/components/charts/format.ts'
+import { type BoundLabel, sparkPath, toUsageDisplay } from '#renderer/components/charts/usageDisplay.ts'
+import type { CellMetric, RowMetrics } from '#renderer/components/table/index.ts'
+import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
+import type { MetricsState, ResourceUsage, Row, RowsUsage, RowUsage } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+/** The minimum interval between requests while scrolling. */
+const throttleMs = 120
+/** The protocol's limit on rows per request. */
+const maxRows = 400
+
+export type UsageKind = 'pods' | 'nodes'
+
+interface Source {
+  readonly stream: OpenedStream<{ readonly rows: string[] }>
+  metrics: MetricsState | null
+  rows: Readonly<Record<string, RowUsage>>
+  requestKey: string
+}
+
+interface CachedCells {
+  readonly usage: RowUsage
+  readonly cells: ReadonlyMap<string, CellMetric>
+}
+
+export interface UsageTarget {
+  readonly contexts: readonly ContextId[]
+  readonly kind: UsageKind
+  readonly namespaces: readonly string[]
+}
+
+/** Maps each usage column to its unit. */
+const units: Readonly<Record<string, Unit>> = { CPU: 'cpu', Memory: 'memory' }
+
+/** Provides CPU and memory usage for a list, requesting only the visible rows. */
+export class RowUsageStore implements RowMetrics {
+  readonly #sources: ReadonlyMap<ContextId, Source>
+  readonly #bound: BoundLabel
+  readonly #onMetrics: (metrics: readonly MetricsState[]) => void
+  readonly #listeners = new Set<() => void>()
+  readonly #cache = new Map<string, CachedCells>()
+  #visibleRows: readonly Row[] = []
+  #timer: ReturnType<typeof setTimeout> | undefined
+
+  /** @param onMetrics called whenever a context's metrics state changes */
+  constructor(target: UsageTarget, onMetrics: (metrics: readonly MetricsState[]) => void) {
+    this.#bound = target.kind === 'nodes' ? 'allocatable' : 'limit'
+    this.#onMetrics = onMetrics
+    this.#sources = new Map(target.contexts.map(context => [context, this.#open(context, target)]))
+  }
+
+  get(row: Row, column: string): CellMetric | undefined {
+    const usage = this.usageOf(row)
+    const unit = units[column]
+    if (usage === undefined || unit === undefined) return undefined
+    const cached = this.#cache.get(row.key)
+    if (cached?.usage === usage) return cached.cells.get(column)
+    const cells = new Map(
+      Object.entries(units).map(
+        ([name, cellUnit]) => [name, toCell(cellUnit, usage[cellUnit], this.#bound)] as const,
+      ),
+    )
+    this.#cache.set(row.key, { usage, cells })
+    return cells.get(column)
+  }
+
+  usageOf(row: Row): RowUsage | undefined {
+    return this.#sources.get(row.context)?.rows[keyOf(row)]
+  }
+
+  setVisibleRows(rows: readonly Row[]): void {
+    const previous = new Set(this.#visibleRows.map(({ key }) => key))
+    this.#visibleRows = rows
+    // While the user pages quickly, wait for a pause: most rows would be gone before their metrics arrive.
+    if (rows.filter(({ key }) => previous.has(key)).length < rows.length / 2) {
+      clearTimeout(this.#timer)
+      this.#timer = undefined
+    }
+    this.#timer ??= setTimeout(() => this.#requestVisibleRows(), throttleMs)
+  }
+
+  subscribe(listener: () => void): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+
+  setBackground(isBackground: boolean): void {
+    for (const { stream } of this.#sources.values()) stream.setBackground(isBackground)
+  }
+
+  close(): void {
+    clearTimeout(this.#timer)
+    this.#listeners.clear()
+    for (const { stream } of this.#sources.values()) stream.close()
+  }
+
+  #open(context: ContextId, { kind, namespaces }: UsageTarget): Source {
+    const params = { context, kind, namespaces: [...namespaces], rows: [] }
+    const stream = engine.openStream('usage.rows', params, {
+      value: value => this.#onValue(context, value),
+      end: () => undefined,
+    })
+    return { stream, metrics: null, rows: {}, requestKey: '' }
+  }
+
+  #requestVisibleRows(): void {
+    this.#timer = undefined
+    for (const [context, source] of this.#sources) {
+      if (source.metrics === null || source.metrics.at === 0) continue
+      const rows = this.#visibleRows
+        .filter(row => row.context === context)
+        .map(keyOf)
+        .slice(0, maxRows)
+      const requestKey = rows.join()
+      if (requestKey === source.requestKey) continue
+      source.requestKey = requestKey
+      source.stream.update({ rows })
+    }
+  }
+
+  #onValue(context: ContextId, { metrics, isReset, rows }: RowsUsage): void {
+    const source = this.#sources.get(context)
+    if (source === undefined) return
+    const previous = source.metrics
+    source.metrics = metrics
+    source.rows = isReset ? rows : { ...source.rows, ...rows }
+    if (isReset) this.#cache.clear()
+    if (JSON.stringify(previous) !== JSON.stringify(metrics)) {
+      this.#onMetrics([...this.#sources.values()].flatMap(entry => entry.metrics ?? []))
+      this.setVisibleRows(this.#visibleRows)
+    }
+    for (const listener of [...this.#listeners]) listener()
+  }
+}
+
+function toCell(
+  unit: Unit,
+  { history, ...usage }: ResourceUsage & { readonly history: readonly (number | null)[] },
+  bound: BoundLabel,
+): CellMetric {
+  return { ...toUsageDisplay(unit, usage, bound), path: sparkPath(history) }
+}
+
+function keyOf({ namespace, name }: Row): string {
+  return `${namespace}/${name}`
+}

@@ -1,0 +1,104 @@
+import { expect, it } from 'vitest'
+import type { ContextEntry, SessionState, SourcePhase } from '#shared/ipc/index.ts'
+import { getContextListStatus, summaryText } from './contextStatus.ts'
+
+const entry = { id: 'eu', label: 'eu', server: 'https://eu.example', color: 3 } as ContextEntry
+const error = { kind: 'denied', message: 'No permission to list pods in all namespaces.' } as const
+const session = (phase: SessionState['phase'], message?: string): SessionState => ({
+  context: 'eu',
+  phase,
+  since: 0,
+  ...(message === undefined ? {} : { reason: { kind: 'unreachable', message } }),
+})
+const stale: SourcePhase = {
+  phase: 'stale',
+  since: 0,
+  reason: { kind: 'unreachable', message: 'Cut.' },
+  retryAt: null,
+}
+
+const getStatus = (
+  sessionState: SessionState | null,
+  phases: readonly SourcePhase[] = [],
+  contextEntry: ContextEntry | null = entry,
+) =>
+  getContextListStatus({
+    context: 'eu',
+    entry: contextEntry,
+    session: sessionState,
+    statuses: phases.map(status => ({ context: 'eu', namespace: '', status })),
+    plural: 'Pods',
+  })
+
+it.each([
+  [
+    'not open',
+    null,
+    [{ phase: 'waiting' }],
+    'not open',
+    'open',
+    'Gatehouse is not connected to https://eu.example.',
+  ],
+  ['unreachable', session('unreachable', 'Refused.'), [], 'unreachable', 'retry', 'Refused.'],
+  [
+    'unreachable with stale rows',
+    session('unreachable', 'Refused.'),
+    [stale],
+    'unreachable',
+    'retry',
+    "Refused. This context's rows are out of date.",
+  ],
+  ['signed out', session('loginNeeded', 'Expired.'), [], 'login required', 'retry', 'Expired.'],
+  ['still connecting', session('connecting'), [{ phase: 'waiting' }], 'connecting', null, ''],
+  ['live', session('ready'), [{ phase: 'live' }], 'live', null, ''],
+  ['disconnected', session('ready'), [stale], 'stale', 'retry', "Cut. This context's rows are out of date."],
+  [
+    'partly forbidden',
+    session('ready'),
+    [{ phase: 'denied', error, readableNamespaces: ['shop', 'till'] }, { phase: 'live' }],
+    'forbidden',
+    null,
+    'No permission to list pods in all namespaces. Showing only namespaces shop, till.',
+  ],
+  [
+    'not serving the kind',
+    session('ready'),
+    [{ phase: 'kindGone', error }],
+    'kind not served',
+    null,
+    'This cluster does not serve Pods.',
+  ],
+  [
+    'still loading',
+    session('ready'),
+    [{ phase: 'loading', received: 500, total: 2000 }],
+    'loading 500 of 2,000',
+    null,
+    '',
+  ],
+] as const)('describes a context that is %s', (_, sessionState, phases, state, action, detail) => {
+  expect(getStatus(sessionState, phases as readonly SourcePhase[])).toMatchObject({ state, action, detail })
+})
+
+it('describes a context that was removed from the kubeconfig', () => {
+  expect(getStatus(null, [], null)).toMatchObject({ state: 'context not found', action: null, name: 'eu' })
+})
+
+it('names the version if the context serves a different one', () => {
+  const resource = { group: 'autoscaling', version: 'v1', resource: 'horizontalpodautoscalers' }
+  expect(
+    getContextListStatus({
+      context: 'eu',
+      entry,
+      session: session('ready'),
+      statuses: [{ context: 'eu', namespace: '', status: { phase: 'live' }, resource }],
+      plural: 'HorizontalPodAutoscalers',
+    }),
+  ).toMatchObject({ state: 'live', detail: 'Using v1, the version that this cluster serves.' })
+})
+
+it('counts the live contexts in the summary', () => {
+  const live = getStatus(session('ready'), [{ phase: 'live' }])
+  expect(summaryText([live, live])).toBe('Live updates from all 2 contexts')
+  expect(summaryText([live, getStatus(null)])).toBe('Live updates from 1 of 2 contexts')
+})

@@ -1,0 +1,69 @@
+import { openOperation } from '#renderer/components/panels/operationDialog.ts'
+import type { TableSnapshot } from '#renderer/components/table/index.ts'
+import { announce } from '#renderer/components/ui/index.ts'
+import { currentContexts } from '#renderer/platform/live/index.ts'
+import type { ListQuery } from '#renderer/routing/index.ts'
+import type { Operation, Row } from '#shared/ipc/index.ts'
+import type { ContextId, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
+import { getWriteDisabledReason, type OperationAction } from '../operationActions.ts'
+import { getRowOperations } from './rowOperations.ts'
+
+export interface ListOperationInput {
+  readonly context: ContextId
+  readonly kind: ResourceInfo | null
+  readonly query: ListQuery
+  readonly snapshot: Pick<TableSnapshot, 'rows' | 'columns'>
+  readonly targetRows: readonly Row[]
+  readonly refOf: (row: Row) => ObjectRef
+}
+
+/** Returns the operations for the target rows, plus "Delete matching". */
+export function getListOperations(
+  { context, kind, query, snapshot, targetRows, refOf }: ListOperationInput,
+  selectedCount: number,
+): readonly OperationAction[] {
+  return [
+    ...getRowOperations(targetRows, selectedCount, kind, refOf, snapshot.columns),
+    ...getDeleteCollectionActions(context, kind, query, targetRows[0] ?? snapshot.rows[0], refOf),
+  ]
+}
+
+/**
+ * Returns the deletecollection action, unless the list is merged or the kind does not support it.
+ * @param row any row; its namespace is the default if the list spans several namespaces
+ */
+function getDeleteCollectionActions(
+  context: ContextId,
+  kind: ResourceInfo | null,
+  query: ListQuery,
+  row: Row | undefined,
+  refOf: (row: Row) => ObjectRef,
+): readonly OperationAction[] {
+  if (row === undefined || query.merged.length > 0 || kind?.verbs.includes('deletecollection') !== true)
+    return []
+  const disabledReason = getWriteDisabledReason(currentContexts().find(({ id }) => id === context) ?? null)
+  const target = refOf(row)
+  const [firstNamespace, ...others] = query.namespaces
+  const initial: Operation = {
+    type: 'deleteCollection',
+    namespace: !kind.namespaced
+      ? ''
+      : firstNamespace !== undefined && others.length === 0
+        ? firstNamespace
+        : target.namespace,
+    labelSelector: query.labelSelector,
+    fieldSelector: query.fieldSelector,
+    propagation: 'Background',
+    grace: -1,
+  }
+  const open = () => openOperation({ type: initial.type, context, targets: [target], initial })
+  return [
+    {
+      id: initial.type,
+      label: 'Delete matching…',
+      aliases: ['delete collection', 'delete all'],
+      disabledReason,
+      run: () => (disabledReason === null ? open() : announce(disabledReason)),
+    },
+  ]
+}

@@ -1,0 +1,28 @@
+import { Age, Panel } from '#renderer/components/ui/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from '../../list/ResourceList.module.css'
+import type { ContainerFailure } from './containerFailures.ts'
+
+/** Shows a panel for each failing container. */
+export function ContainerFailureList({ failures }: { readonly failures: readonly ContainerFailure[] }) {
+  return failures.map(failure => (
+    <Panel key={failure.container} meaning="bad">
+      <p>
+        <strong>{visibleText(`Container ${failure.container}: ${failure.state}`)}</strong>
+      </p>
+      {failure.lastExit !== null && (
+        <p>
+          {`Last exit code: ${failure.lastExit.code}`}
+          {failure.lastExit.reason !== '' && visibleText(` (${failure.lastExit.reason})`)}
+          {failure.lastExit.at !== null && (
+            <>
+              , <Age since={failure.lastExit.at} /> ago
+            </>
+          )}
+        </p>
+      )}
+      {failure.restarts > 0 && <p>{`Restarts: ${failure.restarts.toLocaleString()}`}</p>}
+      {failure.message !== '' && <p className={styles.fieldValue}>{visibleText(failure.message)}</p>}
+    </Panel>
+  ))
+}

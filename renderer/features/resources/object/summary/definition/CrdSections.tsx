@@ -1,0 +1,139 @@
+import { type ReactNode, useMemo, useState } from 'react'
+import { DiffView } from '#renderer/components/diff/DiffView.tsx'
+import { Section, Select } from '#renderer/components/ui/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import { compare, diffLines } from '#shared/diff/index.ts'
+import { at, fieldsOf, listAt, type Resource, stringsOf, textAt } from '#shared/kube/index.ts'
+import { pluralize } from '#shared/text/index.ts'
+import objectStyles from '../../Object.module.css'
+import { useSubject } from '../../subject.ts'
+import { BackendSection } from '../BackendSection.tsx'
+import { FactTableView } from '../FactView.tsx'
+import { chip, code, type FactTable, text } from '../fact.ts'
+import { useObjectList } from '../useObjectList.ts'
+import styles from './Crd.module.css'
+import { SchemaFields } from './SchemaFields.tsx'
+import { collectValidationRules, getSchemaFields, getStorageVersion, getVersionSchemas } from './schema.ts'
+
+/** The versions, conversion webhook and schemas of a CustomResourceDefinition. */
+export function CrdSections(): ReactNode {
+  const { object, discovery } = useSubject()
+  const conversion = at(object, 'spec', 'conversion')
+  const servedResources = discovery?.resources.filter(
+    ({ group, resource }) =>
+      group === textAt(object, 'spec', 'group') && resource === textAt(object, 'spec', 'names', 'plural'),
+  )
+  // The storage version can usually be listed even while the conversion webhook is down.
+  const listResource =
+    servedResources?.find(({ version }) => version === getStorageVersion(object)) ?? servedResources?.[0]
+  return (
+    <>
+      <FactTableView
+        table={buildVersionTable(object)}
+        actions={
+          listResource && (
+            <Instances
+              resource={{
+                group: listResource.group,
+                version: listResource.version,
+                resource: listResource.resource,
+              }}
+            />
+          )
+        }
+      />
+      {textAt(conversion, 'strategy') === 'Webhook' && (
+        <BackendSection
+          title="Conversion webhook"
+          client={fieldsOf(at(conversion, 'webhook', 'clientConfig'))}
+        />
+      )}
+      <Schema key={object.metadata.name} />
+    </>
+  )
+}
+
+function buildVersionTable(crd: unknown): FactTable {
+  const storedVersions = stringsOf(at(crd, 'status', 'storedVersions'))
+  const rows = listAt(crd, 'spec', 'versions').map(version => {
+    const name = textAt(version, 'name')
+    const isStorage = at(version, 'storage') === true
+    return [
+      [code(name)],
+      [text(at(version, 'served') === true ? 'Yes' : 'No')],
+      [
+        isStorage
+          ? chip('Storage version')
+          : text(storedVersions.includes(name) ? 'May still have stored objects' : 'No'),
+      ],
+      Object.keys(fieldsOf(at(version, 'subresources'))).map(code),
+      at(version, 'deprecated') === true
+        ? [chip('Deprecated', 'warning'), text(textAt(version, 'deprecationWarning'))]
+        : [],
+    ]
+  })
+  return { title: 'Versions', columns: ['Version', 'Served', 'Stored', 'Subresources', 'Deprecation'], rows }
+}
+
+function Instances({ resource }: { readonly resource: Resource }): ReactNode {
+  const { context } = useSubject()
+  const { total, gap } = useObjectList(resource, '')
+  const count = pluralize(total, 'instance')
+  const partialLabel = total === 0 ? 'Instances' : `At least ${count}`
+  return (
+    <a href={addressOf.list(context, resource)} title={gap ?? undefined}>
+      {gap === null ? count : partialLabel}
+    </a>
+  )
+}
+
+function Schema(): ReactNode {
+  const { object } = useSubject()
+  const schemas = useMemo(() => getVersionSchemas(object), [object])
+  const [selectedVersion, setSelectedVersion] = useState('')
+  const [selectedBase, setSelectedBase] = useState('')
+  const version = schemas.has(selectedVersion) ? selectedVersion : getStorageVersion(object)
+  const base = schemas.has(selectedBase) && selectedBase !== version ? selectedBase : ''
+  const schema = schemas.get(version)
+  const rules = useMemo(() => collectValidationRules(schema), [schema])
+  const differences = useMemo(
+    () => (base === '' ? null : diffLines(compare(schemas.get(base) ?? {}, schema ?? {}))),
+    [schemas, base, schema],
+  )
+  const options = [...schemas.keys()].map(id => ({ id, label: id }))
+  const baseOptions = [{ id: '', label: 'none' }, ...options.filter(({ id }) => id !== version)]
+  const controls = options.length > 1 && (
+    <div className={styles.controls}>
+      <Select label="Version" options={options} value={version} onChange={setSelectedVersion} />
+      <Select label="Compare with" options={baseOptions} value={base} onChange={setSelectedBase} />
+    </div>
+  )
+  return (
+    <>
+      <Section title="Schema" actions={controls}>
+        {differences !== null ? (
+          <div className={styles.diff}>
+            <DiffView
+              key={`${base} ${version}`}
+              rows={differences}
+              beforeLabel={base}
+              afterLabel={version}
+              emptyDetail="Both versions have the same schema."
+            />
+          </div>
+        ) : getSchemaFields(schema).length === 0 ? (
+          <p className={objectStyles.hint}>This version declares no fields.</p>
+        ) : (
+          <SchemaFields key={version} schema={schema} isRoot />
+        )}
+      </Section>
+      <FactTableView
+        table={{
+          title: `Validation rules of ${version}`,
+          columns: ['Field', 'Rule', 'Message'],
+          rows: rules.map(({ path, rule, message }) => [[code(path)], [code(rule)], [text(message)]]),
+        }}
+      />
+    </>
+  )
+}

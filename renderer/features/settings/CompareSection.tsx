@@ -1,0 +1,56 @@
+import { Button, Checkbox, Chip, Section } from '#renderer/components/ui/index.ts'
+import { useSettings } from '#renderer/platform/live/index.ts'
+import type { Settings } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { listIgnoredPaths, withoutPath } from './ignoredPaths.ts'
+import { Note, SettingsList, SettingsRow } from './parts.tsx'
+import { save } from './save.ts'
+
+/** Settings for the fields that comparisons hide or ignore. */
+export function CompareSection() {
+  const compare = useSettings()?.compare
+  if (compare === undefined) return null
+  const update = (change: Partial<Settings['compare']>) => save({ compare: { ...compare, ...change } })
+  const ignoredPaths = listIgnoredPaths(compare.paths)
+  return (
+    <>
+      <Section title="Hidden fields">
+        <Note>These options apply to all comparisons. You can also change them on the Compare page.</Note>
+        <Checkbox isChecked={compare.serverFields} onChange={serverFields => update({ serverFields })}>
+          Hide server-set fields
+        </Checkbox>
+        <Checkbox isChecked={compare.defaults} onChange={defaults => update({ defaults })}>
+          Hide defaults
+        </Checkbox>
+      </Section>
+      <Section title="Ignored fields" aside={String(ignoredPaths.length)}>
+        <Note>
+          {ignoredPaths.length === 0
+            ? 'No fields are ignored. To ignore a field, select “Ignored fields…” on the Compare page.'
+            : 'Differences in these fields are hidden. To ignore more fields, select “Ignored fields…” on the Compare page.'}
+        </Note>
+        <SettingsList label="Ignored fields">
+          {ignoredPaths.map(entry => {
+            const kind = entry.kind === '' ? 'all kinds' : entry.kind
+            return (
+              <SettingsRow
+                key={JSON.stringify(entry)}
+                action={
+                  <Button
+                    label={`Remove ${entry.path} for ${kind}`}
+                    onPress={() => update({ paths: withoutPath(compare.paths, entry) })}
+                  >
+                    Remove
+                  </Button>
+                }
+              >
+                <code>{visibleText(entry.path)}</code>
+                <Chip>{visibleText(kind)}</Chip>
+              </SettingsRow>
+            )
+          })}
+        </SettingsList>
+      </Section>
+    </>
+  )
+}

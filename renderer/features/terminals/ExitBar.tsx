@@ -1,0 +1,65 @@
+import { useState } from 'react'
+import { openDebug } from '#renderer/components/panels/streams.ts'
+import { announceError, Button, StatusIcon } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import type { Terminal } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { canReconnect, describeExit } from './exitStatus.ts'
+import styles from './Terminal.module.css'
+
+export interface ExitBarProps {
+  readonly terminal: Terminal
+  readonly onReopen: () => void
+  readonly onClose: () => void
+}
+
+/** Shows why a terminal ended, with follow-up actions. */
+export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
+  const status = describeExit(terminal)
+  if (status === null) return null
+  const { kind, phase, namespace, pod } = terminal
+  const hasNoShell = kind === 'shell' && phase === 'failed'
+  const podRef = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace, name: pod }
+  return (
+    <div className={`${styles.exitBar} ${styles[status.meaning]}`} role="status">
+      <StatusIcon meaning={status.meaning} />
+      <div className={styles.exitText}>
+        <strong>{visibleText(status.title)}</strong> {visibleText(status.detail)}
+        {(terminal.reason?.causes ?? []).map(cause => (
+          <span key={cause} className={styles.cause}>
+            {visibleText(cause)}
+          </span>
+        ))}
+        {terminal.leftover !== undefined && <span>{visibleText(terminal.leftover)} still exists.</span>}
+      </div>
+      {terminal.leftover !== undefined && <DeletePodButton terminal={terminal} />}
+      {hasNoShell && <Button onPress={() => openDebug(terminal.context, podRef)}>Debug container…</Button>}
+      {canReconnect(terminal) && (
+        <span data-reopen="">
+          <Button variant="primary" keys="Enter" onPress={onReopen}>
+            Reconnect
+          </Button>
+        </span>
+      )}
+      <Button onPress={onClose}>Close</Button>
+    </div>
+  )
+}
+
+function DeletePodButton({ terminal }: { readonly terminal: Terminal }) {
+  const [isRemoving, setIsRemoving] = useState(false)
+  const remove = async () => {
+    setIsRemoving(true)
+    try {
+      await engine.call('terminals.removeLeft', { id: terminal.id })
+    } catch (error) {
+      announceError(error)
+    }
+    setIsRemoving(false)
+  }
+  return (
+    <Button isDisabled={isRemoving} onPress={() => void remove()}>
+      Delete Pod
+    </Button>
+  )
+}

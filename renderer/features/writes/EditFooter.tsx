@@ -1,0 +1,66 @@
+import { useState } from 'react'
+import { createSaveProps } from '#renderer/components/panels/saving.ts'
+import { Button, ContextName, SaveInFolder } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { DiscardButton } from './DiscardButton.tsx'
+import type { DraftState } from './useDraft.ts'
+import type { Planner } from './usePlanner.ts'
+import styles from './Writes.module.css'
+
+export interface EditFooterProps {
+  readonly context: ContextId
+  readonly draftState: DraftState
+  readonly planner: Planner
+  readonly onReview: () => void
+}
+
+/** Shows a draft's target context and actions. */
+export function EditFooter({
+  context,
+  draftState: { draft, text, baseText },
+  planner,
+  onReview,
+}: EditFooterProps) {
+  const entry = useContextEntry(context)
+  const [isSaving, setIsSaving] = useState(false)
+  if (draft === null) return null
+  const { isBusy } = planner
+  const isDisabled = draft.isSending || text.trim() === ''
+  return (
+    <footer className={styles.footer} data-context-colour={entry?.color ?? 11}>
+      <span className={styles.stripe} />
+      <span>
+        Context: <ContextName entry={entry} />
+      </span>
+      <span className="spacer" />
+      <Button variant="quiet" onPress={() => setIsSaving(true)}>
+        Save as file…
+      </Button>
+      <DiscardButton draft={draft} isUntouched={draft.ref === null ? text === '' : text === baseText} />
+      <Button
+        keys={isBusy ? undefined : 'Mod ↵'}
+        isDisabled={isDisabled}
+        onPress={isBusy ? planner.cancel : planner.dryRun}
+      >
+        {isBusy ? 'Cancel dry run' : 'Dry run'}
+      </Button>
+      <Button
+        variant="primary"
+        keys="Mod S"
+        isDisabled={isDisabled || entry?.isReadOnly === true}
+        onPress={onReview}
+      >
+        Review…
+      </Button>
+      {isSaving && (
+        <SaveInFolder
+          title={`Save ${draft.file}`}
+          {...createSaveProps(folder => engine.call('writes.saveFile', { id: draft.id, text, folder }))}
+          onClose={() => setIsSaving(false)}
+        />
+      )}
+    </footer>
+  )
+}

@@ -1,0 +1,60 @@
+import { Chip, Select, TextField } from '#renderer/components/ui/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { type MethodName, methodOptions } from './methods.ts'
+import type { DraftState } from './useDraft.ts'
+import type { Planner, Validation } from './usePlanner.ts'
+import styles from './Writes.module.css'
+
+export interface EditHeaderProps {
+  readonly draftState: DraftState
+  readonly planner: Planner
+}
+
+/** Shows a draft's title, save status and apply options. */
+export function EditHeader({ draftState, planner }: EditHeaderProps) {
+  const { draft } = draftState
+  const { choices, updateChoices } = planner
+  return (
+    <div className={styles.bar}>
+      <h1 className={styles.title}>{visibleText(draft?.title ?? 'Draft')}</h1>
+      <SaveStatus draftState={draftState} />
+      <span className="spacer" />
+      <Select
+        label="Method"
+        value={choices.name}
+        options={methodOptions(draft?.ref !== null)}
+        onChange={name => updateChoices({ name: name as MethodName })}
+      />
+      <Select
+        label="Unknown fields"
+        value={choices.fieldValidation}
+        options={[
+          { id: 'Strict', label: 'reject' },
+          { id: 'Warn', label: 'warn' },
+          { id: 'Ignore', label: 'ignore' },
+        ]}
+        onChange={value => updateChoices({ fieldValidation: value as Validation })}
+      />
+      {draft?.ref === null && (
+        <div className={styles.namespace} title="Used for objects without metadata.namespace">
+          <TextField
+            label="Namespace"
+            isLabelHidden
+            before={<span aria-hidden="true">Namespace</span>}
+            placeholder="from context"
+            value={choices.namespace}
+            onChange={namespace => updateChoices({ namespace })}
+          />
+        </div>
+      )}
+    </div>
+  )
+}
+
+function SaveStatus({ draftState: { draft, isSaved, saveError } }: Pick<EditHeaderProps, 'draftState'>) {
+  if (saveError !== null) return <Chip meaning="bad">{`Draft not saved: ${saveError}`}</Chip>
+  if (draft?.isSending === true) return <Chip>Applying…</Chip>
+  if (!isSaved) return <Chip>Saving…</Chip>
+  if (draft?.isOnDisk === false) return <Chip meaning="warning">Memory only (contains Secret values)</Chip>
+  return <Chip meaning="good">Draft saved</Chip>
+}

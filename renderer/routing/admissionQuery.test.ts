@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest'
+import { defaultAdmissionQuery, formatAdmissionQuery, parseAdmissionQuery } from './admissionQuery.ts'
+
+const queryWithText = (text: string) => ({
+  ...defaultAdmissionQuery,
+  object: { type: 'text' as const, text },
+})
+const parse = (query: string) => parseAdmissionQuery(new URLSearchParams(query))
+
+it.each([
+  ['kind: Secret\nstringData: {a: hunter2}', 'a Secret'],
+  ['{"apiVersion":"v1",\n"kind": "Secret","data":{"a":"aHVudGVyMg=="}}', 'a Secret in JSON'],
+  ['{"kind":"Secret","stringData":{"a":"hunter2"}}', 'a Secret on one line'],
+  ['- kind: SecretList\n  items: [hunter2]', 'a SecretList'],
+  ['{"apiVersion":"v1","kind":"Secret","stringData":{"a":"hunter2"}}', 'a Secret in compact JSON'],
+  ['{apiVersion: v1, kind: Secret, stringData: {a: hunter2}}', 'a Secret in flow style'],
+  ['? kind\n: Secret\ndata: {a: hunter2}', 'a Secret with an explicit key'],
+  ['kind: !!str Secret\ndata: {a: hunter2}', 'a Secret with a tag'],
+  ["'kind': 'Secret'\ndata: {a: hunter2}", 'a Secret in quotes'],
+  ['kind:\n  Secret\ndata: {a: hunter2}', 'a Secret on the next line'],
+  ['x: &k Secret\nkind: *k\ndata: {a: hunter2}', 'a Secret that uses an anchor'],
+  ['"kin\\x64": "\\u0053ecret"\ndata: {a: hunter2}', 'a Secret with escape sequences'],
+  ['kind: "Sec\\\n  ret"\ndata: {a: hunter2}', 'a Secret over two lines'],
+  ['apiVersion: v1\nstringData: {a: hunter2}', 'a Secret without a kind'],
+  ['{"kind":"TokenRequest","status":{"token":"hunter2"}}', 'a token'],
+  [`kind: ConfigMap\ndata: {a: ${'hunter2 '.repeat(4000)}}`, 'an oversized manifest'],
+])('%# keeps %2$s out of the URL and restores it from memory', text => {
+  const query = formatAdmissionQuery(queryWithText(text))
+  expect(query).not.toMatch(/hunter2|aHVudGVyMg/)
+  expect(parse(query)).toEqual(queryWithText(text))
+})
+
+it('keeps text out of the URL if the selected kind is Secret', () => {
+  const resource = { group: '', version: 'v1', resource: 'secrets' }
+  expect(formatAdmissionQuery({ ...queryWithText('data: {a: hunter2}'), resource })).not.toContain('hunter2')
+})
+
+it.each([
+  'kind: Pod\nspec: {imagePullSecrets: [], automountServiceAccountToken: false}',
+  'object.spec.x.matches("\\\\d+") && object.metadata.name != "a"',
+])('inlines other text in the URL: %s', text => {
+  expect(new URLSearchParams(formatAdmissionQuery(queryWithText(text))).get('yaml')).toBe(text)
+})
+
+it('marks text from another page as missing', () => {
+  expect(parse('?object=yaml&kept=5-abc')).toEqual({ ...queryWithText(''), isTextAway: true })
+})
+
+it('produces the same URL for the same text', () => {
+  const text = `kind: Secret\n${'x'.repeat(99)}`
+  expect(formatAdmissionQuery(queryWithText(text))).toBe(formatAdmissionQuery(queryWithText(text)))
+})
+
+it.each(['?op=update', '?op=patch'])('round-trips %s', query => {
+  expect(formatAdmissionQuery(parse(query))).toBe(query)
+})
+
+it.each(['?kind=pods', '?kind=a/b', '?kind=a/b/c/d', '?op=fly&webhooks=maybe', '?kind=//'])(
+  'ignores the invalid parameters in %s',
+  query => expect(parse(query)).toEqual(defaultAdmissionQuery),
+)

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest'
+import {
+  defaultLogDisplay,
+  defaultLogFilter,
+  defaultLogOptions,
+  logTargetKey,
+  parseLogParams,
+} from './logParams.ts'
+
+const pod = 'kind=/v1/pods&ns=shop&name=web-0'
+
+it('ignores invalid parameters', () => {
+  const bad =
+    'tail=-1&since=0&around=1000&level=loud&time=soon&column=&findPattern=1&field=is:only&field=like:a:b&field=is:%25E0:x&container=&follow=yes'
+  expect(parseLogParams(new URLSearchParams(`${pod}&${bad}`))).toEqual({
+    target: {
+      type: 'object',
+      ref: { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'shop', name: 'web-0' },
+    },
+    options: defaultLogOptions,
+    filter: {
+      ...defaultLogFilter,
+      fields: [{ key: 'only', how: 'is', value: '' }],
+    },
+    looks: { ...defaultLogDisplay, search: { ...defaultLogDisplay.search, isPattern: true } },
+  })
+})
+
+it('returns equal keys only for equal targets', () => {
+  const selector = { type: 'selector', namespace: 'shop', labelSelector: 'app=web' } as const
+  const key = logTargetKey(selector)
+  expect(logTargetKey({ ...selector })).toBe(key)
+  expect(logTargetKey({ ...selector, namespace: '' })).not.toBe(key)
+  expect(logTargetKey({ ...selector, labelSelector: 'app=web&ns=shop' })).not.toBe(key)
+})

@@ -1,0 +1,33 @@
+import { lazy, Suspense, useRef } from 'react'
+import { useDock } from '#renderer/components/panels/dock.ts'
+import { dockKey } from '#renderer/components/panels/dockItems.ts'
+import styles from './Dock.module.css'
+import { useDockSync } from './useDockSync.ts'
+
+const Dock = lazy(async () => ({ default: (await import('./Dock.tsx')).Dock }))
+
+/** Mounts the dock on first open, and keeps it mounted while hidden to preserve its sessions. */
+export function DockContainer() {
+  useDockSync()
+  const isOpen = useDock(state => state.isOpen)
+  const isMaximized = useDock(state => state.isMaximized)
+  const height = useDock(state => state.height)
+  // Write results size to their content; logs and terminals use the full height.
+  const fitsContent = useDock(state => state.activeKey === dockKey({ kind: 'runs' }))
+  const wasOpen = useRef(false)
+  if (isOpen) wasOpen.current = true
+  if (!wasOpen.current) return null
+  return (
+    <div
+      className={`${styles.container} ${isMaximized ? styles.maximized : ''}`}
+      style={
+        isMaximized ? undefined : fitsContent ? { maxHeight: `min(${height}px, var(--most))` } : { height }
+      }
+      hidden={!isOpen}
+    >
+      <Suspense fallback={null}>
+        <Dock />
+      </Suspense>
+    </div>
+  )
+}

@@ -1,0 +1,113 @@
+import { expect, it } from 'vitest'
+import { runSteps } from '#shared/async/index.ts'
+import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
+import { resourceOfKind } from '#shared/kube/index.ts'
+import { denied, known, served, webhooks } from '#test/support/admission/cluster.ts'
+import { detectEngines } from './detectEngines.ts'
+import { signatures } from './signatures.ts'
+
+function kind(group: string, name: string): ResourceInfo {
+  const [first] = served.resources
+  if (first === undefined) throw new Error('no kind')
+  return { ...first, group, kind: name, resource: resourceOfKind(name), subresources: [] }
+}
+
+const kyverno = kind('kyverno.io', 'ClusterPolicy')
+const constraint = kind('constraints.gatekeeper.sh', 'K8sRequiredLabels')
+
+function configuration(name: string, metadata: object = {}, webhook: object = {}): KubeObject {
+  const object = webhooks('Validating', name, { name: 'x.y.z', ...webhook })
+  return { ...object, metadata: { name, ...metadata } } as KubeObject
+}
+
+function detect(
+  objects: readonly KubeObject[],
+  read: (info: ResourceInfo) => ObjectListState = () => known(),
+) {
+  return runSteps(
+    detectEngines({ objects, served: { resources: [kyverno, constraint], failedGroups: new Set() }, read }),
+  )
+}
+
+it.each([
+  [
+    configuration('kyverno-resource-validating-webhook-cfg'),
+    'kyverno',
+    'name kyverno-resource-validating-webhook-cfg',
+  ],
+  [
+    configuration('x', {}, { name: 'validate.kyverno.svc-fail' }),
+    'kyverno',
+    'webhook validate.kyverno.svc-fail',
+  ],
+  [
+    configuration('x', { labels: { 'gatekeeper.sh/system': 'yes' } }),
+    'gatekeeper',
+    'label gatekeeper.sh/system: yes',
+  ],
+  [
+    configuration('x', {}, { clientConfig: { service: { namespace: 'i', name: 'istiod-canary' } } }),
+    'istio',
+    'Service istiod-canary',
+  ],
+  [
+    configuration('x', {}, { name: 'webhook.cert-manager.io' }),
+    'cert-manager',
+    'webhook webhook.cert-manager.io',
+  ],
+  [
+    configuration('x', {}, { name: 'linkerd-proxy-injector.linkerd.io' }),
+    'linkerd',
+    'webhook linkerd-proxy-injector.linkerd.io',
+  ],
+  [configuration('x', {}, { name: 'vault.hashicorp.com' }), 'vault', 'webhook vault.hashicorp.com'],
+  [
+    configuration('clusterwide-privileged', { labels: { kubewarden: 'true' } }),
+    'kubewarden',
+    'label kubewarden: true',
+  ],
+  [
+    configuration('x', {
+      ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }],
+    }),
+    'kyverno',
+    'owner in API group kyverno.io',
+  ],
+])('detects an engine by its most specific signature', (object, id, evidence) => {
+  expect(detect([object]).map(engine => [engine.id, engine.recognizedBy])).toEqual([[id, evidence]])
+})
+
+it('ignores unrecognized configurations', () => {
+  expect(
+    detect([configuration('mine', { labels: { 'gatekeeper.sh/system': 'no' } }), { kind: 'X' } as never]),
+  ).toEqual([])
+})
+
+it('links a configuration to its owner and lists the source kinds', () => {
+  const object = configuration('x', {
+    ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }],
+  })
+  const policy = { apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', metadata: { name: 'p' } }
+  const [engine] = detect([object], info => (info === kyverno ? known(policy as never) : known()))
+  expect(engine?.objects[0]?.generatedFrom).toMatchObject({
+    kind: 'ClusterPolicy',
+    ref: { name: 'p', resource: { resource: 'clusterpolicies' } },
+  })
+  expect(engine?.sources).toMatchObject([
+    { kind: 'ClusterPolicy', count: 1, objects: [{ ref: { name: 'p' } }] },
+  ])
+})
+
+it('reports a null count for an unreadable kind', () => {
+  const [engine] = detect([configuration('gatekeeper-validating-webhook-configuration')], () => denied)
+  expect(engine?.sources).toMatchObject([{ kind: 'K8sRequiredLabels', count: null, objects: [] }])
+})
+
+it('no product is described with the name of another product', () => {
+  const mixedUp = signatures.flatMap(({ name, purpose }) =>
+    signatures
+      .filter(other => other.name !== name && purpose.includes(other.name))
+      .map(other => `${name}: ${other.name}`),
+  )
+  expect(mixedUp).toEqual([])
+})

@@ -1,0 +1,45 @@
+import { sameJson } from '#shared/apiserver/go/index.ts'
+import type { AdmissionPlugin, PluginResult } from '#shared/apiserver/plugins/admissionPlugin.ts'
+import { authorize } from '#shared/apiserver/plugins/authorization.ts'
+import type { Run } from './run.ts'
+
+export function runAuthorization(run: Run): void {
+  recordResult(authorize(run.request, run.untrackedCluster), 'authorization', run, 0)
+}
+
+/** Runs built-in plugins in order until one denies the request. */
+export function runPlugins(
+  plugins: readonly AdmissionPlugin[],
+  run: Run,
+  round: 0 | 1,
+  isMutating = false,
+): void {
+  for (const plugin of plugins) {
+    if (run.ended !== null) return
+    const result = plugin.run(run.request, run.object, run.untrackedCluster)
+    recordResult(result, plugin.name, run, round)
+    if (isMutating && result.steps.some(step => step.outcome === 'unknown'))
+      run.markContentUncertain(`${plugin.name} may have changed the object`)
+  }
+}
+
+function recordResult(result: PluginResult, source: string, run: Run, round: 0 | 1): void {
+  const { object, denied } = result
+  const isUncertain = run.contentUncertainty !== null
+  const change =
+    object !== null && source !== 'authorization' && !sameJson(run.object, object)
+      ? { change: run.change(object) }
+      : {}
+  for (const step of result.steps) {
+    const shouldRecord = round === 0 || step.outcome === 'mutated' || step.outcome === 'denied'
+    if (!shouldRecord) continue
+    const certaintyOverride =
+      isUncertain && step.outcome !== 'unknown' ? ({ certainty: 'unknown' } as const) : {}
+    run.add({ ...step, round, ...certaintyOverride, ...(step.outcome === 'mutated' ? change : {}) })
+  }
+  for (const warning of result.warnings ?? []) run.warn(warning)
+  for (const [key, value] of Object.entries(result.auditAnnotations ?? {})) run.annotate(key, value)
+  for (const assumption of result.assumptions ?? []) run.assume(assumption)
+  for (const gap of result.gaps ?? []) run.addGap(gap)
+  if (denied !== undefined) run.end(denied, source, !isUncertain)
+}

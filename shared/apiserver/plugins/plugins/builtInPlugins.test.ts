@@ -1,0 +1,353 @@
+import { describe, expect, it } from 'vitest'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
+import {
+  createClusterState,
+  createRequest,
+  loading,
+  unreadable,
+} from '#test/support/admission/pluginCluster.ts'
+import type { AdmissionPlugin } from '../admissionPlugin.ts'
+import { defaultIngressClass, defaultStorageClass } from './defaultClasses.ts'
+import { namespaceLifecycle } from './namespaceLifecycle.ts'
+import { priority, priorityClassDefault } from './priority.ts'
+import { mergeTolerations, runtimeClass, runtimeClassOverhead } from './runtimeClass.ts'
+import { defaultTolerationSeconds, taintNodes } from './tolerations.ts'
+import { storageObjectInUse, volumeClaimResize } from './volumes.ts'
+
+const run = (plugin: AdmissionPlugin, request: TraceRequest, cluster: ClusterState = createClusterState()) =>
+  plugin.run(request, request.object, cluster)
+const forResource = (
+  group: string,
+  resource: string,
+  kind: string,
+  overrides: Partial<TraceRequest> = {},
+) => ({
+  resource: { group, version: 'v1', resource },
+  kind: { group, version: 'v1', kind },
+  ...overrides,
+})
+const pod = (spec: JsonObject = {}, overrides: Partial<TraceRequest> = {}) =>
+  createRequest({ metadata: { name: 'p' }, spec }, overrides)
+const specOf = (object: JsonObject | null) => object?.spec as JsonObject
+
+describe('NamespaceLifecycle', () => {
+  const terminating = { metadata: { name: 'shop' }, status: { phase: 'Terminating' } }
+  const active = { metadata: { name: 'shop' }, status: { phase: 'Active' } }
+  const namespace = (name: string) =>
+    createRequest(
+      {},
+      forResource('', 'namespaces', 'Namespace', { operation: 'DELETE', namespace: name, name }),
+    )
+  it.each([
+    ['allows a create in an active namespace', pod(), [active], undefined],
+    ['denies a create in a missing namespace', pod(), [], 'namespaces "shop" not found'],
+    [
+      'denies an update in a missing namespace',
+      pod({}, { operation: 'UPDATE' }),
+      [],
+      'namespaces "shop" not found',
+    ],
+    [
+      'denies a create in a terminating namespace',
+      pod(),
+      [terminating],
+      'pods "p" is forbidden: unable to create new content in namespace shop because it is being terminated',
+    ],
+    [
+      'allows an update in a terminating namespace',
+      pod({}, { operation: 'UPDATE' }),
+      [terminating],
+      undefined,
+    ],
+    ['allows a delete', pod({}, { operation: 'DELETE' }), [], undefined],
+    ['allows a cluster-scoped object', pod({}, { namespace: '' }), [], undefined],
+    [
+      'denies deleting kube-system',
+      namespace('kube-system'),
+      [],
+      'namespaces "kube-system" is forbidden: this namespace may not be deleted',
+    ],
+    ['allows deleting other namespaces', namespace('shop'), [], undefined],
+    [
+      'allows an access review',
+      pod({}, forResource('authorization.k8s.io', 'localsubjectaccessreviews', 'LocalSubjectAccessReview')),
+      [],
+      undefined,
+    ],
+  ])('%s', (_, request, namespaces, message) => {
+    expect(
+      run(namespaceLifecycle, request, createClusterState(['Namespace', namespaces])).denied?.message,
+    ).toBe(message)
+  })
+
+  it('is unknown if namespaces are unreadable or loading', () => {
+    const result = run(namespaceLifecycle, pod(), createClusterState(['Namespace', unreadable('namespaces')]))
+    expect(result).toMatchObject({ steps: [{ outcome: 'unknown' }], gaps: [{ resource: 'namespaces' }] })
+    const loadingResult = run(namespaceLifecycle, pod(), createClusterState(['Namespace', loading]))
+    expect(loadingResult.gaps).toBeUndefined()
+    expect(loadingResult.steps).toMatchObject([{ outcome: 'unknown', name: 'shop' }])
+  })
+})
+
+describe('taints and tolerations', () => {
+  it('adds the not-ready taint to a new node', () => {
+    const node = createRequest({ spec: {} }, forResource('', 'nodes', 'Node', { namespace: '' }))
+    const taints = [{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }]
+    expect(specOf(run(taintNodes, node).object).taints).toEqual(taints)
+    const tainted = createRequest({ spec: { taints } }, forResource('', 'nodes', 'Node', { namespace: '' }))
+    expect(run(taintNodes, tainted).object).toBe(tainted.object)
+  })
+
+  it.each([
+    ['none', [], ['not-ready', 'unreachable']],
+    ['one taint', [{ key: 'node.kubernetes.io/not-ready', effect: 'NoExecute' }], ['unreachable']],
+    ['any effect', [{ key: 'node.kubernetes.io/unreachable', operator: 'Exists' }], ['not-ready']],
+    ['everything', [{ operator: 'Exists' }], []],
+    [
+      'another effect',
+      [{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }],
+      ['not-ready', 'unreachable'],
+    ],
+  ])('adds missing tolerations to a pod that tolerates %s', (_, tolerations, added) => {
+    const { object } = run(defaultTolerationSeconds, pod({ tolerations }))
+    const all = specOf(object).tolerations as readonly JsonObject[]
+    expect(all.slice(tolerations.length)).toEqual(
+      added.map(key => ({
+        key: `node.kubernetes.io/${key}`,
+        operator: 'Exists',
+        effect: 'NoExecute',
+        tolerationSeconds: 300,
+      })),
+    )
+  })
+
+  it('is unknown without a pod object', () => {
+    const { steps, object } = run(defaultTolerationSeconds, pod({}, { isObjectKnown: false }))
+    expect(steps).toMatchObject([{ outcome: 'unknown' }])
+    expect(specOf(object)).toEqual({})
+  })
+})
+
+describe('Priority', () => {
+  const high = { metadata: { name: 'high' }, value: 1000, preemptionPolicy: 'Never' }
+  const standard = {
+    metadata: { name: 'usual' },
+    value: 10,
+    globalDefault: true,
+    preemptionPolicy: 'PreemptLowerPriority',
+  }
+  const lower = {
+    metadata: { name: 'lower' },
+    value: 5,
+    globalDefault: true,
+    preemptionPolicy: 'PreemptLowerPriority',
+  }
+  const classes = createClusterState(['PriorityClass', [high, standard, lower]])
+  it.each([
+    ['its class', { priorityClassName: 'high' }, classes, { priority: 1000, preemptionPolicy: 'Never' }],
+    ['the lowest default', {}, classes, { priorityClassName: 'lower', priority: 5 }],
+    [
+      'the built-in default',
+      {},
+      createClusterState(['PriorityClass', [high]]),
+      { priority: 0, preemptionPolicy: 'PreemptLowerPriority' },
+    ],
+  ])('sets the priority from %s', (_, spec, cluster, expected) => {
+    expect(specOf(run(priority, pod(spec), cluster).object)).toMatchObject(expected)
+  })
+
+  it.each([
+    ['a missing class', { priorityClassName: 'gone' }, 'no PriorityClass with name gone was found'],
+    [
+      'a conflicting priority',
+      { priorityClassName: 'high', priority: 7 },
+      'the integer value of priority (7) must not be provided in pod spec; priority admission controller computed 1000 from the given PriorityClass name',
+    ],
+    [
+      'a conflicting preemption policy',
+      { priorityClassName: 'high', preemptionPolicy: 'PreemptLowerPriority' },
+      'the string value of PreemptionPolicy (PreemptLowerPriority) must not be provided in pod spec; priority admission controller computed Never from the given PriorityClass name',
+    ],
+  ])('rejects %s', (_, spec, detail) => {
+    expect(run(priority, pod(spec), classes).denied?.message).toBe(`pods "p" is forbidden: ${detail}`)
+  })
+
+  it('preserves the stored priority on update', () => {
+    const oldObject = { spec: { priority: 5, preemptionPolicy: 'Never' } }
+    const { object } = run(priority, pod({}, { operation: 'UPDATE', oldObject }), classes)
+    expect(specOf(object)).toEqual({ priority: 5, preemptionPolicy: 'Never' })
+  })
+
+  it('allows only one default class', () => {
+    const request = createRequest(
+      { metadata: { name: 'new' }, globalDefault: true },
+      {
+        ...forResource('scheduling.k8s.io', 'priorityclasses', 'PriorityClass'),
+        name: 'new',
+      },
+    )
+    expect(run(priorityClassDefault, request, classes).denied?.message).toBe(
+      'priorityclasses.scheduling.k8s.io "new" is forbidden: PriorityClass lower is already marked as default. Only one default can exist',
+    )
+    expect(
+      run(priorityClassDefault, { ...request, operation: 'UPDATE', name: 'lower' }, classes).denied,
+    ).toBeUndefined()
+    expect(run(priorityClassDefault, request, createClusterState()).denied).toBeUndefined()
+  })
+})
+
+describe('RuntimeClass', () => {
+  const fast = {
+    metadata: { name: 'fast' },
+    overhead: { podFixed: { cpu: '250m' } },
+    scheduling: { nodeSelector: { disk: 'fast' }, tolerations: [{ key: 'fast', operator: 'Exists' }] },
+  }
+  const cluster = createClusterState(['RuntimeClass', [fast, { metadata: { name: 'plain' } }]])
+
+  it('applies overhead, node selector and tolerations', () => {
+    const { object } = run(
+      runtimeClass,
+      pod({ runtimeClassName: 'fast', nodeSelector: { zone: 'a' } }),
+      cluster,
+    )
+    expect(specOf(object)).toMatchObject({
+      overhead: { cpu: '250m' },
+      nodeSelector: { zone: 'a', disk: 'fast' },
+      tolerations: [{ key: 'fast', operator: 'Exists' }],
+    })
+  })
+
+  it.each([
+    ['a missing class', { runtimeClassName: 'gone' }, 'pod rejected: RuntimeClass "gone" not found'],
+    [
+      'a conflicting overhead',
+      { runtimeClassName: 'fast', overhead: { cpu: '1' } },
+      "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead",
+    ],
+    [
+      'a conflicting node selector',
+      { runtimeClassName: 'fast', nodeSelector: { disk: 'slow' } },
+      'conflict: runtimeClass.scheduling.nodeSelector[disk] = fast; pod.spec.nodeSelector[disk] = slow',
+    ],
+  ])('rejects %s', (_, spec, detail) => {
+    expect(run(runtimeClass, pod(spec), cluster).denied?.message).toBe(`pods "p" is forbidden: ${detail}`)
+  })
+
+  it.each([
+    ['the overhead of its class', { runtimeClassName: 'fast', overhead: { cpu: '0.25' } }, true],
+    ['no overhead', { runtimeClassName: 'fast' }, false],
+    ['overhead without a class', { overhead: { cpu: '1' } }, false],
+    ['overhead that its class does not define', { runtimeClassName: 'plain', overhead: { cpu: '1' } }, false],
+    ['no class and no overhead', {}, true],
+  ])('validates a pod with %s', (_, spec, allowed) => {
+    expect(run(runtimeClassOverhead, pod(spec), cluster).denied === undefined).toBe(allowed)
+  })
+
+  it('drops duplicate tolerations and those covered by a broader one', () => {
+    const narrow = { key: 'a', operator: 'Equal', value: 'x', effect: 'NoExecute' }
+    const wide = { key: 'a', operator: 'Exists' }
+    const short = { key: 'b', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 }
+    const long = { ...short, tolerationSeconds: 10 }
+    expect(mergeTolerations([narrow, wide])).toEqual([wide])
+    expect(mergeTolerations([wide, { ...wide }])).toEqual([wide])
+    expect(mergeTolerations([short, long])).toEqual([long])
+    expect(mergeTolerations([narrow, short])).toEqual([narrow, short])
+  })
+})
+
+describe('default classes', () => {
+  const defaultClass = (
+    name: string,
+    createdAt: string,
+    key = 'storageclass.kubernetes.io/is-default-class',
+  ) => ({
+    metadata: { name, creationTimestamp: createdAt, annotations: { [key]: 'true' } },
+  })
+  const claim = (object: JsonObject) =>
+    createRequest(object, forResource('', 'persistentvolumeclaims', 'PersistentVolumeClaim'))
+  const older = defaultClass('a', '2025-01-01T00:00:00Z')
+  const newer = defaultClass('b', '2026-01-01T00:00:00Z', 'storageclass.beta.kubernetes.io/is-default-class')
+  it.each([
+    ['picks the newest default StorageClass', { spec: {} }, [older, newer], 'b'],
+    ['breaks ties by name', { spec: {} }, [defaultClass('z', 'x'), defaultClass('y', 'x')], 'y'],
+    ['sets nothing without a default class', { spec: {} }, [{ metadata: { name: 'a' } }], undefined],
+    ['keeps an explicit class', { spec: { storageClassName: 'own' } }, [older], 'own'],
+    ['keeps an empty class name', { spec: { storageClassName: '' } }, [older], ''],
+    [
+      'respects the legacy annotation',
+      { metadata: { annotations: { 'volume.beta.kubernetes.io/storage-class': 'x' } }, spec: {} },
+      [older],
+      undefined,
+    ],
+  ])('%s', (_, object, classes, expected) => {
+    const result = run(defaultStorageClass, claim(object), createClusterState(['StorageClass', classes]))
+    expect(specOf(result.object).storageClassName).toBe(expected)
+  })
+
+  it('sets the default IngressClass', () => {
+    const annotation = 'ingressclass.kubernetes.io/is-default-class'
+    const cluster = createClusterState([
+      'IngressClass',
+      [defaultClass('nginx', '2026-01-01T00:00:00Z', annotation)],
+    ])
+    const ingress = (object: JsonObject) =>
+      createRequest(object, forResource('networking.k8s.io', 'ingresses', 'Ingress'))
+    expect(specOf(run(defaultIngressClass, ingress({ spec: {} }), cluster).object).ingressClassName).toBe(
+      'nginx',
+    )
+    const annotated = { metadata: { annotations: { 'kubernetes.io/ingress.class': 'x' } }, spec: {} }
+    expect(run(defaultIngressClass, ingress(annotated), cluster).steps).toEqual([])
+  })
+
+  it('is unknown if StorageClasses are unreadable', () => {
+    const cluster = createClusterState(['StorageClass', unreadable('storageclasses')])
+    expect(run(defaultStorageClass, claim({ spec: {} }), cluster).gaps).toHaveLength(1)
+  })
+})
+
+describe('storage', () => {
+  it.each([
+    ['', 'persistentvolumes', 'kubernetes.io/pv-protection'],
+    ['', 'persistentvolumeclaims', 'kubernetes.io/pvc-protection'],
+    ['storage.k8s.io', 'volumeattributesclasses', 'kubernetes.io/vac-protection'],
+  ])('%s %s gets the finalizer %s once', (group, resource, finalizer) => {
+    const request = (metadata: JsonObject) => createRequest({ metadata }, forResource(group, resource, ''))
+    const first = run(storageObjectInUse, request({ finalizers: ['x'] })).object
+    expect(first?.metadata).toEqual({ finalizers: ['x', finalizer] })
+    expect(run(storageObjectInUse, request({ finalizers: [finalizer] })).steps).toEqual([])
+  })
+
+  const claim = (storage: string, name: string, overrides: JsonObject = {}) => ({
+    spec: { storageClassName: name, resources: { requests: { storage } } },
+    ...overrides,
+  })
+  const bound = { status: { phase: 'Bound' } }
+  const cluster = createClusterState([
+    'StorageClass',
+    [{ metadata: { name: 'grows' }, allowVolumeExpansion: true }, { metadata: { name: 'fixed' } }],
+  ])
+  const notResizable =
+    'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
+  it.each([
+    ['the same size', claim('1Gi', 'fixed', bound), claim('1024Mi', 'fixed'), undefined],
+    ['smaller', claim('2Gi', 'fixed', bound), claim('1Gi', 'fixed'), undefined],
+    ['larger', claim('1Gi', 'grows', bound), claim('2Gi', 'grows'), undefined],
+    [
+      'larger, unbound',
+      claim('1Gi', 'grows'),
+      claim('2Gi', 'grows'),
+      'Only bound persistent volume claims can be expanded',
+    ],
+    ['larger, class without expansion', claim('1Gi', 'fixed', bound), claim('2Gi', 'fixed'), notResizable],
+    ['larger, missing class', claim('1Gi', 'gone', bound), claim('2Gi', 'gone'), notResizable],
+    ['larger, no class', claim('1Gi', '', bound), claim('2Gi', ''), notResizable],
+  ])('validates a PVC resize: %s', (_, oldObject, object, detail) => {
+    const request = createRequest(object, {
+      ...forResource('', 'persistentvolumeclaims', 'PersistentVolumeClaim'),
+      ...{ operation: 'UPDATE', oldObject, name: 'data' },
+    })
+    const message = detail === undefined ? undefined : `persistentvolumeclaims "data" is forbidden: ${detail}`
+    expect(run(volumeClaimResize, request, cluster).denied?.message).toBe(message)
+  })
+})

@@ -1,0 +1,194 @@
+import type { TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import {
+  checkIncomplete,
+  compareNames,
+  identityOf,
+  type JsonObject,
+  type KubeObject,
+  listObjects,
+  objectOf,
+  ownValue,
+  textAt,
+} from '#shared/kube/index.ts'
+import { compareScaled as compareAmounts, printAmount } from '#shared/quantity/quantity.ts'
+import {
+  addLists,
+  maskResources,
+  type ResourceList,
+  resourceListAt,
+  subtractLists,
+} from '#shared/quantity/resourceList.ts'
+import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
+import {
+  createPluginStep,
+  denyForbidden,
+  dependsOnContent,
+  notApplicable,
+  unknownResult,
+} from '../pluginResults.ts'
+import { formatGroupResource } from '../statuses.ts'
+import { readScopes } from './scopes.ts'
+import { createEvaluator, type Evaluator } from './usage.ts'
+
+const plugin = 'ResourceQuota'
+const quotaKind = { group: '', version: 'v1', kind: 'ResourceQuota' }
+
+/** Quotas ignore events and resources that are not persisted. */
+const ignoredResources: ReadonlySet<string> = new Set([
+  ...['bindings', 'componentstatuses', 'events', 'events.events.k8s.io'],
+  ...['tokenreviews', 'selfsubjectreviews'].map(name => `${name}.authentication.k8s.io`),
+  ...['subject', 'selfsubject', 'localsubject']
+    .map(name => `${name}accessreviews`)
+    .concat('selfsubjectrulesreviews')
+    .map(name => `${name}.authorization.k8s.io`),
+])
+
+/**
+ * Denies a request that would exceed any matching quota. Runs after all other plugins. Source: apiserver,
+ * pkg/admission/plugin/resourcequota/controller.go.
+ */
+export const resourceQuota: AdmissionPlugin = {
+  name: plugin,
+  run: (request, object, cluster) => {
+    const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE'
+    const isNewNamespace = request.operation === 'CREATE' && request.kind.kind === 'Namespace'
+    if (!isWrite || request.namespace === '' || isNewNamespace || object === null)
+      return notApplicable(object)
+    const evaluator = createEvaluator(request, object, cluster)
+    if (ignoredResources.has(formatGroupResource(request.resource)) || !evaluator.handles)
+      return notApplicable(object)
+    const found = listObjects(cluster, quotaKind, request.namespace)
+    const missing = checkIncomplete(found)
+    if (found.state === 'unknown' || missing !== null)
+      return unknownResult(plugin, object, missing ?? { state: 'unknown', reason: '' })
+    const quotas = found.items.filter(quota => getResourceNames(quota, 'hard').some(evaluator.tracks))
+    if (quotas.length === 0) return notApplicable(object)
+    if (!request.isObjectKnown && usageDependsOnSpec(request))
+      return dependsOnContent(plugin, object, 'The result depends on the resources that the object requests')
+    return checkQuotas(request, object, quotas, evaluator)
+  },
+}
+
+// Other resources are tracked by object count only.
+const usageDependsOnSpec = ({ resource }: TraceRequest): boolean =>
+  resource.group === '' && ['pods', 'services', 'persistentvolumeclaims'].includes(resource.resource)
+
+function checkQuotas(
+  request: TraceRequest,
+  object: JsonObject,
+  quotas: readonly KubeObject[],
+  evaluator: Evaluator,
+): PluginResult {
+  const steps: TraceStep[] = []
+  const matchingQuotas: KubeObject[] = []
+  for (const quota of quotas) {
+    const { name } = identityOf(quota)
+    const unmatchedScope = readScopes(quota).find(scope => !evaluator.inScope(scope, object))
+    if (unmatchedScope !== undefined) {
+      const reason = `The object is outside the ${unmatchedScope.name} scope of ResourceQuota ${name}.`
+      steps.push(createPluginStep(plugin, 'notMatched', reason, { name, field: unmatchedScope.field }))
+      continue
+    }
+    const error = checkConstraints(quota, object, evaluator)
+    if (error !== null) return withSteps(steps, denyForbidden(plugin, request, object, error, { name }))
+    matchingQuotas.push(quota)
+  }
+  const usage = evaluator.usage(object)
+  const negative = [...usage].filter(([, quantity]) => quantity.unscaled < 0n).map(([name]) => name)
+  if (negative.length > 0) {
+    const message = `quota usage is negative for resource(s): ${sortNames(negative).join(',')}`
+    return withSteps(steps, denyForbidden(plugin, request, object, message))
+  }
+  for (const quota of matchingQuotas) {
+    const result = checkQuota(request, object, quota, getUsageDelta(request, quota, evaluator, usage))
+    steps.push(...result.steps)
+    if (result.denied !== undefined) return { ...result, steps }
+  }
+  return { steps, object }
+}
+
+const withSteps = (steps: readonly TraceStep[], result: PluginResult): PluginResult => ({
+  ...result,
+  steps: [...steps, ...result.steps],
+})
+
+/** Returns an error if the object omits required resources or the quota's usage is unknown. */
+function checkConstraints(quota: KubeObject, object: JsonObject, evaluator: Evaluator): string | null {
+  const { name } = identityOf(quota)
+  const tracked = getResourceNames(quota, 'hard').filter(evaluator.tracks)
+  const missing = evaluator.checkConstraints(tracked, object)
+  if (missing !== null) return `failed quota: ${name}: ${missing}`
+  const used = new Set(getResourceNames(quota, 'used'))
+  if (tracked.every(resource => used.has(resource))) return null
+  return `status unknown for quota: ${name}, resources: ${sortNames(tracked).join(',')}`
+}
+
+/** An update is charged only the increase if the old object counted against the same quota. */
+function getUsageDelta(
+  request: TraceRequest,
+  quota: KubeObject,
+  evaluator: Evaluator,
+  usage: ResourceList,
+): ResourceList {
+  const old = objectOf(request.oldObject)
+  const isStored = textAt(objectOf(ownValue(old, 'metadata')), 'resourceVersion') !== ''
+  const wasCharged =
+    request.operation === 'UPDATE' &&
+    isStored &&
+    readScopes(quota).every(scope => evaluator.inScope(scope, old))
+  const added = wasCharged ? subtractLists(usage, evaluator.usage(old)) : usage
+  return new Map([...added].filter(([, quantity]) => quantity.unscaled !== 0n))
+}
+
+function checkQuota(
+  request: TraceRequest,
+  object: JsonObject,
+  quota: KubeObject,
+  added: ResourceList,
+): PluginResult {
+  const { name } = identityOf(quota)
+  const status = objectOf(ownValue(objectOf(quota), 'status'))
+  const [hard, used] = [resourceListAt(status, 'hard'), resourceListAt(status, 'used')]
+  const requested = maskResources(added, hard.keys())
+  const newUsage = addLists(used, requested)
+  const exceeded = [...requested.keys()].filter(resource => {
+    const [total, limit] = [newUsage.get(resource), hard.get(resource)]
+    return total !== undefined && limit !== undefined && compareAmounts(total, limit) > 0
+  })
+  const field = `status.hard${exceeded[0] === undefined ? '' : `["${exceeded[0]}"]`}`
+  if (exceeded.length > 0) {
+    const formatExceeded = (quantities: ResourceList): string =>
+      formatQuantities(maskResources(quantities, exceeded))
+    const message = `exceeded quota: ${name}, requested: ${formatExceeded(requested)}, used: ${formatExceeded(used)}, limited: ${formatExceeded(hard)}`
+    return denyForbidden(plugin, request, object, message, { name, field })
+  }
+  const reason =
+    requested.size === 0
+      ? `The request does not count against ResourceQuota ${name}.`
+      : `The request counts ${formatQuantities(requested)} against ResourceQuota ${name}. Used: ${formatQuantities(maskResources(used, requested.keys()))} of ${formatQuantities(maskResources(hard, requested.keys()))}.`
+  const step = createPluginStep(plugin, 'passed', reason, { name, field })
+  if (requested.size === 0) return { steps: [step], object }
+  const total = Object.fromEntries(
+    [...newUsage].map(([resource, quantity]) => [resource, printAmount(quantity)]),
+  )
+  const { metadata, spec } = quota
+  const chargedQuota = objectOf({
+    apiVersion: 'v1',
+    kind: quotaKind.kind,
+    metadata: { name, namespace: metadata.namespace, uid: metadata.uid ?? '' },
+    spec,
+    status: { used: total },
+  })
+  return { steps: [{ ...step, chargedQuota }], object }
+}
+
+const getResourceNames = (quota: KubeObject, part: 'hard' | 'used'): readonly string[] =>
+  Object.keys(objectOf(ownValue(objectOf(ownValue(objectOf(quota), 'status')), part)))
+
+const sortNames = (names: readonly string[]): readonly string[] => names.toSorted(compareNames)
+
+const formatQuantities = (quantities: ResourceList): string =>
+  [...quantities]
+    .toSorted(([a], [b]) => compareNames(a, b))
+    .map(([name, quantity]) => `${name}=${printAmount(quantity)}`)
+    .join(',')

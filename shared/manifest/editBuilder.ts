@@ -1,0 +1,218 @@
+import { compare, type DiffNode, type Shape } from '#shared/diff/index.ts'
+import { type Fields, isMapping } from '#shared/kube/index.ts'
+import { BlockEntries } from './blockEntries.ts'
+import type { EditableEntry, EditCollector, Slot } from './editTypes.ts'
+import { FlowEntries } from './flowEntries.ts'
+import type { LineIndex } from './lines.ts'
+import { getListAdditions, pairListItems } from './listEdits.ts'
+import { getFieldStates, getMapAdditions } from './mapEdits.ts'
+import type { ParsedText } from './parse.ts'
+import type { TextEdit } from './problems.ts'
+import { formatScalarReplacement } from './scalarText.ts'
+import type { ListNode, MapNode, ScalarNode, TreeDocument, TreeNode } from './tree.ts'
+import { ValueReplacer } from './valueReplacer.ts'
+
+/** Computes text edits by walking the syntax tree and the diff together. */
+export class EditBuilder implements EditCollector {
+  readonly text: string
+  readonly lines: LineIndex
+  readonly lineEnd: string
+  readonly #tree: TreeDocument
+  readonly #replacer: ValueReplacer
+  /** The new values of anchored nodes, which their aliases will resolve to. */
+  readonly #anchored = new Map<TreeNode, unknown>()
+  readonly #hasAliases: boolean
+  #edits: TextEdit[] = []
+
+  constructor({ text, lines }: ParsedText, tree: TreeDocument) {
+    this.text = text
+    this.lines = lines
+    this.lineEnd = /\r?\n/.exec(text)?.[0] ?? '\n'
+    this.#tree = tree
+    this.#replacer = new ValueReplacer(this, tree)
+    this.#hasAliases = hasAlias(tree.root)
+  }
+
+  /** Returns the edits in document order. */
+  build(before: unknown, after: unknown, shape: Shape): readonly TextEdit[] {
+    const { root, from } = this.#tree
+    const slot: Slot = { node: root, offset: root?.from ?? from, column: -1, isFlow: false, isItem: false }
+    this.#change(slot, compare(before, after, { shape }), before, after, shape)
+    return mergeAdjacent(sortEdits(this.#edits))
+  }
+
+  push(from: number, to: number, insert: string): void {
+    // A block scalar at the end of the file needs a line break to keep its trailing newline.
+    const isAtEnd = to === this.text.length && !this.text.endsWith('\n') && /[|>][-+]?\r?\n/.test(insert)
+    const edit = trimEdit(this.text, { from, to, insert: isAtEnd ? insert + this.lineEnd : insert })
+    if (edit.from !== edit.to || edit.insert !== '') this.#edits.push(edit)
+  }
+
+  capture(action: () => void): readonly TextEdit[] {
+    const outer = this.#edits
+    this.#edits = []
+    action()
+    const captured = sortEdits(this.#edits)
+    this.#edits = outer
+    return captured
+  }
+
+  #change(slot: Slot, diff: DiffNode, before: unknown, after: unknown, shape: Shape): void {
+    const { node } = slot
+    if (node !== null && node.anchor !== null) this.#anchored.set(node, after)
+    const isSame = diff.type === 'same'
+    if (isSame && (!this.#hasAliases || node === null || node.type === 'scalar')) return
+    if (node?.type === 'alias') this.#changeAlias(slot, node.target, after)
+    else if (node?.type === 'scalar') this.#changeScalar(node, slot, after)
+    else if (node?.type === 'map' && isMapping(before) && isMapping(after))
+      this.#changeMap(node, slot, diff, before, after, shape)
+    else if (node?.type === 'list' && Array.isArray(before) && Array.isArray(after))
+      this.#changeList(node, slot, diff, before, after, shape)
+    else this.#replacer.replace(slot, after)
+  }
+
+  /** Keeps an alias if its anchor has the desired value. */
+  #changeAlias(slot: Slot, target: TreeNode | null, after: unknown): void {
+    const isKept = target !== null && this.#anchored.has(target)
+    if (!isKept || compare(this.#anchored.get(target), after).type !== 'same')
+      this.#replacer.replace(slot, after)
+  }
+
+  #changeScalar(node: ScalarNode, slot: Slot, after: unknown): void {
+    const keepsTag = node.tag === null || (node.tag === 'tag:yaml.org,2002:str' && typeof after === 'string')
+    const isAnchorOnly = node.start === node.to
+    const context = { isFlow: slot.isFlow, column: slot.column, lineEnd: this.lineEnd }
+    const canEditInPlace = (after === null || typeof after !== 'object') && keepsTag && !isAnchorOnly
+    const formatted = canEditInPlace
+      ? formatScalarReplacement(node, this.text.slice(node.start, node.to), after, context)
+      : null
+    const isNewBlock =
+      formatted !== null && /^[|>]/.test(formatted) && node.style !== 'literal' && node.style !== 'folded'
+    if (formatted === null || isNewBlock) this.#replacer.replace(slot, after)
+    else this.push(node.start, node.to, formatted)
+  }
+
+  #changeMap(node: MapNode, slot: Slot, diff: DiffNode, before: Fields, after: Fields, shape: Shape): void {
+    const states = getFieldStates(node, after, this.#anchored)
+    if (!node.entries.some(states.isKept)) {
+      this.#replacer.replace(slot, after)
+      return
+    }
+    const column = this.#columnOf(node.entries[0]?.from ?? node.start)
+    const { prepended, following } = getMapAdditions(node, after, states)
+    const fields = diff.type === 'fields' ? new Map(diff.fields.map(field => [field.name, field.node])) : null
+    const entries = node.entries.map((entry): EditableEntry => {
+      const { value, name } = entry
+      const offset = entry.colon < 0 ? entry.key.to : entry.colon
+      const childSlot: Slot = { node: value, offset, column, isFlow: node.isFlow, isItem: false }
+      const change = (): void => {
+        if (entry.isMerge || name === null) return
+        const childDiff =
+          fields?.get(name) ?? compare(before[name], after[name], { shape: shape.field(name) })
+        this.#change(childSlot, childDiff, before[name], after[name], shape.field(name))
+      }
+      return {
+        from: entry.from,
+        to: entry.to,
+        isKept: states.isKept(entry),
+        added: following.get(entry) ?? [],
+        change,
+      }
+    })
+    const [head] = node.entries
+    const hasQuotedKeys = head?.key.type === 'scalar' && head.key.style === 'double'
+    const writer = node.isFlow ? new FlowEntries(this, node, hasQuotedKeys) : new BlockEntries(this, column)
+    writer.write(entries, prepended)
+  }
+
+  #changeList(
+    node: ListNode,
+    slot: Slot,
+    diff: DiffNode,
+    before: readonly unknown[],
+    after: readonly unknown[],
+    shape: Shape,
+  ): void {
+    const pairs = pairListItems(diff, before, after)
+    const order = pairs.flatMap(({ from, to }) => (from === null || to === null ? [] : [from]))
+    if (order.length === 0) {
+      if (diff.type !== 'same') this.#replacer.replace(slot, after)
+      return
+    }
+    const column = this.#columnOf(node.items[0]?.from ?? node.start)
+    const createChange =
+      (from: number | null, to: number | null, childDiff: DiffNode | undefined) => (): void => {
+        const item = from === null || to === null ? undefined : node.items[from]
+        if (item === undefined || from === null || to === null) return
+        const offset = node.isFlow ? item.from : item.from + 1
+        const childSlot: Slot = { node: item.value, offset, column, isFlow: node.isFlow, isItem: true }
+        const itemDiff = childDiff ?? compare(before[from], after[to], { shape: shape.item() })
+        this.#change(childSlot, itemDiff, before[from], after[to], shape.item())
+      }
+    const writer = node.isFlow ? new FlowEntries(this, node, false) : new BlockEntries(this, column)
+    if (order.some((from, index) => index > 0 && from < (order[index - 1] ?? 0))) {
+      const target = pairs.filter(({ to }) => to !== null).sort((a, b) => (a.to ?? 0) - (b.to ?? 0))
+      writer.rearrange(
+        node.items,
+        target.map(({ from, to, node: childDiff }) => ({
+          from,
+          value: after[to ?? 0],
+          change: createChange(from, to, childDiff),
+        })),
+      )
+      return
+    }
+    const { prepended, following } = getListAdditions(pairs, after)
+    const byIndex = new Map(pairs.map(pair => [pair.from, pair] as const))
+    const entries = node.items.map(({ from, to }, index): EditableEntry => {
+      const pair = byIndex.get(index)
+      const target = pair?.to ?? null
+      return {
+        from,
+        to,
+        isKept: target !== null,
+        added: following.get(index) ?? [],
+        change: createChange(index, target, pair?.node),
+      }
+    })
+    writer.write(entries, prepended)
+  }
+
+  #columnOf(offset: number): number {
+    return offset - this.lines.lineStart(offset)
+  }
+}
+
+function hasAlias(node: TreeNode | null): boolean {
+  if (node === null || node.type === 'scalar') return false
+  if (node.type === 'alias') return true
+  const entries: readonly { readonly value: TreeNode | null }[] =
+    node.type === 'list' ? node.items : node.entries
+  return entries.some(({ value }) => hasAlias(value))
+}
+
+/** The sort is stable, so edits at the same offset keep their creation order. */
+function sortEdits(edits: TextEdit[]): readonly TextEdit[] {
+  return edits.sort((a, b) => a.from - b.from)
+}
+
+/** Trims the prefix and suffix that an edit shares with the text it replaces. */
+function trimEdit(text: string, { from, to, insert }: TextEdit): TextEdit {
+  const shorter = Math.min(to - from, insert.length)
+  let start = 0
+  while (start < shorter && text[from + start] === insert[start]) start++
+  let end = 0
+  while (end < shorter - start && text[to - 1 - end] === insert[insert.length - 1 - end]) end++
+  return { from: from + start, to: to - end, insert: insert.slice(start, insert.length - end) }
+}
+
+/** Merges adjacent edits so that their order is unambiguous. */
+function mergeAdjacent(edits: readonly TextEdit[]): readonly TextEdit[] {
+  const result: TextEdit[] = []
+  for (const edit of edits) {
+    const last = result.at(-1)
+    if (last === undefined || last.to !== edit.from) result.push(edit)
+    else result[result.length - 1] = { from: last.from, to: edit.to, insert: last.insert + edit.insert }
+  }
+  return result
+}

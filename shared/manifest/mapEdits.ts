@@ -1,0 +1,92 @@
+import { compare } from '#shared/diff/index.ts'
+import { type Fields, isMapping } from '#shared/kube/index.ts'
+import type { Addition } from './editTypes.ts'
+import type { MapEntry, MapNode, TreeNode } from './tree.ts'
+
+export interface FieldStates {
+  readonly isKept: (entry: MapEntry) => boolean
+  /** Whether the text already defines the field, directly or through a merge key. */
+  readonly isPresent: (name: string) => boolean
+}
+
+/**
+ * Determines which entries to keep. Merge keys are kept only if `after` has every merged field, either
+ * unchanged or overridable by a later entry. Otherwise their fields are inlined.
+ * @param anchored the values of anchors after the change
+ */
+export function getFieldStates(
+  node: MapNode,
+  after: Fields,
+  anchored: ReadonlyMap<TreeNode, unknown>,
+): FieldStates {
+  const ownEntries = new Map<string, MapEntry>()
+  for (const entry of node.entries)
+    if (!entry.isMerge && entry.name !== null) ownEntries.set(entry.name, entry)
+  const merged = mergedValues(node, anchored)
+  const lastMerge = node.entries.findLastIndex(entry => entry.isMerge)
+  const namesAfterMerge = new Set(node.entries.slice(lastMerge + 1).map(entry => entry.name))
+  const isInAfter = (name: string): boolean => Object.hasOwn(after, name) && after[name] !== undefined
+  const isMergeKept = [...merged].every(
+    ([name, value]) =>
+      isInAfter(name) && (!ownEntries.has(name) || namesAfterMerge.has(name) || isSame(value, after[name])),
+  )
+  return {
+    isKept: entry => {
+      if (entry.isMerge) return isMergeKept
+      return entry.name === null || (isInAfter(entry.name) && ownEntries.get(entry.name) === entry)
+    },
+    isPresent: name =>
+      ownEntries.has(name) || (isMergeKept && merged.has(name) && isSame(merged.get(name), after[name])),
+  }
+}
+
+function mergedValues(node: MapNode, anchored: ReadonlyMap<TreeNode, unknown>): ReadonlyMap<string, unknown> {
+  const values = new Map<string, unknown>()
+  for (const { isMerge, value } of node.entries) {
+    if (!isMerge) continue
+    const sources = value?.type === 'list' ? value.items.map(item => item.value).reverse() : [value]
+    for (const source of sources) {
+      const target = source?.type === 'alias' ? source.target : source
+      const fields = target === null ? null : anchored.get(target)
+      if (isMapping(fields)) for (const [name, field] of Object.entries(fields)) values.set(name, field)
+    }
+  }
+  return values
+}
+
+function isSame(a: unknown, b: unknown): boolean {
+  return compare(a, b).type === 'same'
+}
+
+export interface Additions<Key> {
+  /** Entries to insert before the first kept entry. */
+  readonly prepended: readonly Addition[]
+  readonly following: ReadonlyMap<Key, readonly Addition[]>
+}
+
+/** Positions each new field after its predecessor in `after`, or last if a merge key is kept. */
+export function getMapAdditions(
+  node: MapNode,
+  after: Fields,
+  { isKept, isPresent }: FieldStates,
+): Additions<MapEntry> {
+  const keptEntries = new Map(node.entries.filter(isKept).map(entry => [entry.name, entry]))
+  const end = node.entries.some(entry => entry.isMerge && isKept(entry))
+    ? node.entries.findLast(isKept)
+    : undefined
+  const prepended: Addition[] = []
+  const following = new Map<MapEntry, Addition[]>()
+  let last: MapEntry | undefined
+  for (const [name, value] of Object.entries(after)) {
+    if (value === undefined) continue
+    if (isPresent(name)) {
+      last = keptEntries.get(name) ?? last
+      continue
+    }
+    const predecessor = end ?? last
+    if (predecessor === undefined) prepended.push({ name, value })
+    else if (following.has(predecessor)) following.get(predecessor)?.push({ name, value })
+    else following.set(predecessor, [{ name, value }])
+  }
+  return { prepended, following }
+}

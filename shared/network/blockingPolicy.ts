@@ -1,0 +1,56 @@
+/** A network policy that definitely blocks a proxy from reaching a Service. */
+import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
+import { allowedPeers } from './checks.ts'
+import type { NetworkModel } from './model.ts'
+import type { Direction } from './policies.ts'
+import { formatPorts, portRange, toPorts } from './ports.ts'
+import { overlaps, unionAll } from './ranges.ts'
+import { explain, serviceTargets, type Target } from './reachability.ts'
+import type { NetworkRef } from './refs.ts'
+
+export interface BlockingPolicy {
+  readonly direction: Direction
+  /** The denying policy with the most rules, since a default-deny policy is rarely the culprit. */
+  readonly policy: NetworkRef
+  /** The Pods' ports, such as `TCP 8080`. */
+  readonly ports: string
+}
+
+/** Istio's ambient mode and Linkerd can deliver traffic to these ports instead of the application's. */
+const meshPorts = [15_008, 4143].map(port => portRange('TCP', port, port) ?? [])
+
+/**
+ * Null if any Pod of the Service may be reachable.
+ * @param port the number or name of a Service port
+ * @param proxies empty if they are unknown. The port must then be closed to every source.
+ */
+export function findBlockingPolicy(
+  model: NetworkModel,
+  service: KubeObject,
+  port: unknown,
+  proxies: readonly Target['peer'][],
+): BlockingPolicy | null {
+  const named = listAt(service, 'spec', 'ports').find(entry => at(entry, 'name') === port)
+  const number = at(named, 'port') ?? port ?? 0
+  const backends = serviceTargets(model, service, portRange('TCP', number, number) ?? [])
+  if (typeof backends === 'string' || model.policies.some(({ problems }) => problems.length > 0)) return null
+  const peers = proxies.length > 0 ? proxies : [{ ref: null, endpoints: model.external() }]
+  const sources = peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports: [] })))
+  for (const backend of backends) {
+    const policies = model.selecting('ingress', backend.endpoint)
+    const listed = policies.flatMap(({ rules }) => rules.ingress ?? []).flatMap(({ ports }) => ports)
+    const ports = unionAll([backend.ports, ...meshPorts.filter(([start = 0n]) => listed.includes(start))])
+    if (proxies.length === 0 && allowedPeers(policies, backend.endpoint, ports).length > 0) return null
+    if (explain(model, sources, [{ ...backend, ports }]).verdict !== 'denied') return null
+  }
+  const [[source], [target]] = [sources, backends]
+  if (source === undefined || target === undefined) return null
+  const { allowed, uncertain } = model.outcome('ingress', target.endpoint, source.endpoint)
+  const direction = overlaps(unionAll([allowed, uncertain]), target.ports) ? 'egress' : 'ingress'
+  const [subject, other] = direction === 'egress' ? [source, target] : [target, source]
+  const [policy] = model
+    .steps(direction, subject.endpoint, other.endpoint)
+    .flatMap(step => (step.action === 'deny' && overlaps(step.ports, target.ports) ? step.policies : []))
+    .sort((a, b) => (b.rules[direction]?.length ?? 0) - (a.rules[direction]?.length ?? 0))
+  return policy ? { direction, policy: policy.ref, ports: formatPorts(toPorts(target.ports)) } : null
+}
