@@ -9,7 +9,16 @@ const longestFiles = [
   ...['watch/watches', 'watch/webPage', 'server/consequences', 'engine.findings', 'object/objects', 'compat'],
   // These mostly wait, so they run beside the browser tests.
   ...live('diagnosis/diagnosis'),
-  ...live('life', 'faults', 'writing', 'podOutput', 'realistic', 'podTraffic', 'connect/connect', 'equal'),
+  ...live(
+    'connectionLifecycle',
+    'faults',
+    'writing',
+    'podOutput',
+    'realistic',
+    'podTraffic',
+    'connect/connect',
+    'listParity',
+  ),
   ...live(
     'applyInterop',
     'workloadPods',

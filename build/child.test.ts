@@ -15,8 +15,8 @@ function launch(script: string) {
   writeFileSync(inner, script)
   writeFileSync(
     outer,
-    `import { passSignalsOn, run } from ${JSON.stringify(pathToFileURL('build/child.mjs').href)}
-passSignalsOn()
+    `import { forwardSignals, run } from ${JSON.stringify(pathToFileURL('build/child.mjs').href)}
+forwardSignals()
 process.exit(await run(process.execPath, [${JSON.stringify(inner)}], { stdio: 'inherit' }))`,
   )
   const child = spawn(process.execPath, [outer], { stdio: ['ignore', 'pipe', 'inherit'] })

@@ -39,7 +39,7 @@ if (process.argv.includes('--validation')) {
   const seed = process.env.VALIDATION_SEED ?? String(Date.now() % 1_000_000_000)
   const result = await runPackage(
     'vitest',
-    ['run', '--project', 'live', 'live/validation', '-t', 'mistakes'],
+    ['run', '--project', 'live', 'live/validation', '-t', 'single-field mutations'],
     {
       env: {
         GATEHOUSE_SOAK: '1',

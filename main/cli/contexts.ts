@@ -1,3 +1,4 @@
+import { withReleasedKeys } from '#main/platform/diagnostics/releasedJson.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { alignColumns } from './columns.ts'
 import { startEngine } from './engine.ts'
@@ -13,7 +14,8 @@ export async function listContexts(options: ContextsOptions, version: string): P
   const engine = await startEngine({ version, kubeconfig: options.kubeconfig })
   const { contexts, files, missingCurrent } = engine.kubeconfig.list.get()
   const entries = contexts.filter(({ origin }) => origin !== 'sample')
-  if (options.output === 'json') console.log(JSON.stringify({ contexts: entries, files }, null, 2))
+  if (options.output === 'json')
+    console.log(JSON.stringify({ contexts: withReleasedKeys(entries), files }, null, 2))
   else if (entries.length > 0) {
     for (const line of alignColumns(header, entries.map(toRow))) console.log(line)
   }

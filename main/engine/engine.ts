@@ -155,18 +155,8 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   if (options.opensWindow && kubeconfig.list.get().contexts.length === 1) sample.preload()
   const signIns = new SignIns(options.usesTerminal)
   const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
-  const services = {
-    settings,
-    env,
-    folder,
-    kubeconfig,
-    diagnostics,
-    snapshots,
-    watches,
-    sample,
-    signIns,
-    opa,
-  }
+  const stores = { settings, kubeconfig, snapshots }
+  const services = { ...stores, env, folder, diagnostics, watches, sample, signIns, opa }
   const sources = createContextSources(services)
   const contexts = createContexts(sources)
   const traces = createTraces({ contexts, watches, clock, maskSecret, opa, ...snapshotChecks(snapshots) })
@@ -201,15 +191,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
         ...{ settingsFile, logFile, pastedFolder: join(folder, 'kubeconfigs') },
         ...writeServices.storage,
       }),
-      ...diagnostics.handlers({
-        info,
-        connectionStats: () =>
-          contexts.stats().map(stats => ({ ...stats, fallback: watches.fallbackOf(stats.context) })),
-        openWatches: () => watches.openCount,
-        settings: () => settings.value.get(),
-        contexts: () => getBundleContexts(kubeconfig, contexts),
-        files: () => kubeconfig.list.get().files,
-      }),
+      ...createDiagnosticsHandlers(services, contexts, info),
     },
     isForwarded: streams.isForwarded,
     wake: () => contexts.wake(),
@@ -226,6 +208,22 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       log.close()
     },
   }
+}
+
+function createDiagnosticsHandlers(
+  { diagnostics, watches, settings, kubeconfig }: Services,
+  contexts: Contexts,
+  info: AppInfo,
+): ReturnType<Diagnostics['handlers']> {
+  return diagnostics.handlers({
+    info,
+    connectionStats: () =>
+      contexts.stats().map(stats => ({ ...stats, fallback: watches.fallbackOf(stats.context) })),
+    openWatches: () => watches.openCount,
+    settings: () => settings.value.get(),
+    contexts: () => getBundleContexts(kubeconfig, contexts),
+    files: () => kubeconfig.list.get().files,
+  })
 }
 
 function resolveEnv({ env = process.env, shellEnv, kubeconfig }: EngineOptions): Services['env'] {

@@ -1,6 +1,6 @@
 /**
  * Serves a cluster with many changing Pods, for benchmarks and soak tests:
- * node main/snapshot/bench.ts --pods 10000 --churn 1000
+ * node test/bench/changingCluster.ts --pods 10000 --churn 1000
  * Prints the socket path as a line of JSON when ready. Exits on SIGTERM, SIGINT or end of stdin.
  */
 import { tmpdir } from 'node:os'

@@ -92,7 +92,7 @@ func faultProxy(ctx context.Context, args []string) error {
 	}
 	err = json.NewEncoder(os.Stdout).Encode(map[string]any{
 		"kubeconfig": filepath.Join(options.dir, "proxy.kubeconfig"), "server": server,
-		"control": "http://" + control.Addr().String(), "readyMillis": time.Since(start).Milliseconds()})
+		"control": "http://" + control.Addr().String(), "readyMs": time.Since(start).Milliseconds()})
 	if err != nil {
 		return err
 	}

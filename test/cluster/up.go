@@ -37,7 +37,7 @@ type readyLine struct {
 	AuditLog           string `json:"auditLog,omitempty"`
 	Log                string `json:"log"`
 	Version            string `json:"version"`
-	ReadyMs            int64  `json:"readyMillis"`
+	ReadyMs            int64  `json:"readyMs"`
 }
 
 type upOptions struct {

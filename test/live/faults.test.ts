@@ -211,7 +211,7 @@ describe('transient faults', () => {
   it('delayed response: shows as stale and recovers', async () => {
     await reconnectWithFaults({
       action: 'delay',
-      delayMillis: 2500,
+      delayMs: 2500,
       count: 1,
       match: { ...configMapRequests, watch: true },
     })

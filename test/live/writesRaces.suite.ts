@@ -103,7 +103,7 @@ it('applies even if the object changes more often than the request latency', asy
   const slowClient = await startWriteHarness(proxy.kubeconfig)
   await other.write(configMap('far', '  mine: "0"\n'))
   const plan = await slowClient.plan(configMap('far', '  mine: "1"\n'))
-  await proxy.addFault({ action: 'delay', delayMillis: 500, match: { method: 'PATCH' } })
+  await proxy.addFault({ action: 'delay', delayMs: 500, match: { method: 'PATCH' } })
   const concurrentWriter = startWriter('far')
   const run = await slowClient.waitForRun(await slowClient.send(plan)).finally(concurrentWriter.stop)
   await slowClient.stop()

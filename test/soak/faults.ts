@@ -46,7 +46,7 @@ function createFaults(random: () => number): readonly NamedFault[] {
     ['500 in the stream', proxyFault({ ...watches, action: 'error-event', status: 500 })],
     ['429', proxyFault({ count: 3, action: 'status', status: 429, retryAfterSeconds: 1 })],
     ['503', proxyFault({ count: 3, action: 'status', status: 503 })],
-    ['delayed responses', proxyFault({ count: 3, action: 'delay', delayMillis: 3000 })],
+    ['delayed responses', proxyFault({ count: 3, action: 'delay', delayMs: 3000 })],
   ]
 }
 

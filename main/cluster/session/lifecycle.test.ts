@@ -131,7 +131,7 @@ test('reports repeated server errors until they stop', async () => {
     json(response, 503, { kind: 'Status', message: 'etcd is away' })
   for (const requestPath of ['/api/v1/pods', '/api/v1/nodes'])
     await expectError(session.request(getRequest(requestPath)))
-  expect(session.state.get()).not.toHaveProperty('trouble')
+  expect(session.state.get()).not.toHaveProperty('degradation')
   await expectError(session.request(getRequest('/api/v1/pods')))
   expect(session.state.get()).toMatchObject({
     phase: 'ready',
@@ -149,7 +149,7 @@ test('does not report the server as degraded if only one API group fails', async
   for (let count = 0; count < 6; count++) {
     await expectError(session.request(getRequest('/apis/metrics.k8s.io/v1beta1/pods')))
   }
-  expect(session.state.get()).not.toHaveProperty('trouble')
+  expect(session.state.get()).not.toHaveProperty('degradation')
 })
 
 test('reconnects to an unresponsive server and ends requests on the old connections', async () => {

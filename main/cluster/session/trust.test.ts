@@ -42,13 +42,13 @@ async function serve(pair: PemPair): Promise<TestServer> {
 async function connectInSubprocess(server: TestServer, overrides: object, prelude = ''): Promise<unknown> {
   const module = (name: string): string => JSON.stringify(new URL(name, import.meta.url).href)
   const program = `
-    import { contextTo, openTo, stateWhen } from ${module('../../../test/support/session/open.ts')}
+    import { createTestContext, openTestSession, waitForState } from ${module('../../../test/support/session/open.ts')}
     import { createSettings } from ${module('../../platform/settings/store.ts')}
     import { systemClock } from ${module('../../../shared/async/index.ts')}
     ${prelude}
     const settings = createSettings(process.argv[1], { clock: systemClock })
-    const session = openTo(contextTo(process.argv[2], JSON.parse(process.argv[3])), { settings })
-    console.log(JSON.stringify(await stateWhen(session)))
+    const session = openTestSession(createTestContext(process.argv[2], JSON.parse(process.argv[3])), { settings })
+    console.log(JSON.stringify(await waitForState(session)))
     session.close()`
   const { stdout } = await promisify(execFile)(
     process.execPath,

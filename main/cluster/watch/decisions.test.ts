@@ -216,5 +216,5 @@ test('caps the backoff at 5 seconds for server errors', () => {
   expect(decide(manyFailures, 'watch', failed('serverFault', 503), 0).wait).toMatchObject({
     maxDelayMs: 5000,
   })
-  expect(decide(manyFailures, 'watch', failed('unreachable'), 0).wait).not.toHaveProperty('atMost')
+  expect(decide(manyFailures, 'watch', failed('unreachable'), 0).wait).not.toHaveProperty('maxDelayMs')
 })

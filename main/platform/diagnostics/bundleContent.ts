@@ -13,6 +13,7 @@ import type {
 import { Anonymizer } from './anonymizer.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
 import { redact, redactText } from './redact.ts'
+import { withReleasedKeys } from './releasedJson.ts'
 
 export interface BundleEntry {
   readonly name: string
@@ -49,6 +50,8 @@ export function bundleEntries(sources: BundleSources, hidesNames: boolean): read
   const json = (value: unknown): string =>
     `${JSON.stringify(anonymizer?.anonymizeJson(value) ?? value, null, 2)}\n`
   const { info } = sources
+  const timings = sources.timings.map(context => anonymizeTimings(context, anonymizer))
+  const contexts = withReleasedKeys(sources.contexts.map(contextSummary))
   const files: readonly BundleEntry[] = [
     {
       name: 'versions.json',
@@ -63,16 +66,18 @@ export function bundleEntries(sources: BundleSources, hidesNames: boolean): read
     {
       name: 'contexts.json',
       description: 'Contexts, connection states, API resource counts and kubeconfig paths',
-      text: json(
-        redact({ contexts: sources.contexts.map(contextSummary), files: sources.files.map(fileSummary) }),
-      ),
+      text: json(redact({ contexts, files: sources.files.map(fileSummary) })),
     },
     {
       name: 'timings.json',
       description: 'Recent requests: method, path, status and duration, without headers or bodies',
-      text: json(redact(sources.timings.map(timings => anonymizeTimings(timings, anonymizer)))),
+      text: json(redact(withReleasedKeys(timings))),
     },
-    { name: 'process.json', description: 'Memory usage and event loop delay', text: json(sources.process) },
+    {
+      name: 'process.json',
+      description: 'Memory usage and event loop delay',
+      text: json(withReleasedKeys(sources.process)),
+    },
     { name: 'log.jsonl', description: 'Recent log entries', text: readLog(info.logFile, anonymizer) },
   ]
   const all = [readme(files, hidesNames, info), ...files]

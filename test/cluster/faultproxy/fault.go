@@ -54,7 +54,7 @@ type Fault struct {
 	// Code is the HTTP status, or the code of an error event.
 	Code              int `json:"status,omitempty"`
 	RetryAfterSeconds int `json:"retryAfterSeconds,omitempty"`
-	DelayMs           int `json:"delayMillis,omitempty"`
+	DelayMs           int `json:"delayMs,omitempty"`
 	AfterEvents       int `json:"afterEvents,omitempty"`
 	// Count limits the number of affected requests. Zero means no limit.
 	Count int `json:"count,omitempty"`
@@ -80,7 +80,7 @@ func (f *Fault) prepare() error {
 	case f.Action == Status && (f.Code < 400 || f.Code > 599):
 		return fmt.Errorf("action status requires a status from 400 to 599, not %d", f.Code)
 	case f.Action == Delay && f.DelayMs <= 0:
-		return fmt.Errorf("action delay requires delayMillis")
+		return fmt.Errorf("action delay requires delayMs")
 	case f.Action == GoneEvent:
 		f.Code = http.StatusGone
 	case f.Action == ErrorEvent && f.Code == 0:

@@ -18,7 +18,7 @@ func TestPrepareRejectsInvalidFaults(t *testing.T) {
 		{Fault{Action: Status, Code: 503}, ""},
 		{Fault{Action: Status}, "from 400 to 599"},
 		{Fault{Action: Status, Code: 200}, "from 400 to 599"},
-		{Fault{Action: Delay}, "delayMillis"},
+		{Fault{Action: Delay}, "delayMs"},
 		{Fault{Action: Delay, DelayMs: 1}, ""},
 	} {
 		err := test.fault.prepare()

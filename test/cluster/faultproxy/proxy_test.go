@@ -248,7 +248,7 @@ func TestFaultsBeforeResponse(t *testing.T) {
 			}
 			f.command("DELETE", "/faults", "")
 		}
-		f.command("POST", "/faults", `{"action":"delay","delayMillis":100,"count":1}`)
+		f.command("POST", "/faults", `{"action":"delay","delayMs":100,"count":1}`)
 		start := time.Now()
 		resp, err := f.get("/api/v1/pods")
 		if err != nil {

@@ -94,7 +94,7 @@ export interface Cluster {
   readonly log: string
   /** The audit log, one JSON event a line, if asked for. */
   readonly auditLog: string | undefined
-  readonly readyMillis: number
+  readonly readyMs: number
   readonly webhook: Webhook
   userKubeconfig(user: ClusterUser): string
   /** The real kubectl. A failure is a result, not an exception. */
@@ -133,7 +133,7 @@ interface ReadyLine {
   readonly auditLog?: string
   readonly log: string
   readonly version: string
-  readonly readyMillis: number
+  readonly readyMs: number
 }
 
 /**
@@ -168,7 +168,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     version: ready.version,
     log: ready.log,
     auditLog: ready.auditLog,
-    readyMillis: ready.readyMillis,
+    readyMs: ready.readyMs,
     webhook: connectWebhook({
       url: ready.webhookURL,
       caPem,

@@ -10,7 +10,7 @@ export interface OldServer {
   /** Of a user with all rights. */
   readonly kubeconfig: string
   readonly version: string
-  readonly readyMillis: number
+  readonly readyMs: number
   /** kubectl of the newer version. A failure is a result, not an exception. */
   kubectl(args: readonly string[], input?: string): Promise<CommandResult>
   stop(): Promise<void>
@@ -21,12 +21,12 @@ export async function startOldServer(): Promise<OldServer> {
   const [binary, newer] = [await ensureOldBinary(), await ensureBinary()]
   const dir = await mkdtemp(join(tmpdir(), 'gatehouse-old-'))
   const service = await startService(binary, [dir])
-  const { server, token, caFile, version, readyMillis } = service.ready as {
+  const { server, token, caFile, version, readyMs } = service.ready as {
     readonly server: string
     readonly token: string
     readonly caFile: string
     readonly version: string
-    readonly readyMillis: number
+    readonly readyMs: number
   }
   const kubeconfig = join(dir, 'admin.kubeconfig')
   await writeFile(
@@ -44,7 +44,7 @@ export async function startOldServer(): Promise<OldServer> {
     dir,
     kubeconfig,
     version,
-    readyMillis,
+    readyMs,
     kubectl: (args, input) =>
       runCommand(newer, ['kubectl', '--kubeconfig', kubeconfig, ...args], {
         env: { HOME: dir },

@@ -28,7 +28,7 @@ interface FaultCommon {
 export type Fault = FaultCommon &
   (
     | { readonly action: 'cut' | 'reset' | 'stall' | 'gone-event' | 'truncate' | 'malformed' }
-    | { readonly action: 'delay'; readonly delayMillis: number }
+    | { readonly action: 'delay'; readonly delayMs: number }
     | { readonly action: 'status'; readonly status: number; readonly retryAfterSeconds?: number }
     | { readonly action: 'error-event'; readonly status: number }
   )

@@ -32,7 +32,7 @@ export interface WebhookAnswer {
   readonly patchRaw?: string
   readonly warnings?: readonly string[]
   readonly auditAnnotations?: Readonly<Record<string, string>>
-  readonly delayMillis?: number
+  readonly delayMs?: number
   /** Answers with this code and `body`, and with no AdmissionReview. */
   readonly httpStatus?: number
   readonly body?: string

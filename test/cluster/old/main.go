@@ -37,7 +37,7 @@ type readyLine struct {
 	Token   string `json:"token"`
 	CAFile  string `json:"caFile"`
 	Version string `json:"version"`
-	ReadyMs int64  `json:"readyMillis"`
+	ReadyMs int64  `json:"readyMs"`
 }
 
 func main() {

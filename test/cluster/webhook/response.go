@@ -19,7 +19,7 @@ type Response struct {
 	PatchRaw         string            `json:"patchRaw,omitempty"` // sent as the patch, even if invalid
 	Warnings         []string          `json:"warnings,omitempty"`
 	AuditAnnotations map[string]string `json:"auditAnnotations,omitempty"`
-	DelayMs          int               `json:"delayMillis,omitempty"`
+	DelayMs          int               `json:"delayMs,omitempty"`
 	// HTTPStatus, if set, is sent with Body instead of an AdmissionReview.
 	HTTPStatus int    `json:"httpStatus,omitempty"`
 	Body       string `json:"body,omitempty"`

@@ -117,7 +117,7 @@ test('one who may read nothing of admission is told that nothing is known, not t
 
 test('job 12: shows whether a webhook works, and how slow it is', async ({ page, open }) => {
   const { caBundle } = await cluster.webhook.serviceFor('default', 'hook', '/')
-  await cluster.webhook.answer('/slow', { allowed: true, delayMillis: 1100 })
+  await cluster.webhook.answer('/slow', { allowed: true, delayMs: 1100 })
   const manifest = readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8')
     .replace('namespace: hooks', 'namespace: default, path: /slow')
     .replace('sideEffects:', 'timeoutSeconds: 4\n    sideEffects:')

@@ -9,8 +9,8 @@ export interface TarError {
  * GNU: `tar: ./a: Cannot open: Permission denied`
  */
 const patterns = [
-  /^tar: (?:can't|cannot|couldn't) \w+ '?(?<path>.+?)'?: (?<why>[^:]+)$/,
-  /^(?:tar: )?(?<path>.+?): (?<why>.+)$/,
+  /^tar: (?:can't|cannot|couldn't) \w+ '?(?<path>.+?)'?: (?<reason>[^:]+)$/,
+  /^(?:tar: )?(?<path>.+?): (?<reason>.+)$/,
 ]
 /** Messages that are not about a specific entry. */
 const noise = /Removing leading|Exiting with failure status|error exit delayed|Error is not recoverable/
@@ -21,7 +21,7 @@ export function parseTarErrors(text: string): readonly TarError[] {
     .split('\n')
     .filter(line => line.trim() !== '' && !noise.test(line))
     .map(line => {
-      const { path = '', why: reason = line } =
+      const { path = '', reason = line } =
         patterns.map(pattern => pattern.exec(line)?.groups).find(Boolean) ?? {}
       return { path: path === 'tar' ? '' : path, reason: toSentence(reason) }
     })

@@ -110,12 +110,12 @@ function findCause(
   )
   const names = [...new Set(mutations.flatMap(({ changedBy }) => changedBy ?? []))]
   const isChangedByUser = requested !== undefined && !isSame(requested, getBeforeAndAfter(change)[0])
-  const describe = (actor: string): string => (isChangedByUser ? `you, then ${actor}` : actor)
-  if (names.length > 0) return { by: 'admission', text: describe(names.join(', then ')) }
+  const attribute = (actor: string): string => (isChangedByUser ? `you, then ${actor}` : actor)
+  if (names.length > 0) return { by: 'admission', text: attribute(names.join(', then ')) }
   // An atomic value can include server defaults and still be the user's change.
   if (change.kind === 'removed' ? requested === undefined : isContained(change.after, requested))
     return userCause
-  if (requested !== undefined) return { by: 'unknown', text: describe('API server') }
+  if (requested !== undefined) return { by: 'unknown', text: attribute('API server') }
   const others = owners(change.path).filter(owner => owner !== manager)
   if (others.length > 0) return { by: 'other', text: [...new Set(others)].join(', ') }
   if (change.path[0] === 'status') return { by: 'defaulting', text: 'set by API server' }

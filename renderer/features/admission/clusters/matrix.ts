@@ -290,7 +290,7 @@ function formatVersion(apiVersion: string): string {
 
 /** Serializes a value so that defaulted and explicit settings compare as equal. */
 function serialize(value: unknown): string {
-  return JSON.stringify(value, (key, inner: unknown) => (key === 'given' ? undefined : inner)) ?? ''
+  return JSON.stringify(value, (key, inner: unknown) => (key === 'isExplicit' ? undefined : inner)) ?? ''
 }
 
 function findDifferences(current: Fingerprint, baseline: Fingerprint): readonly string[] {

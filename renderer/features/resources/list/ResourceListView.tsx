@@ -73,21 +73,15 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
     [context, resource, query],
   )
   const plural = kind === null ? resource.resource : pluralOf(kind)
-  const usage = useListUsage(
-    params.sources.map(source => source.context),
-    resource,
-    query.namespaces,
-  )
+  const contexts = params.sources.map(source => source.context)
+  const usage = useListUsage(contexts, resource, query.namespaces)
   usePublishListStats(context, resource, snapshot)
   const refOf = (row: Row) => objectRefOf(row, servedResource(snapshot.sources, row.context, resource))
   const open = (row: Row, tab?: string) => navigate(addressOf.object(row.context, refOf(row), tab))
-  const targetRows = useTargetRows(focus.selected, focus.row, snapshot)
-  const yaml = useYamlCopy(refOf)
-  const operations = getListOperations(
-    { context, kind, query, snapshot, targetRows, refOf },
-    focus.selected.size,
-  )
   const { row: active, selected } = focus
+  const targetRows = useTargetRows(selected, active, snapshot)
+  const yaml = useYamlCopy(refOf)
+  const operations = getListOperations({ context, kind, query, snapshot, targetRows, refOf }, selected.size)
   const inspectedRow = useSettledRow(active)
   useListActions({ params, snapshot, targetRows, selected, active, yaml, open, refOf, operations })
   // Use the table's current selection, because React state may lag behind it.
@@ -100,37 +94,20 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
       snapshot.columns,
     )
   const onKey = createRowKeyHandler({ getOperations, open, refOf }, toggleInspector)
-  const sharedProps = {
-    table,
-    plural,
-    query,
-    params,
-    onChange,
-    contextDisplay,
-    columns,
-    context,
-    resource,
-    usage,
-  }
+  const list = { table, plural, query, params, onChange, contextDisplay, columns, context, resource, usage }
   const isMerged = query.merged.length > 0
   return (
     <div className={styles.view}>
       <ListToolbar
-        {...sharedProps}
+        {...list}
         {...{ kind, snapshot, targetRows, yaml, operations, refOf }}
-        selected={focus.selected}
+        selected={selected}
         contextName={contextDisplay.nameOf}
         hasInspector={hasInspector}
         onToggleInspector={toggleInspector}
       />
       <ClockSkewNotice context={context} />
-      {isMerged && (
-        <SourceStrip
-          {...sharedProps}
-          snapshot={snapshot}
-          contexts={params.sources.map(source => source.context)}
-        />
-      )}
+      {isMerged && <SourceStrip {...list} snapshot={snapshot} contexts={contexts} />}
       {menu !== null && (
         <RowMenu
           {...menu}
@@ -145,7 +122,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
         initialPercent={26}
         first={
           <ListRows
-            {...sharedProps}
+            {...list}
             kind={kind}
             onOpen={open}
             onCursorChange={setFocus}

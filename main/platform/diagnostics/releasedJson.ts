@@ -1,0 +1,24 @@
+import { isMapping } from '#shared/kube/index.ts'
+
+const releasedKeys: ReadonlyMap<string, string> = new Map([
+  ['color', 'colour'],
+  ['consentPrompt', 'consentQuestion'],
+  ['degradation', 'trouble'],
+  ['headersMs', 'headMillis'],
+  ['isReadOnly', 'isProtected'],
+  ['loopDelayMax', 'loopDelayMaximum'],
+  ['medianMs', 'medianMillis'],
+  ['mergeNotes', 'borrowed'],
+  ['requestsInFlight', 'requestsUnderWay'],
+  ['snapshotError', 'damage'],
+  ['totalMs', 'totalMillis'],
+])
+
+/** Renames fields to the spelling that `gatehouse contexts -o json` and support bundles were released with. */
+export function withReleasedKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withReleasedKeys)
+  if (!isMapping(value)) return value
+  return Object.fromEntries(
+    Object.entries(value).map(([key, field]) => [releasedKeys.get(key) ?? key, withReleasedKeys(field)]),
+  )
+}
