@@ -1,12 +1,12 @@
 import { quoteGo } from '#shared/text/index.ts'
 
-/** An IP address: 4 or 16 bytes, and a zone for those of IPv6 that name one. */
+/** An IP address of 4 or 16 bytes, with an optional IPv6 zone. */
 export interface Address {
   readonly bytes: readonly number[]
   readonly zone: string
 }
 
-/** @returns why the text is no address, in the words of Go’s `net/netip`, where it is none */
+/** Returns the error message of Go's `net/netip` if the text is invalid. */
 export function parseAddress(text: string): Address | string {
   const mark = /[.:%]/.exec(text)?.[0]
   if (mark === undefined) return fault(text, 'unable to parse IP')
@@ -22,7 +22,7 @@ function fault(text: string, message: string, at = ''): string {
   return `ParseAddr(${quoteGo(text)}): ${message}${at === '' ? '' : ` (at ${quoteGo(at)})`}`
 }
 
-/** Four numbers; `whole` is the text that faults name. */
+/** @param input The full address, used in error messages. */
 function parseFour(part: string, whole: string): readonly number[] | string {
   const fields: number[] = []
   let digits = ''
@@ -49,7 +49,7 @@ function parseSix(text: string): Address | string {
   if (percent >= 0 && zone === '') return fault(text, 'zone must be a non-empty string')
   let rest = percent < 0 ? text : text.slice(0, percent)
   const bytes: number[] = []
-  /** Where `::` stood; -1 as long as there was none. */
+  /** The byte position of `::`, or -1. */
   let gap = -1
   if (rest.startsWith('::')) {
     gap = 0
@@ -79,7 +79,7 @@ interface Group {
   readonly opensGap: boolean
 }
 
-/** One group of up to four digits and the colon behind it, or the four numbers at the end. */
+/** Reads one hex group and its trailing colon, or an embedded IPv4 address. */
 function readGroup(text: string, rest: string, position: number, gap: number): Group | string {
   const digits = /^[0-9a-fA-F]*/.exec(rest)?.[0] ?? ''
   if (digits.length > 4) return fault(text, 'each group must have 4 or less digits', rest)
@@ -126,14 +126,14 @@ function longestZeros(groups: readonly number[]): { readonly start: number; read
   return best
 }
 
-/** Whether it is an address of IPv4 written as one of IPv6. */
+/** Whether the address is an IPv4-mapped IPv6 address. */
 export const isFourInSix = ({ bytes }: Address): boolean =>
   bytes.length === 16 &&
   bytes.slice(0, 10).every(byte => byte === 0) &&
   bytes[10] === 255 &&
   bytes[11] === 255
 
-/** The first bits of an address, the rest zero. */
+/** Keeps the first `bits` bits and zeroes the rest. */
 export function maskAddress({ bytes }: Address, bits: number): Address {
   const masked = bytes.map((byte, index) => {
     const kept = Math.min(8, Math.max(0, bits - 8 * index))
@@ -152,7 +152,7 @@ export interface Network {
   readonly bits: number
 }
 
-/** @returns why the text is no network, where it is none */
+/** Returns an error message if the text is not a valid CIDR. */
 export function parseNetwork(text: string): Network | string {
   const wrong = (message: string): string => `netip.ParsePrefix(${quoteGo(text)}): ${message}`
   const slash = text.lastIndexOf('/')
@@ -161,7 +161,7 @@ export function parseNetwork(text: string): Network | string {
   if (typeof address === 'string') return wrong(address)
   if (address.zone !== '') return wrong('IPv6 zones cannot be present in a prefix')
   const written = text.slice(slash + 1)
-  // A number of one digit may have no sign either, as there is no room for it.
+  // Signs and leading zeros are not allowed.
   if (!/^(?:[0-9]|[1-9][0-9]{0,17})$/.test(written)) return wrong(`bad bits after slash: ${quoteGo(written)}`)
   const bits = Number(written)
   return bits > address.bytes.length * 8 ? wrong('prefix length out of range') : { address, bits }

@@ -8,15 +8,15 @@ export interface Amount {
   /** The value is `unscaled` × 10^`exponent`. */
   readonly unscaled: bigint
   readonly exponent: number
-  /** False for one the server keeps in 64 bits: such a one alone may be an integer. */
+  /** True if Go uses arbitrary precision for the value. Such a value never converts to an integer. */
   readonly isBig: boolean
   readonly format: QuantityFormat
-  /** As it was written, where that is how it is printed too. */
+  /** The original text, if it is already canonical. */
   readonly text?: string
 }
 
 const pattern = '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'
-/** What the server’s parser takes, which is a little more than the pattern it names. */
+/** Go's parser accepts slightly more than the pattern in its error message. */
 const written = /^([+-]?)(0*)([0-9]*)(?:\.([0-9]*))?([eEinumkKMGTP]*[-+]?[0-9]*)$/
 
 const decimalSuffixes: ReadonlyMap<string, number> = new Map([
@@ -42,7 +42,7 @@ const binarySuffixes: ReadonlyMap<string, number> = new Map([
 
 interface Suffix {
   readonly format: QuantityFormat
-  /** Of ten, or of two for the binary form. */
+  /** A power of ten, or of two for `binarySI`. */
   readonly power: number
 }
 
@@ -59,7 +59,7 @@ function readSuffix(suffix: string): Suffix | null {
 
 const isInt64 = (value: bigint): boolean => BigInt.asIntN(64, value) === value
 const mostInt64 = 2n ** 63n - 1n
-/** The server rounds what is too long for 64 bits up to nanos. */
+/** Arbitrary-precision values are rounded up to nano units. */
 const nano = -9
 
 export function parseAmount(text: string): Amount | string {
@@ -76,7 +76,7 @@ export function parseAmount(text: string): Amount | string {
   )
 }
 
-/** An amount that surely fits 64 bits; null for one that may not. */
+/** The int64 fast path. Returns null if the value might not fit. */
 function shortAmount(
   text: string,
   whole: string,
@@ -130,10 +130,10 @@ interface Scaled {
   readonly exponent: number
 }
 
-/** Powers of ten above which nothing is written out: what has so many digits is no quantity of anything. */
+/** Limits digit expansion, so that extreme exponents do not exhaust memory. */
 const mostDigits = 5000
 
-/** The same number with another exponent; digits that fall away make it greater by one. */
+/** Rescales to another exponent, rounding away from zero. */
 function roundUp({ unscaled, exponent }: Scaled, to: number): Scaled {
   if (exponent >= to)
     return exponent - to > mostDigits
@@ -146,14 +146,14 @@ function roundUp({ unscaled, exponent }: Scaled, to: number): Scaled {
   return { unscaled: unscaled / divisor + step, exponent: to }
 }
 
-/** The amount without digits below a power of ten; what falls away makes it greater by one. */
+/** Rounds away from zero to a multiple of 10^`to`. */
 export function roundedUp({ unscaled, exponent, isBig, format }: Amount, to: number): Amount {
   return { ...roundUp({ unscaled, exponent }, to), isBig, format }
 }
 
 const signOf = (value: bigint): number => (value > 0n ? 1 : value < 0n ? -1 : 0)
 
-/** Places before the point; how great a number that is not zero is, roughly. */
+/** The number of digits before the decimal point, for a nonzero value. */
 function magnitude({ unscaled, exponent }: Scaled): number {
   return (unscaled < 0n ? -unscaled : unscaled).toString().length + exponent
 }
@@ -168,7 +168,7 @@ export function compareScaled(one: Scaled, other: Scaled): number {
   return signOf(written(one) - written(other))
 }
 
-/** The value as a 64-bit integer; null for one that is none, and for all that took the long way. */
+/** Returns null for fractional, out-of-range and arbitrary-precision values. */
 export function asInt64({ unscaled, exponent, isBig }: Amount): bigint | null {
   if (isBig || exponent < 0) return null
   if (unscaled === 0n) return 0n
@@ -183,7 +183,7 @@ export function asFloat({ unscaled, exponent }: Amount): number {
   return base * (exponent < -323 ? 0 : exponent > 308 ? Number.POSITIVE_INFINITY : Number(`1e${exponent}`))
 }
 
-/** `one + other`; the sum has the format of `one` unless that is zero. */
+/** The sum has the format of `a`, unless `a` is zero. */
 export function addAmounts(one: Amount, other: Amount): Amount | string {
   const format = one.unscaled === 0n ? other.format : one.format
   if (!one.isBig && !other.isBig) {
@@ -196,7 +196,7 @@ export function addAmounts(one: Amount, other: Amount): Amount | string {
   return { unscaled, exponent: lowest, isBig: true, format }
 }
 
-/** A sum in 64 bits; null for one that does not fit. */
+/** Returns null on overflow. */
 function addShort(one: Scaled, other: Scaled): Scaled | null {
   if (other.unscaled === 0n) return { unscaled: one.unscaled, exponent: one.exponent }
   if (one.unscaled === 0n) return { unscaled: other.unscaled, exponent: other.exponent }
@@ -221,7 +221,7 @@ export const integerAmount = (value: bigint): Amount => ({
   format: 'decimalExponent',
 })
 
-/** The canonical form: no fraction, the greatest suffix that needs none. */
+/** Formats in canonical form, with the largest suffix that needs no fraction. */
 export function printAmount(amount: Amount): string {
   if (amount.text !== undefined) return amount.text
   if (amount.unscaled === 0n) return '0'
@@ -240,7 +240,7 @@ function printDecimal(amount: Amount): string {
   return `${number}${suffix}`
 }
 
-/** Null for a number that is small or no integer: such a one is printed in decimals. */
+/** Returns null for fractions and values below 1024, which are printed in decimal. */
 function printBinary(amount: Amount): string | null {
   const limit = { unscaled: 1024n, exponent: 0 }
   const isSmall =

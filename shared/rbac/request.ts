@@ -1,4 +1,4 @@
-/** Who asks. */
+/** The user that an authorization check is about. */
 export interface Subject {
   readonly username: string
   readonly uid?: string
@@ -6,7 +6,6 @@ export interface Subject {
   readonly extra?: ReadonlyMap<string, readonly string[]>
 }
 
-/** What an expression wants to know of the authorizer. */
 export type AuthorizationQuestion =
   | { readonly kind: 'path'; readonly subject: Subject; readonly verb: string; readonly path: string }
   | {
@@ -16,14 +15,14 @@ export type AuthorizationQuestion =
       readonly resource: ResourceAttributes
     }
 
-/** The version is always `*`. Empty texts stand for what was not said; an empty namespace is the cluster. */
+/** The version is always `*`. Unset fields are empty, and an empty namespace is cluster-wide. */
 export interface ResourceAttributes {
   readonly group: string
   readonly resource: string
   readonly subresource: string
   readonly namespace: string
   readonly name: string
-  /** As written; one that does not parse restricts nothing. */
+  /** The raw selector. One that fails to parse is ignored. */
   readonly fieldSelector: string
   readonly labelSelector: string
 }
@@ -31,9 +30,9 @@ export interface ResourceAttributes {
 export interface AuthorizationAnswer {
   readonly decision: 'allow' | 'deny' | 'noOpinion'
   readonly reason: string
-  /** Why the authorizer failed, where it did. */
+  /** Set if the authorizer failed. */
   readonly error?: string
 }
 
-/** Answers a question at once; undefined where the answer is not known yet. */
+/** Synchronous. Returns undefined if the decision is not available yet. */
 export type AuthorizationLookup = (question: AuthorizationQuestion) => AuthorizationAnswer | undefined

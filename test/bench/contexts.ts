@@ -10,8 +10,8 @@ const runs = 5
 const perFile = 25
 
 /**
- * Contexts of many files, listed through the protocol. Every context leads to a listener that
- * counts connections, and signs in by a plugin that leaves a mark when it runs: none may.
+ * Measures listing contexts from many kubeconfigs, and checks that doing so opens no connections and runs no
+ * exec plugins.
  */
 export function benchContexts(): Promise<void> {
   return withFolder(folder => listContexts(folder))
@@ -55,7 +55,7 @@ async function listContexts(folder: Folder): Promise<void> {
     reportSpread(`contexts.${files * perFile}.start-to-listed`, started)
     medians.push(percentile(started, 0.5))
   }
-  // The files are read while the engine starts: what 450 contexts more cost there counts.
+  // Kubeconfigs are read during startup, so report the added startup cost of 450 contexts.
   report('contexts.500.reading', Math.max(0, (medians[1] ?? 0) - (medians[0] ?? 0)), 'ms', '200')
   report('contexts.unopened.connections', connections, 'connections', '0')
   const marks = await readFile(mark, 'utf8').catch(() => '')

@@ -43,7 +43,7 @@ export async function costOfCommand(args: readonly string[], home: string): Prom
   }
 }
 
-/** For a running process, since its start. */
+/** Returns a running process's cumulative cost. */
 export function costSoFar(pid: number, output: string): Cost {
   return {
     cpuSeconds: cpuSecondsOf(readProc(`${pid}/stat`)),

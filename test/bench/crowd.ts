@@ -1,7 +1,7 @@
 /**
- * The in-memory server with many pods, in a process of its own and on a TCP port of loopback, so
- * that a kubeconfig can name it. (The server itself listens on a socket only; its pods are made
- * up, so a port gives nothing away here.) Prints one line of JSON; ends with its standard input.
+ * Runs the in-memory API server in its own process and exposes its socket on a loopback port, so a kubeconfig
+ * can point to it. This is safe because all data is synthetic. Prints the URL as one JSON line and exits when
+ * stdin closes.
  */
 import { readFileSync } from 'node:fs'
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http'
@@ -20,16 +20,16 @@ const { values } = parseArgs({
   options: {
     pods: { type: 'string', default: '1000' },
     churn: { type: 'string', default: '0' },
-    /** Objects below one Deployment, besides the pods. */
+    /** The number of additional objects owned by one Deployment. */
     owned: { type: 'string', default: '0' },
-    /** Objects of many applications in one namespace. */
+    /** The number of application objects to create in one namespace. */
     applications: { type: 'string', default: '0' },
     admission: { type: 'string', default: '0' },
-    /** With 1 the pods have figures of use, as of a metrics server. */
+    /** Set to 1 to serve pod metrics. */
     metrics: { type: 'string', default: '0' },
-    /** Kinds served besides those that there always are. */
+    /** The number of extra kinds in discovery. */
     kinds: { type: 'string', default: '0' },
-    /** A file with an object to serve as a CustomResourceDefinition. */
+    /** The path of a CRD manifest to serve. */
     definition: { type: 'string', default: '' },
   },
 })
@@ -61,7 +61,7 @@ front.listen(0, '127.0.0.1', () => {
   console.log(JSON.stringify({ server: `http://127.0.0.1:${address.port}` }))
 })
 
-// A line is the phase that one of the pods below the Deployment is in from now on.
+// Each stdin line sets the phase of `ownedPodRef`.
 createInterface({ input: process.stdin }).on('line', phase => {
   const pod = stored?.get(podBelow.resource, podBelow.namespace, podBelow.name)
   if (pod) stored?.put(podBelow.resource, { ...pod, status: { phase } })
@@ -80,7 +80,7 @@ function forwarder(): Server {
       [server, client],
     ] as const) {
       sockets.add(from)
-      // Either side may vanish with the process behind it.
+      // The process on either side can exit at any time.
       from.on('error', () => to.destroy())
       from.on('close', () => sockets.delete(from))
       from.pipe(to)
@@ -89,7 +89,7 @@ function forwarder(): Server {
   })
 }
 
-/** The same server, whose discovery names further kinds. */
+/** Proxies the server, adding extra kinds to discovery. */
 function withKinds(): Server {
   const server = createServer((asked, answer) => passOn(asked, answer))
   server.on('connection', socket => {

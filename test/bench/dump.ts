@@ -13,7 +13,7 @@ const pods = 50_000
 const megabyte = 1024 * 1024
 const patience = 180_000
 
-/** A dump of 50,000 pods as `kubectl get pods -A -o json` prints it: read, listed, and given up half-way. */
+/** Measures loading, listing and canceling a 50,000-pod `kubectl get pods -A -o json` snapshot. */
 export function benchDump(): Promise<void> {
   return withFolder(async folder => {
     const file = join(folder.path, 'pods.json')
@@ -64,13 +64,13 @@ async function listPods(client: Client, context: string): Promise<void> {
   view.close()
 }
 
-/** What the process had resident at its peak. */
+/** Returns the process's peak resident memory. */
 async function peakBytes(pid: number): Promise<number> {
   const status = await readFile(`/proc/${pid}/status`, 'utf8')
   return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1] ?? Number.NaN) * 1024
 }
 
-/** Piece by piece, as no string holds all of it. */
+/** Streams the output, which is too large for one string. */
 async function writePods(file: string): Promise<void> {
   const store = createLargeStore(pods, Date.now(), 10)
   const stream = createWriteStream(file)

@@ -9,7 +9,7 @@ import { reportSpread } from './figures.ts'
 const runs = 5
 const definition = 'o/apiextensions.k8s.io/v1/customresourcedefinitions/_/applicationsets.argoproj.io/summary'
 
-/** A definition of 1.4 MB on a real server, in a browser: opened for editing, typed in, compared, asked about. */
+/** Measures opening, typing in, diffing and dry-running a 1.4 MB CRD against a real API server. */
 export async function benchEdit(): Promise<void> {
   const file = largeDefinition()
   if (!existsSync(file)) {
@@ -64,7 +64,7 @@ export async function benchEdit(): Promise<void> {
   }
 }
 
-/** Milliseconds from each key to the frame that shows what it does. */
+/** Returns the key-to-paint latency of each editing step, in milliseconds. */
 async function edited(page: Page) {
   const view = page.locator('[data-view-active]')
   await view.getByRole('button', { name: /^Edit/ }).waitFor()

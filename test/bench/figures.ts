@@ -1,4 +1,4 @@
-/** One measured figure. `must` is the bound it is held against on a quiet machine; empty: none. */
+/** A benchmark result. `must` is its limit on an idle machine, or `report` for no limit. */
 export interface Figure {
   readonly id: string
   readonly value: number
@@ -8,7 +8,7 @@ export interface Figure {
 
 const figures: Figure[] = []
 
-/** Prints a figure as a line of its own and keeps it for the JSON report. */
+/** Prints a result and records it for the JSON report. */
 export function report(id: string, value: number, unit: string, must = 'report'): void {
   const rounded = Number(value.toPrecision(4))
   figures.push({ id, value: rounded, unit, must })
@@ -27,7 +27,7 @@ export function reportMedians(): void {
   }
 }
 
-/** The given share of the values lies at or below the answer. */
+/** Returns the nearest-rank percentile. `fraction` ranges from 0 to 1. */
 export function percentile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b)
   return sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(share * sorted.length) - 1))] ?? Number.NaN

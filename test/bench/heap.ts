@@ -5,11 +5,11 @@ import { type Folder, startCrowd, startMeasured, withFolder } from './product.ts
 
 const pods = 2000
 const changesPerSecond = 1000
-/** Seconds; GATEHOUSE_BENCH_HEAP names another time, and the soak runs for an hour. */
+/** The soak run sets GATEHOUSE_BENCH_HEAP to one hour. */
 const seconds = Number(process.env.GATEHOUSE_BENCH_HEAP ?? 120)
 const every = 5
 
-/** What lives in main and in the page, after collections, while a list changes a thousand times a second. */
+/** Tracks the live heap of main and the renderer while a list gets 1,000 changes per second. */
 export function benchHeap(): Promise<void> {
   return withFolder(folder => measure(folder))
 }
@@ -30,7 +30,7 @@ async function measure(folder: Folder): Promise<void> {
       shown.push({ at: Date.now(), bytes: await pageHeap(page) })
       await pause(every * 1000)
     }
-    // A slope over minutes says less than one over an hour: the bound on it is the soak’s.
+    // The slope is noisy over a few minutes, so only the soak run enforces a limit on it.
     report('heap.slope.main', computeSlope(main), 'MiB/hour')
     report('heap.slope.page', computeSlope(shown), 'MiB/hour')
     report('heap.main.growth', growthOf(main), 'MiB', '4')
@@ -42,7 +42,7 @@ async function measure(folder: Folder): Promise<void> {
   }
 }
 
-/** From the first quarter to the last, each by its least. */
+/** Compares the minimum of the last quarter of samples with that of the second, in MiB. */
 function growthOf(samples: readonly { readonly bytes: number }[]): number {
   const quarter = Math.max(1, Math.floor(samples.length / 4))
   const least = (some: typeof samples) => Math.min(...some.map(({ bytes }) => bytes))

@@ -15,7 +15,7 @@ const kinds = [
 const settled = 5000
 const watched = 15_000
 
-/** Contexts that are open with five lists each, in which nothing happens. */
+/** Measures idle CPU and memory with five open lists per context. */
 export async function benchIdle(): Promise<void> {
   for (const contexts of [5, 20]) await measure(contexts)
 }

@@ -16,13 +16,10 @@ import { type MeasuredApp, startMeasured } from './product.ts'
 const rate = 50_000
 const seconds = 20
 const megabyte = 2 ** 20
-/** As many lines as a session holds. */
+/** A log session's buffer size. */
 const held = 500_000
 
-/**
- * A container that writes 50,000 lines a second while somebody scrolls; then filters over half a million
- * lines.
- */
+/** Measures scrolling a log that grows by 50,000 lines per second, then filtering 500,000 lines. */
 export async function benchLogs(): Promise<void> {
   const cluster = await startCluster()
   try {
@@ -98,7 +95,7 @@ async function measureFilters(app: MeasuredApp, { stream }: LogSubscription): Pr
     await app.watchLoop()
     const began = performance.now()
     stream.update({ view: tailView(100, filter) })
-    // None of them lets a hundred lines through, so that a frame of before is known.
+    // Every filter matches fewer than 100 lines, which distinguishes its frame from the previous one.
     await stream.until(({ entries, pending }) => entries.length < 100 && pending === undefined, 120_000)
     report(`logs.filter.${name}`, (performance.now() - began) * (held / lines), 'ms for 500,000 lines')
     report(`logs.filter.${name}.longest`, (await app.loop()).longestTask, 'ms', '20')

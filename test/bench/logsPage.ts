@@ -7,15 +7,10 @@ import { startMeasured } from './product.ts'
 
 const rate = 50_000
 const seconds = 40
-/** While keys are pressed. */
 const pressed = 15
-/** Between two key presses, in milliseconds. */
 const keyEvery = 100
 
-/**
- * Keys pressed in the logs of a container that writes 50,000 lines a second: some while its end is
- * followed, some in lines that were left behind.
- */
+/** Measures input latency in a log growing by 50,000 lines per second, tailing and scrolled back. */
 export async function benchLogsPage(): Promise<void> {
   const cluster = await startCluster()
   const app = await startMeasured({ kubeconfig: cluster.kubeconfig })
@@ -58,7 +53,7 @@ async function measure(page: Page): Promise<void> {
   report('logs.page.heap', (await pageHeap(page)) / 2 ** 20, 'MiB')
 }
 
-/** Follows, goes up line by line and by pages, pauses and comes back to the end, again and again. */
+/** Cycles through following, scrolling up, jumping to the end and pausing. */
 async function pressKeys(page: Page): Promise<void> {
   const keys = ['Shift', 'Shift', 'Shift', 'k', 'k', 'k', 'PageUp', 'j', 'G', 'Space', 'Space', 'Shift']
   const end = Date.now() + pressed * 1000
@@ -68,7 +63,7 @@ async function pressKeys(page: Page): Promise<void> {
   }
 }
 
-/** As the page tells it: the lines did come. */
+/** Reads the line rate from the status bar, to confirm that the lines arrived. */
 async function rateShown(page: Page): Promise<number> {
   const text = await page.getByRole('group', { name: 'Log status' }).textContent()
   return Number((/([\d,]+) lines?\/s/.exec(text ?? '')?.[1] ?? '0').replaceAll(',', ''))

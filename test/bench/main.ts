@@ -19,10 +19,9 @@ import {
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const definitions = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
-/** Longest that main may compute in one go, in milliseconds. */
 const longest = 20
 
-/** The longest that main computes in one go, at the largest things that are asked of it. */
+/** Measures how long the main process blocks its event loop under the heaviest workloads. */
 export function benchMain(): Promise<void> {
   return withFolder(async folder => {
     await measureList(folder)
@@ -185,7 +184,7 @@ async function onServer(
   }
 }
 
-/** Reports the longest turn of main’s event loop while something is done. */
+/** Reports the main process's longest event loop task during `run`. */
 async function timed(name: string, app: MeasuredApp, run: () => Promise<unknown>): Promise<void> {
   await pause(300)
   await app.watchLoop()

@@ -10,13 +10,13 @@ const mebibyte = 1024 * 1024
 const sizes = [1000, 10_000, 100_000] as const
 
 interface Held {
-  /** Bytes: resident memory and live heap of main, heap of the renderer. */
+  /** In bytes: the main process's RSS and live heap, and the renderer's heap. */
   readonly rss: number
   readonly live: number
   readonly page: number
 }
 
-/** Memory with every pod of a cluster in the list on screen, beside the usual design. */
+/** Measures memory while listing every pod, compared with a naive client that keeps full objects. */
 export function benchMemory(): Promise<void> {
   return withFolder(folder => measureSizes(folder))
 }

@@ -1,6 +1,6 @@
 /**
- * What the usual design holds: every pod whole, as JSON in an array, read in pages from the server
- * named by the first argument. Prints its memory after a collection; a measure for ours.
+ * A baseline for the memory benchmark. Loads every full pod from the server given as the first argument, then
+ * prints memory usage after garbage collection.
  */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'

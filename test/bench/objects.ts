@@ -5,7 +5,7 @@ export interface Placed {
   readonly object: KubeObject
 }
 
-/** The Deployment that `ownedObjects` puts everything below. */
+/** The Deployment at the root of `ownedObjects`. */
 export const ownerOfAll = {
   resource: { group: 'apps', version: 'v1', resource: 'deployments' },
   namespace: 'large',
@@ -13,7 +13,7 @@ export const ownerOfAll = {
 } as const
 const podsOfSet = 49
 
-/** One of the pods below it. */
+/** One of that Deployment's pods. */
 export const podBelow = {
   resource: { group: '', version: 'v1', resource: 'pods' },
   namespace: 'large',
@@ -22,7 +22,7 @@ export const podBelow = {
 
 const metricsGroup = 'metrics.k8s.io'
 
-/** What a metrics server says of pods, with the definition that stands in for the server. */
+/** Generates PodMetrics, plus a CRD that serves them in place of metrics-server. */
 export function podMetrics(pods: readonly KubeObject[]): readonly Placed[] {
   if (pods.length === 0) return []
   const definition = {
@@ -49,7 +49,7 @@ export function podMetrics(pods: readonly KubeObject[]): readonly Placed[] {
   ]
 }
 
-/** A Deployment with ReplicaSets and their pods, so many objects in all. */
+/** Generates a Deployment, ReplicaSets and pods, `count` objects in total. */
 export function ownedObjects(count: number): readonly Placed[] {
   if (count === 0) return []
   const placed: Placed[] = [
@@ -106,7 +106,7 @@ export function objectOf(
   } as KubeObject
 }
 
-/** Groups of aggregated discovery (`apidiscovery.k8s.io/v2`) with so many kinds, twenty to a group. */
+/** Generates `apidiscovery.k8s.io/v2` groups with `count` kinds in total. */
 export function definitionsIn(count: number): readonly unknown[] {
   const perGroup = 20
   return Array.from({ length: Math.ceil(count / perGroup) }, (_, group) => ({

@@ -1,4 +1,4 @@
-/** Each refusal of oversized input must take at most 3 CPU seconds and 400 MB, startup included. */
+/** Rejecting oversized input must take at most 3 CPU seconds and 400 MB, including startup. */
 import { linkSync, mkdirSync, writeFileSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -17,7 +17,7 @@ async function tarBlock(): Promise<Buffer> {
   return (await createTar(files)).subarray(0, -1024)
 }
 
-/** The same with a pax header before each file, which doubles the size of the tar. */
+/** Like `tarBlock`, with a pax header before each file, which doubles the size. */
 async function paxBlock(): Promise<Buffer> {
   const packing = pack()
   for (let index = 0; index < 1000; index++)

@@ -1,4 +1,4 @@
-/** Input beyond each documented limit, with the message that must refuse it. */
+/** An input that exceeds a documented limit, and the expected error message. */
 import { gzipSync } from 'node:zlib'
 import { createTar, createTgz, createZip } from '../support/snapshotReader.ts'
 

@@ -18,7 +18,7 @@ interface Complete {
   readonly all: number
 }
 
-/** All pods of a real control plane, at 10,000 and at 50,000, beside kubectl and the bare wire. */
+/** Measures listing 10,000 and 50,000 pods on a real control plane, against kubectl and raw HTTP. */
 export async function benchPods(): Promise<void> {
   const cluster = await startCluster()
   const browser = await launchBrowser()
@@ -105,7 +105,7 @@ async function overProtocol(
     const { traffic } = product.client
     const before = traffic.bytes
     const began = performance.now()
-    // The window that the screens ask for first.
+    // The same initial window that the UI requests.
     const view = product.client.open('tables.view', tableViewParams(id, pods, { count: 120 }))
     await view.until(({ keys }) => keys.length > 0, 60_000)
     const first = performance.now() - began
@@ -117,7 +117,7 @@ async function overProtocol(
   }
 }
 
-/** After the click on “Pods” in the navigation of an open context. */
+/** Measures from the click on Pods in the sidebar. */
 async function inBrowser(browser: Browser, kubeconfig: string, count: number): Promise<Complete> {
   const app = await startMeasured({ kubeconfig })
   const page = await openPage(browser)

@@ -1,29 +1,28 @@
 /**
- * Loaded into the engine's process before the engine (`--import`): answers on the socket that
- * GATEHOUSE_BENCH_PROBE names how much memory lives and how long the event loop was kept. It does
- * nothing until it is asked.
+ * Preloaded into the engine process with `--import`. Reports memory and event loop statistics on the
+ * GATEHOUSE_BENCH_PROBE socket, and is idle until queried.
  */
 import { createServer } from 'node:net'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { isMainThread } from 'node:worker_threads'
 
-/** What the probe answers to `memory`. Bytes. */
+/** The response to `memory`, in bytes. */
 export interface MemoryAnswer {
   readonly rss: number
-  /** Heap and buffers in use after a collection. */
+  /** Heap and buffers in use after garbage collection. */
   readonly live: number
 }
 
-/** What the probe answers to `loop`: since `watch`. */
+/** The response to `loop`, covering the time since `watch`. */
 export interface LoopAnswer {
-  /** Turns of the event loop that computed for more than 20 ms. */
+  /** Event loop turns that used more than 20 ms of CPU time. */
   readonly tasks: number
-  /** Turns that took more than 20 ms, with the time other processes had the core. */
+  /** Turns delayed by more than 20 ms of wall time, including by other processes. */
   readonly delays: number
   readonly longestTask: number
   readonly longestDelay: number
-  /** Share of one core that the whole process used. */
+  /** Process CPU usage as a fraction of one core. */
   readonly processor: number
 }
 
@@ -87,7 +86,7 @@ const socketPath = process.env.GATEHOUSE_BENCH_PROBE
 if (isMainThread && socketPath !== undefined) {
   createServer(socket => {
     socket.on('data', question => socket.write(`${JSON.stringify(answer(question.toString().trim()))}\n`))
-    // The bench ends before the engine does.
+    // The benchmark can exit before the engine does.
     socket.on('error', () => socket.destroy())
   })
     .listen(socketPath)

@@ -8,13 +8,13 @@ import { startService } from '../cluster/harness/command.ts'
 import { type App, type AppOptions, startApp } from '../e2e/app.ts'
 import type { LoopAnswer, MemoryAnswer } from './probe.ts'
 
-/** The built product with a probe in its engine. */
+/** The built app with the benchmark probe loaded into its engine. */
 export interface MeasuredApp extends App {
-  /** Memory after a collection. */
+  /** Returns memory usage after garbage collection. */
   memory(): Promise<MemoryAnswer>
-  /** From now on turns of the event loop are timed. */
+  /** Starts monitoring the event loop. */
   watchLoop(): Promise<void>
-  /** What was seen since `watchLoop`. */
+  /** Returns event loop statistics since `watchLoop`. */
   loop(): Promise<LoopAnswer>
 }
 
@@ -55,29 +55,29 @@ function ask(socketPath: string, question: string): Promise<unknown> {
 }
 
 export interface Crowd {
-  /** Address for kubeconfigs. */
+  /** The server URL for kubeconfigs. */
   readonly server: string
-  /** Puts one of the pods below the Deployment into a phase. */
+  /** Sets the phase of `ownedPodRef`. */
   changeOne(phase: string): void
   stop(): Promise<void>
 }
 
 export interface CrowdOptions {
-  /** Objects below one Deployment, besides the pods. */
+  /** The number of additional objects owned by one Deployment. */
   readonly owned?: number
-  /** Objects of many applications in one namespace. */
+  /** The number of application objects to create in one namespace. */
   readonly applications?: number
   /** 1 adds 200 webhooks and 300 policies. */
   readonly admission?: 0 | 1
-  /** 1: the pods have figures of use, as of a metrics server. */
+  /** 1 serves pod metrics. */
   readonly metrics?: 0 | 1
-  /** Kinds served besides those that there always are. */
+  /** The number of extra kinds in discovery. */
   readonly kinds?: number
-  /** A file with a CustomResourceDefinition to serve. */
+  /** The path of a CRD manifest to serve. */
   readonly definition?: string
 }
 
-/** Starts the in-memory server with so many pods, changing at so many changes a second. */
+/** Starts an in-memory API server with `pods` pods and `churn` changes per second. */
 export async function startCrowd(pods: number, churn = 0, options: CrowdOptions = {}): Promise<Crowd> {
   const service = await startService(process.execPath, [
     '--disable-warning=ExperimentalWarning',
@@ -96,17 +96,17 @@ export async function startCrowd(pods: number, churn = 0, options: CrowdOptions 
 export interface WrittenContext {
   readonly name: string
   readonly server: string
-  /** Program of an exec plugin; none for no credentials. */
+  /** The exec plugin command. Omit for no credentials. */
   readonly plugin?: string
 }
 
 export interface Folder {
   readonly path: string
-  /** Writes a kubeconfig and answers its path. */
+  /** Writes a kubeconfig and returns its path. */
   kubeconfig(name: string, contexts: readonly WrittenContext[]): Promise<string>
 }
 
-/** Runs with a folder for kubeconfigs, which is gone afterwards. */
+/** Runs `run` with a temporary folder, then deletes the folder. */
 export async function withFolder(run: (folder: Folder) => Promise<void>): Promise<void> {
   const path = await mkdtemp(join(tmpdir(), 'gatehouse-bench-'))
   const kubeconfig = async (name: string, contexts: readonly WrittenContext[]): Promise<string> => {
@@ -121,7 +121,7 @@ export async function withFolder(run: (folder: Folder) => Promise<void>): Promis
   }
 }
 
-/** In the block style in which kubectl and the clouds' tools write. */
+/** Uses block style, like kubectl and the cloud provider CLIs. */
 function kubeconfigText(contexts: readonly WrittenContext[]): string {
   const lines = ['apiVersion: v1', 'kind: Config', `current-context: ${contexts[0]?.name ?? ''}`, 'clusters:']
   for (const { name, server } of contexts)

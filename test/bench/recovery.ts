@@ -4,12 +4,11 @@ import { pause } from './browser.ts'
 import { report } from './figures.ts'
 
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
-/** A watch is back after so many milliseconds. */
 const back = '5000'
-/** How long the process is stopped, in milliseconds: past the time after which the other end counts as silent. */
+/** Long enough for the connection to be considered unresponsive. */
 const asleep = 12_000
 
-/** A watch on a real control plane behind a proxy that breaks it: when that is said, and when it is mended. */
+/** Measures how quickly a watch reports and recovers from faults injected by a proxy. */
 export async function benchRecovery(): Promise<void> {
   const cluster = await startCluster()
   try {
@@ -38,7 +37,7 @@ async function measure(cluster: Cluster, proxy: FaultProxy): Promise<void> {
       if (code !== 0) throw new Error(stderr)
     }
     const total = view.value?.total ?? 0
-    /** Live again, with everything that was made meanwhile. */
+    /** Waits until the view is live and includes every object created so far. */
     const mended = async (since: number): Promise<number> => {
       await view.until(frame => isLive(frame) && frame.total === total + made, 60_000)
       return performance.now() - since

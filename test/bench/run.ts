@@ -1,11 +1,10 @@
 /**
- * The benchmarks, one after the other, each printing its figures:
- *   npm run bench                      all
- *   npm run bench -- --only pods,idle  some
- *   npm run bench -- --runs 5          repeats them, and judges the medians
- *   npm run bench -- --json            a report in JSON at the end too
- *   npm run bench -- --gate            fails when a count or a ratio misses its bound
- * See docs/benchmarks.md.
+ * Runs the benchmarks in sequence. See docs/benchmarks.md.
+ * `npm run bench` runs all of them.
+ * `--only pods,idle` runs a subset.
+ * `--runs 5` repeats them and checks the medians.
+ * `--json` also prints a JSON report.
+ * `--gate` fails if a count or ratio exceeds its limit.
  */
 import { availableParallelism, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
@@ -137,6 +136,6 @@ const gated = values.gate ? missed.filter(({ unit }) => unit !== 'ms' && unit !=
 process.exit(failures.length + gated.length === 0 ? 0 : 1)
 
 function isMissed({ value, must }: Figure): boolean {
-  // What could not be measured is missed too.
+  // Negated so that NaN counts as a miss.
   return must !== 'report' && !(value <= Number(must))
 }

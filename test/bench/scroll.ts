@@ -10,19 +10,19 @@ const lists = [
   { count: 100_000, metrics: 0 },
 ] as const
 const pages = 120
-/** A frame of 60 a second, with the page's own rounding. Milliseconds. */
+/** One frame at 60 fps, allowing for timer rounding. */
 const frame = 17
-/** A page of a live grid may cost so many times what one of bare cells does; these have no bars and curves of use. */
+/** The allowed paging cost relative to the baseline grid, which has no usage bars or sparklines. */
 const ratio = 3
 
 interface Paged {
   readonly frames: readonly number[]
   readonly longTasks: number
-  /** Processor time of the page's main thread for one press, in milliseconds. */
+  /** Main-thread CPU time per key press, in milliseconds. */
   readonly thread: number
 }
 
-/** Frames while a long list is paged through from its top, and the jump to its end. */
+/** Measures frame times while paging through a long list, and the time to jump to its end. */
 export function benchScroll(): Promise<void> {
   return withFolder(folder => measureSizes(folder))
 }
@@ -115,7 +115,7 @@ export async function pageThrough(page: Page): Promise<Paged> {
   return { frames, longTasks: longTasks.length, thread }
 }
 
-/** From the key to the last row on screen: no row is left out of the list. */
+/** Measures from the key press until the last row is painted. */
 async function jumpToEnd(page: Page, count: number): Promise<number> {
   const shown = page.evaluate(
     last =>

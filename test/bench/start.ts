@@ -7,8 +7,8 @@ import { type Folder, withFolder } from './product.ts'
 const runs = 5
 
 /**
- * From the start of the process to rows on screen, in a new profile of a browser that runs
- * already. With no kubeconfig (then the list holds the sample cluster) and with 500 contexts.
+ * Measures from process start to painted rows, using a fresh profile in a running browser. Runs with no
+ * kubeconfig (the sample cluster) and with 500 contexts.
  */
 export function benchStart(): Promise<void> {
   return withFolder(folder => startBoth(folder))
@@ -38,7 +38,7 @@ async function startBoth(folder: Folder): Promise<void> {
   }
 }
 
-/** Milliseconds to the printed address, and to rows on screen. */
+/** Milliseconds until the URL is printed and until rows are painted. */
 interface Started {
   readonly engine: number
   readonly usable: number

@@ -5,7 +5,7 @@ import { type Folder, startCrowd, startMeasured, withFolder } from './product.ts
 const switches = 30
 const counts = [2000, 10_000] as const
 
-/** Between two open contexts, each with its list of pods, by their shortcuts. */
+/** Measures switching between two open contexts' pod lists with keyboard shortcuts. */
 export function benchSwitching(): Promise<void> {
   return withFolder(folder => switchContexts(folder))
 }

@@ -16,7 +16,7 @@ const rule = {
 }
 const meta = (name: string) => ({ name, uid: name, resourceVersion: '1' })
 
-/** Half of the webhooks take the object, one in four of those by a match condition. */
+/** Half of the webhooks match the object, and a quarter of those use a match condition. */
 const webhooks = (kind: 'Mutating' | 'Validating'): readonly KubeObject[] =>
   many(20, at => ({
     apiVersion: group,

@@ -5,23 +5,22 @@ import { type Crowd, type Folder, startCrowd, startMeasured, withFolder } from '
 import { serveUsual } from './usualServer.ts'
 
 const seconds = 10
-/** The larger one is for what it holds: the usual design does not keep up with changes there. */
+/** The larger size measures memory only, because the naive UI cannot keep up with changes there. */
 const sizes = [
   { count: 10_000, changesPerSecond: 1000 },
   { count: 50_000, changesPerSecond: 0 },
 ] as const
 const mebibyte = 1024 * 1024
 
-/** What one design holds and how it answers. */
 interface Held {
   readonly heap: number
   readonly p95: number
   readonly longTasks: number
-  /** Bytes that reach the page in a second of changes. */
+  /** Bytes sent to the page per second. */
   readonly bytes: number
 }
 
-/** Our page beside one of the usual design: whole objects in the page, drawn by React. */
+/** Compares Gatehouse with a naive React UI that keeps full objects in the page. */
 export function benchUsual(): Promise<void> {
   return withFolder(folder => measureSizes(folder))
 }

@@ -1,7 +1,6 @@
 /**
- * The usual design, in the browser: every object whole in the page, all rows in an array that is
- * sorted anew after every batch of changes, and a list of React that draws the visible ones. Fed
- * by the same API as ours, in pages of 500 and then by a watch.
+ * A naive baseline UI. It keeps every full object in the page, re-sorts all rows after each batch of changes,
+ * and renders the visible ones with React. It lists in pages of 500, then watches.
  */
 import { createElement, useEffect, useState } from 'react'
 import { createRoot } from 'react-dom/client'

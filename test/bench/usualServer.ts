@@ -13,7 +13,7 @@ export interface UsualPage {
   stop(): void
 }
 
-/** Serves the page of the usual design, and the API of the server for it. */
+/** Serves the naive baseline UI and proxies its API requests. */
 export async function serveUsual(server: string): Promise<UsualPage> {
   const { outputFiles } = await build({
     entryPoints: [join(import.meta.dirname, 'usualPage.ts')],

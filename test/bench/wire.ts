@@ -9,10 +9,7 @@ interface WireTimes {
   readonly bytes: number
 }
 
-/**
- * The bare wire: streamed initial events of all pods as Table with metadata, bytes counted and
- * thrown away. What no client can be faster than.
- */
+/** Streams all pods as Table watch events and discards the bytes: a lower bound for any client. */
 export async function readWire(tokenKubeconfig: string): Promise<WireTimes> {
   const config = parse(await readFile(tokenKubeconfig, 'utf8')) as {
     clusters: { cluster: { server: string; 'certificate-authority-data': string } }[]

@@ -6,10 +6,7 @@ import { reportSpread } from './figures.ts'
 
 const runs = 9
 
-/**
- * The work behind the YAML of a definition of 1.4 MB and behind the diff of two of them: lines
- * with their paths; comparison, rows of two columns and the folding of what is equal.
- */
+/** Measures printing a 1.4 MB CRD as YAML, and computing a folded side-by-side diff of it. */
 export function benchYaml(): Promise<void> {
   const file = largeDefinition()
   if (!existsSync(file)) {

@@ -1,7 +1,4 @@
-/**
- * A client of the message protocol without a page: what the renderer's bridge does, for tests
- * and benches that measure the engine through its own front door.
- */
+/** A stream opened by `Client`. */
 import { WebSocket } from 'ws'
 import { AppError } from '#shared/errors/index.ts'
 import {
@@ -24,7 +21,7 @@ export interface OpenStream<S extends StreamName> {
   /** Values received so far. */
   readonly received: number
   update(params: UpdateOf<Contract[S]>): void
-  /** Waits until a value satisfies `claim`; fails with the last value when it does not in time. */
+  /** Waits for a value that satisfies `predicate`. The timeout error includes the last value. */
   until(claim: (value: ValueOf<Contract[S]>) => boolean, milliseconds?: number): Promise<ValueOf<Contract[S]>>
   close(): void
 }
@@ -34,7 +31,7 @@ interface Listener {
   end(error: Error): void
 }
 
-/** One connection to a running engine. */
+/** A headless IPC client that lets tests and benchmarks talk to the engine as the renderer does. */
 export class Client {
   readonly #socket: WebSocket
   readonly #decoder = new FrameDecoder()
@@ -43,7 +40,7 @@ export class Client {
   #nextId = 1
   /** Bytes and frames received, for benches. */
   readonly traffic = { bytes: 0, frames: 0, largestFrame: 0 }
-  /** What a further connection may show instead of the token. */
+  /** Authenticates later connections in place of the one-time token. */
   readonly session: string
 
   constructor(socket: WebSocket, session: string) {
@@ -66,8 +63,8 @@ export class Client {
   }
 
   /**
-   * Opens a stream; every value is acknowledged at once.
-   * @param heard called with every value, for streams that send differences.
+   * Opens a stream and acknowledges each value immediately.
+   * @param onValue called with every value, for streams that send deltas
    */
   open<S extends StreamName>(
     stream: S,
@@ -159,7 +156,7 @@ export class Client {
   }
 }
 
-/** Connects to the address that `gatehouse serve` prints. The token works once. */
+/** Connects to the URL that `gatehouse serve` prints. Its token is single-use. */
 export function connectClient(address: string): Promise<Client> {
   const url = new URL(address)
   const token = url.hash.replace('#token=', '')
@@ -175,7 +172,7 @@ export function connectClient(address: string): Promise<Client> {
   })
 }
 
-/** A value in few words: of a table how its sources stand, which says more than its columns. */
+/** For tables, the source status is more useful in an error than the full frame. */
 function inFewWords(value: unknown): string {
   const hasSources = typeof value === 'object' && value !== null && 'sources' in value
   return JSON.stringify(hasSources ? value.sources : value) ?? 'nothing'

@@ -1,6 +1,6 @@
 import type { Row, TableFrame } from '#shared/ipc/index.ts'
 
-/** Joins the frames of one view as the renderer does: known rows by key, the window in order. */
+/** Accumulates a table's delta frames, as the renderer does. */
 export class TableReceiver {
   readonly #rows = new Map<string, Row>()
   frame: TableFrame | null = null
@@ -12,7 +12,7 @@ export class TableReceiver {
     for (const key of [...this.#rows.keys()]) if (!shown.has(key)) this.#rows.delete(key)
   }
 
-  /** Rows of the window in order; throws when the engine named a row it never sent. */
+  /** Returns the window's rows in order. Throws if the engine referenced a row it never sent. */
   window(): readonly Row[] {
     return (this.frame?.keys ?? []).map(key => {
       const row = this.#rows.get(key)

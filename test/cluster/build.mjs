@@ -79,7 +79,7 @@ const programs = {
   old: { module: join(folder, 'old'), kubernetes: 'v1.31.0', name: 'oldserver', cold: '2 GB of build cache' },
 }
 
-// What /version and `kubectl version` say.
+// Sets the version that /version and `kubectl version` report.
 function linkFlags(kubernetes) {
   const [major, minor] = kubernetes.slice(1).split('.')
   const flags = Object.entries({
@@ -127,9 +127,8 @@ function run(go, args, { cwd = folder, stdout = 'inherit' } = {}) {
   const env = {
     ...process.env,
     GOTOOLCHAIN: 'local',
-    // In GOFLAGS and not on the command line: otherwise vet and test compile
-    // everything once more. No version control stamp: it changes the link.
-    // No debug information, which the linker would discard.
+    // Set in GOFLAGS so that build, vet and test share compiled packages. A VCS stamp would change the link,
+    // and the linker would discard debug information anyway.
     GOFLAGS: `${process.env.GOFLAGS ?? ''} -trimpath -buildvcs=false -gcflags=all=-dwarf=false`.trim(),
   }
   const done = spawnSync(go.program, args, {
@@ -142,7 +141,7 @@ function run(go, args, { cwd = folder, stdout = 'inherit' } = {}) {
   return { status: done.status ?? 1, output: done.stdout }
 }
 
-/** Identifies a program by everything that goes into it. */
+/** Hashes all build inputs, for use as a cache key. */
 function buildHash(go, { module, kubernetes }, withTests = false) {
   const hash = createHash('sha256').update([go.text, process.arch, linkFlags(kubernetes)].join())
   const sources = readdirSync(module, { recursive: true })
@@ -159,7 +158,7 @@ function build(go, program) {
   const cache = join(cacheFolder, name)
   const cached = join(cache, buildHash(go, program))
   const target = join(module, 'bin', process.platform === 'win32' ? `${name}.exe` : name)
-  // Files are written aside and renamed, so that a running server keeps its file.
+  // Write to a temporary file and rename it, so a running server's binary is not overwritten.
   const temporary = `${target}.${process.pid}`
   mkdirSync(dirname(target), { recursive: true })
   if (existsSync(cached)) copyFileSync(cached, temporary)

@@ -11,7 +11,7 @@ interface Color {
   parseString(css: string): Color
 }
 
-/** The page's axe, with the members that its own types lack. */
+/** The page's axe instance, including members missing from its type definitions. */
 declare const axe: typeof Axe & {
   readonly utils: {
     getRule(id: string): { selector: string; excludeHidden: boolean; gather(): readonly Axe.VirtualNode[] }
@@ -37,7 +37,7 @@ interface ScanResult {
   readonly hashes: readonly number[]
 }
 
-/** Hashes of the parts of screens in which this worker found no violation. */
+/** Hashes of the DOM subtrees that have already passed in this worker. */
 const passed = new Set<number>()
 
 /** Expects no accessibility violations. Only the soak runs every rule on every element. */

@@ -11,24 +11,24 @@ import { isSoak } from '../support/soak.ts'
 const isTestWorker = 'VITEST_WORKER_ID' in process.env || 'TEST_WORKER_INDEX' in process.env
 
 export interface App {
-  /** Address with its one-time token. */
+  /** The app's URL, including its one-time token. */
   readonly address: string
-  /** Folder of this run's settings, log and pasted kubeconfigs. */
+  /** The folder for this run's settings, log and pasted kubeconfigs. */
   readonly dataFolder: string
-  /** Process id of the engine. */
+  /** The engine's process ID. */
   readonly pid: number
   stop(): Promise<void>
 }
 
 export interface AppOptions {
-  /** `KUBECONFIG`; absent: none, so the sample cluster opens. */
+  /** The value of `KUBECONFIG`. If omitted, the sample cluster opens. */
   readonly kubeconfig?: string
   readonly args?: readonly string[]
   /** Setting this, even to `{}`, starts a new process instead of reusing one. */
   readonly env?: Readonly<Record<string, string>>
-  /** Command line to run instead of the one of dist/. */
+  /** The CLI entry point to run instead of the one in dist/. */
   readonly cli?: string
-  /** Settings folder of an earlier run, to test a restart. Kept at the end. */
+  /** Reuses an earlier run's data folder, to test restarts. It is not deleted on stop. */
   readonly dataFolder?: string
 }
 
@@ -38,7 +38,7 @@ interface Engine {
   readonly ended: Promise<unknown>
 }
 
-/** Starts the built product on the serve host, with a home of its own. */
+/** Starts the built app with `gatehouse serve` and an isolated home folder. */
 export async function startApp(options: AppOptions = {}): Promise<App> {
   const home = options.dataFolder ?? (await mkdtemp(join(tmpdir(), 'gatehouse-e2e-')))
   const args = ['serve', '--no-open', ...(options.args ?? [])]
@@ -68,7 +68,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     address: await address.promise,
     dataFolder: home,
     pid: child.pid ?? 0,
-    // Only once, because a reused process may be running the next engine by then.
+    // Stop only once, because a reused process may already be running the next engine.
     stop: () => (stopped ??= stop()),
   }
 }
@@ -104,8 +104,8 @@ function inReusedProcess(
 }
 
 /**
- * Starts the product on one of this process's two ports, because the browser caches scripts by URL.
- * The ports are below the range that systems assign. If the port is taken, any other one is used.
+ * Starts the app on one of this process's two ports, because the browser caches scripts by URL. The ports are
+ * below the ephemeral range. Falls back to any free port.
  */
 export function startAppOnStablePort(slot: 0 | 1, options: AppOptions = {}): Promise<App> {
   const port = 20_000 + (process.pid % 5000) * 2 + slot

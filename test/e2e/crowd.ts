@@ -21,7 +21,7 @@ function placed(kind: string, resource: string, name: string, more: object): Pla
   return { group, resource, object: { apiVersion: `${group}/v1`, kind, metadata, ...more } as KubeObject }
 }
 
-/** Many webhooks and policies, of which every tenth acts on Deployments. */
+/** Generates many webhooks and policies. Every tenth one matches Deployments. */
 export function admissionCrowd(webhooks: number, policies: number): readonly Placed[] {
   const resourceAt = (at: number) => (at % 10 === 0 ? 'deployments' : 'daemonsets')
   const webhook = (at: number) => ({

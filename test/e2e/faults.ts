@@ -1,9 +1,8 @@
 import type { Page } from '@playwright/test'
 
 /**
- * Collects what no page of ours may ever show: reports of the content policy, uncaught errors,
- * errors on the console, dialogs, windows, downloads, and requests or connections to anywhere but
- * where the page came from.
+ * Collects anything that should fail a test: CSP violations, uncaught and console errors, dialogs, popups,
+ * downloads, and requests to other origins.
  */
 export async function watchFaults(page: Page): Promise<readonly string[]> {
   const faults: string[] = []
@@ -27,7 +26,7 @@ export async function watchFaults(page: Page): Promise<readonly string[]> {
   page.on('download', download => faults.push(`download: ${download.url()}`))
   page.on('request', request => {
     const url = new URL(request.url())
-    // The test itself goes to the address that was printed; all else must stay there.
+    // Only origins that the test itself navigates to are allowed.
     if (request.isNavigationRequest() && request.frame() === page.mainFrame() && isLoopback(url))
       origins.add(url.origin)
     if (/^https?:$/.test(url.protocol) && !origins.has(url.origin))

@@ -9,8 +9,8 @@ import { SharedApp } from './sharedApp.ts'
 
 interface Fixtures {
   /**
-   * Opens the product in this test's page, and fails the test on any fault that the page reports.
-   * Without an argument, the engine is shared with other tests. `open({})` starts a private one.
+   * Opens the app in this test's page, and fails the test on any page error. Without an argument, the engine
+   * is shared with other tests. `open({})` starts a private one.
    */
   readonly open: (options?: AppOptions) => Promise<App>
 }

@@ -1,7 +1,4 @@
-/**
- * Many clusters at once, well ones and sick ones: servers of the in-memory kind behind ports of
- * loopback, and listeners that never answer, refuse, deny or want a login. For specs and live tests.
- */
+/** Starts a mix of healthy and failing fake clusters on loopback, for e2e and live tests. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { createServer as createHttpServer, request, type Server, type ServerResponse } from 'node:http'
 import { createServer, type Server as NetServer, type Socket } from 'node:net'
@@ -10,20 +7,20 @@ import { join } from 'node:path'
 import { startCrowd } from '../bench/product.ts'
 
 export type Ailment =
-  /** Accepts connections and never says a word. */
+  /** Accepts connections but never responds. */
   | 'silent'
-  /** Nobody listens. */
+  /** Refuses connections. */
   | 'refusing'
-  /** Answers 401 to everything. */
+  /** Responds with 401 to every request. */
   | 'unauthorized'
-  /** Its exec plugin sleeps and never gives credentials. */
+  /** The exec plugin hangs without returning credentials. */
   | 'sleeping'
-  /** Serves everything but pods, which may not be listed. */
+  /** Responds with 403 for pods and serves everything else. */
   | 'denying'
-  /** Serves everything but pods, which it does not have. */
+  /** Responds with 404 for pods and serves everything else. */
   | 'lacking'
 
-/** What a context of the fleet leads to: a number of pods, an ailment, or a server of one's own. */
+/** A context backed by a healthy fake cluster, a failing one, or a custom server. */
 export type Berth = { readonly name: string } & (
   | { readonly pods: number }
   | { readonly ailment: Ailment }
@@ -33,7 +30,7 @@ export type Berth = { readonly name: string } & (
 export interface Fleet {
   /** For `KUBECONFIG`. */
   readonly kubeconfig: string
-  /** Writes the kubeconfig anew with these names only. */
+  /** Rewrites the kubeconfig to contain only these contexts. */
   keep(names: readonly string[]): Promise<void>
   stop(): Promise<void>
 }
@@ -73,7 +70,7 @@ function kubeconfigText(entries: readonly Entry[]): string {
   })
 }
 
-/** Starts what contexts lead to; each sort of sick server once. */
+/** Starts the servers behind the contexts, sharing one per failure mode. */
 class Dock {
   readonly #folder: string
   readonly #stops: (() => Promise<void>)[]
@@ -143,7 +140,7 @@ class Dock {
             answer.pipe(response)
           },
         )
-        // Either side may go first.
+        // Either side can disconnect first.
         onward.on('error', () => response.destroy())
         response.on('close', () => onward.destroy())
         asked.pipe(onward)

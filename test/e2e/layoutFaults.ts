@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { hiddenCharacters } from '#shared/kube/index.ts'
 
-/** Control characters, and what stands in for them. The Enter key's ↵ is allowed in key hints. */
+/** Control characters and their placeholders. The Enter key's ↵ is allowed in key hints. */
 const stray = `${hiddenCharacters.source}|[\u2400-\u2426\u23ce\u21b5\ufffd]|⟨U\\+[0-9A-F]+⟩`
 
 export async function layoutFaults(page: Page): Promise<readonly string[]> {

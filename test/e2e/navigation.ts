@@ -43,7 +43,7 @@ export async function keepTab(page: Page): Promise<void> {
   await expect(tab).not.toHaveAttribute('data-preview')
 }
 
-/** Runs the palette's best match. Tries again if a dialog that is still closing takes the shortcut. */
+/** Runs the palette's best match. Retries if a closing dialog swallows the shortcut. */
 export async function runCommand(page: Page, text: string): Promise<void> {
   const palette = page.getByRole('dialog', { name: 'Command palette' })
   await expect(async () => {

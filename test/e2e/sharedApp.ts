@@ -5,7 +5,7 @@ import { type App, startAppOnStablePort } from './app.ts'
 /** The sample cluster starts a rollout after 25 seconds, which a short test does not expect. */
 const maxAgeMs = 15_000
 
-/** An engine on the sample cluster that a worker's tests use in turn, until one of them changes the cluster. */
+/** A sample-cluster engine shared by a worker's tests until one of them modifies the cluster. */
 export class SharedApp {
   #running: { readonly app: App; readonly client: Client; readonly startedAt: number } | undefined
 

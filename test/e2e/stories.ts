@@ -1,6 +1,6 @@
-/** What is sent in the stories of docs/trace.md, for the test that walks them and their pictures. */
+/** Manifests from the examples in docs/trace.md, used by their test and screenshots. */
 
-/** An image from elsewhere, which a policy was meant to refuse. */
+/** Uses an external registry, which a policy is intended to deny. */
 export const linkChecker = `apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -23,7 +23,7 @@ spec:
           image: docker.io/someone/link-checker:1.0
 `
 
-/** A pod of the shop's catalogue whose logs are to be shipped. */
+/** A catalog pod labeled for log shipping. */
 export const catalogPod = `apiVersion: v1
 kind: Pod
 metadata:

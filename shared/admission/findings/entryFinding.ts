@@ -2,7 +2,7 @@ import type { FindingId } from './ids.ts'
 import { checkTexts } from './texts/index.ts'
 import type { EntryFinding } from './types.ts'
 
-/** A finding with the title of its check. Unless `fields` says otherwise, it is a risk of at most medium severity. */
+/** Creates a finding with its check's title. Severity is capped at medium unless `fields` overrides it. */
 export function entryFinding(
   id: FindingId,
   label: string,

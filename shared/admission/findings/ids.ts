@@ -1,9 +1,9 @@
 /**
- * Names of all checks. They are stable: people suppress findings, write rules of their CI and link
- * to the documentation by them. A name is never given another meaning; one that goes is not used again.
+ * The IDs of all checks. Users rely on them in suppressions, CI rules and documentation links, so never
+ * change an ID's meaning or reuse a removed ID.
  */
 export const findingIds = [
-  // The way to the server of a webhook, a conversion or an aggregated API
+  // Connectivity of admission webhooks, conversion webhooks and aggregated APIs
   'no-target',
   'address-refused',
   'service-missing',
@@ -25,7 +25,7 @@ export const findingIds = [
   'review-version-deprecated',
   'api-service-unavailable',
   'api-service-insecure',
-  // What a webhook does to the cluster
+  // Cluster availability
   'webhook-deadlock',
   'blocks-own-namespace',
   'kube-system-not-excluded',
@@ -95,7 +95,6 @@ export const findingIds = [
   'kyverno-kind-deprecated',
 ] as const
 
-/** Stable name of a check. */
 export type FindingId = (typeof findingIds)[number]
 
 /** Checks that `gatehouse findings` runs only with `--include`. Their names are stable too. */

@@ -1,21 +1,24 @@
 import type { ObjectRef } from '#shared/kube/index.ts'
 import type { FindingId, OptionalFindingId } from './ids.ts'
 
-/** `high` refuses requests or checks nothing now, `medium` may, `low` is a risk, `info` is good to know. */
+/**
+ * `high`: requests are being denied or checks bypassed. `medium`: that could happen. `low`: a minor risk.
+ * `info`: informational.
+ */
 export type FindingSeverity = 'high' | 'medium' | 'low' | 'info'
 
-/** The worst first. */
+/** Most severe first. */
 export const severities: readonly FindingSeverity[] = ['high', 'medium', 'low', 'info']
 
-/** An object that a finding speaks of. */
+/** An object that a finding refers to. */
 export interface FindingObject {
   readonly kind: string
   readonly ref: ObjectRef
-  /** Field in question, e.g. `webhooks[0].failurePolicy`; absent where the whole object is. */
+  /** For example `webhooks[0].failurePolicy`. Absent if the finding is about the whole object. */
   readonly field?: string
 }
 
-/** One step of a change, as in a JSON patch (RFC 6902). */
+/** A JSON Patch (RFC 6902) operation. */
 export interface FixOperation {
   readonly op: 'add' | 'replace' | 'remove'
   /** JSON pointer into the object. */
@@ -23,48 +26,46 @@ export interface FixOperation {
   readonly value?: unknown
 }
 
-/** A change of one object. */
+/** A suggested change to one object. */
 export interface FixDiff {
   readonly object: FindingObject
   /**
-   * YAML of the object before and after, of which list entries that do not change are left out and
-   * long values are shortened: to read and to copy lines from, not to apply as it stands. Empty
-   * where the object is to be created.
+   * YAML excerpts for display. Do not apply them: unchanged list entries are omitted and long values are
+   * truncated. `before` is empty for a new object.
    */
   readonly before: string
   readonly after: string
-  /** The same change to apply to the whole object; one `add` with an empty path creates it. */
+  /** The patch for the full object. A single `add` with an empty path creates the object. */
   readonly operations: readonly FixOperation[]
 }
 
-/** What to do about it. */
 export interface Fix {
-  /** One to three sentences. */
+  /** Instructions, in one to three sentences. The field name is part of the released JSON format. */
   readonly words: string
-  /** Absent where the change cannot be told, or is none of one object. */
+  /** Absent if the fix cannot be expressed as a change to one object. */
   readonly diff?: FixDiff
 }
 
-/** Something wrong or risky in how admission is set up. */
+/** An error or risk in the admission configuration. */
 export interface Finding {
-  /** Stable name of the check, e.g. `service-missing`; a section of `docs/findings.md`. */
+  /** The check's stable ID, such as `service-missing`. Each has a section in `docs/findings.md`. */
   readonly id: FindingId | OptionalFindingId
-  /** Unique among the findings of a cluster and the same from one look to the next. */
+  /** Unique within a cluster and stable across runs. */
   readonly key: string
   readonly severity: FindingSeverity
   readonly title: string
-  /** The one that is to be changed first; never empty. */
+  /** Never empty. The first object is the one to change. */
   readonly objects: readonly FindingObject[]
-  /** What was seen, in sentences with values; never empty. */
+  /** Sentences with the observed values. Never empty. */
   readonly evidence: readonly string[]
-  /** What follows from it, for whoever decides whether it matters. */
+  /** Why the finding matters. */
   readonly why: string
   readonly fix: Fix
-  /** Where it is explained, e.g. `docs/findings.md#service-missing`. */
+  /** A documentation link, such as `docs/findings.md#service-missing`. */
   readonly docs: string
 }
 
-/** A finding on the webhook, policy or binding that it is about. The findings list adds its objects and its fix. */
+/** A finding attached to a webhook, policy or binding. The findings list adds its objects and fix. */
 export interface EntryFinding extends Pick<Finding, 'severity' | 'title'> {
   readonly id: FindingId | 'unchecked'
   /** A word or two, for a chip. */
@@ -76,7 +77,7 @@ export interface EntryFinding extends Pick<Finding, 'severity' | 'title'> {
   readonly failure?: string
 }
 
-/** The worst first. Equal findings keep their order. */
+/** Stable sort, most severe first. */
 export function bySeverity<Item extends Pick<Finding, 'severity'>>(
   findings: readonly Item[],
 ): readonly Item[] {

@@ -12,8 +12,8 @@ import type { PluginResult } from './admissionPlugin.ts'
 import { forbidden } from './statuses.ts'
 
 /**
- * First minor that asks for `create` where a stream is opened by a GET. Source: kubernetes, feature gate
- * AuthorizePodWebsocketUpgradeCreatePermission, on by default from then on.
+ * The first minor version that also requires `create` for streams opened with GET. Upstream: the
+ * AuthorizePodWebsocketUpgradeCreatePermission feature gate, enabled by default from this version.
  */
 const firstOfBothVerbs = 35
 const streams = new Set(['attach', 'exec', 'portforward'])
@@ -27,7 +27,7 @@ function isStream({ operation, resource, subresource }: TraceRequest): boolean {
   )
 }
 
-/** Which verb a stream is opened with depends on the client: what is taken, and what of the other one. */
+/** A stream's verb depends on the client. Describes the assumed verb and access to the other one. */
 function streamText(request: TraceRequest, world: ClusterState): string {
   const other = request.verb === 'get' ? 'create' : 'get'
   const { result } = decide(questionOf(request, other, request.name), world)
@@ -44,7 +44,7 @@ function streamText(request: TraceRequest, world: ClusterState): string {
   return `The trace assumes that the client connects with HTTP GET, like kubectl 1.31 and later. HTTP GET requires ${verbs}. HTTP POST, which kubectl uses when GET fails, requires only the "create" permission. ${right}`
 }
 
-/** The questions that the server asks its authorizer of a request, in their order. */
+/** Returns the authorization checks that the API server runs for a request, in order. */
 export function authorizationQuestions(
   request: TraceRequest,
   minor: number = firstOfBothVerbs,
@@ -55,7 +55,7 @@ export function authorizationQuestions(
   return isCreatedByWrite || isStreamByGet ? [...asked, questionOf(request, 'create', request.name)] : asked
 }
 
-// A POST names its object in the body alone, except below an object (pods/x/eviction).
+// A POST has no name in its URL, except for subresources such as pods/x/eviction.
 function nameInUrl(request: TraceRequest): string {
   const isPost = request.verb === 'create' && request.subresource === ''
   return isPost || request.verb === 'deletecollection' ? '' : request.name
@@ -63,7 +63,7 @@ function nameInUrl(request: TraceRequest): string {
 
 function questionOf(request: TraceRequest, verb: string, name: string): AuthorizationQuestion {
   const { group, resource } = request.resource
-  // The POST of a Namespace is a request of the cluster; all others on one carry its name.
+  // Creating a Namespace is cluster-scoped. Other Namespace requests use its name as the namespace.
   const isNewNamespace = group === '' && resource === 'namespaces' && name === ''
   return {
     kind: 'resource',
@@ -82,8 +82,8 @@ function questionOf(request: TraceRequest, verb: string, name: string): Authoriz
 }
 
 /**
- * Whether the user may make the request: by the answer of a review where there is one, else by the roles
- * and bindings of the cluster. A write that creates (apply, PUT) is asked for `create` too.
+ * Authorizes a request using an access review if available, or else local RBAC evaluation. An apply or PUT
+ * that creates an object also requires `create`.
  */
 export function authorize(request: TraceRequest, world: ClusterState): PluginResult {
   const steps: TraceStep[] = []
@@ -103,7 +103,7 @@ export function authorize(request: TraceRequest, world: ClusterState): PluginRes
   return { steps, object: request.object, assumptions: [...assumptions], gaps }
 }
 
-/** The step that decides of `authorize`. */
+/** Returns the deciding step from `authorize`. */
 export function authorizationStep(request: TraceRequest, world: ClusterState): TraceStep {
   const { steps } = authorize(request, world)
   const decisive = steps.find(step => step.outcome !== 'passed') ?? steps[0]
@@ -185,7 +185,7 @@ function targetOf(question: AuthorizationQuestion): string {
 }
 
 /**
- * The server's answer to a request that is not authorized. Source: apiserver,
+ * Builds the API server's 403 response. Upstream: apiserver,
  * pkg/endpoints/handlers/responsewriters/errors.go.
  */
 function forbiddenAccess(question: AuthorizationQuestion, answer: AuthorizationAnswer): TraceStatus {

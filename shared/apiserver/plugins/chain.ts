@@ -12,8 +12,8 @@ import { podSecurity } from './podSecurity/podSecurity.ts'
 import { resourceQuota } from './quota/resourceQuota.ts'
 
 /**
- * Plugins that change objects, all before mutating policies and webhooks, in the order of the server. Source:
- * kubernetes, pkg/kubeapiserver/options/plugins.go.
+ * Mutating plugins in server order. All run before mutating policies and webhooks. Upstream: kubernetes,
+ * pkg/kubeapiserver/options/plugins.go.
  */
 export const mutatingGates: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
@@ -29,8 +29,8 @@ export const mutatingGates: readonly AdmissionPlugin[] = [
 ]
 
 /**
- * Plugins that validate before validating policies and webhooks do, in the order of the server; the storage of
- * roles and bindings, which is no plugin, asks before all of them.
+ * Validating plugins that run before validating policies and webhooks, in server order. The RBAC escalation
+ * check is part of storage rather than a plugin, and runs first.
  */
 export const validatingGates: readonly AdmissionPlugin[] = [
   escalation,

@@ -98,7 +98,7 @@ describe('expressions of a policy', () => {
     const policy = new PolicyCompiler({ minor: 36, hasParams: false, typed })
     expect(policy.compile('validation', 'object.nope == 1').message).toContain("undefined field 'nope'")
     expect(policy.compile('validation', 'object.spec == 1').message).toBe('')
-    // The server that checks types does not declare it.
+    // The API server's type checker does not declare `authorizer.requestResource`.
     expect(
       policy.compile('validation', "authorizer.requestResource.check('get').allowed()").message,
     ).toContain('authorizer')

@@ -3,18 +3,16 @@ import { escapeName } from './fieldNames.ts'
 import { type Schema, withResourceFields } from './schema.ts'
 import type { Structs } from './structs.ts'
 
-/** Types that a schema declares: of a value under it, and those that lie inside. */
+/** A schema's CEL type and the struct types nested in it. */
 export interface DeclaredSchema {
   readonly type: Type
   readonly structs: Structs
 }
 
 /**
- * Types of values under a schema (the server’s `pkg/cel/common/schemas.go`).
- *
- * @param name of the type; those inside are called after their fields
- * @param isRoot whether it is the schema of a whole resource
- * @returns null for a schema whose values expressions cannot see
+ * Returns null if the schema has no CEL type. Source: apiserver, `pkg/cel/common/schemas.go`.
+ * @param name The type name. Nested types append their field names.
+ * @param isRoot Whether the schema describes a whole resource.
  */
 export function declareSchema(schema: Schema, name: string, isRoot: boolean): DeclaredSchema | null {
   const structs = new Map<string, ReadonlyMap<string, Type>>()

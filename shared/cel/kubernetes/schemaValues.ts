@@ -16,8 +16,8 @@ import { escapeName, unescapeName } from './fieldNames.ts'
 import { type Schema, withResourceFields } from './schema.ts'
 
 /**
- * A value as its schema types it (the server’s `pkg/cel/common/valuesunstructured.go`). What does not go
- * with its schema is an error, which an expression meets where it looks at it.
+ * Converts JSON to a CEL value using its schema. A mismatch becomes an error when it is accessed. Source:
+ * apiserver, `pkg/cel/common/valuesunstructured.go`.
  */
 export function typedValue(json: unknown, schema: Schema): Result {
   if (json === null || json === undefined)
@@ -90,7 +90,7 @@ function typedText(text: string, format: string): Result {
   }
 }
 
-/** Words for units, besides those of Go; the last of each row may be longer. */
+/** Unit names in addition to Go's syntax. The last name in each row matches as a prefix. */
 const durationUnits: readonly (readonly [nanoseconds: bigint, names: readonly string[]])[] = [
   [1n, ['ns', 'nano']],
   [1000n, ['us', 'µs', 'micro']],
@@ -102,7 +102,7 @@ const durationUnits: readonly (readonly [nanoseconds: bigint, names: readonly st
   [604_800_000_000_000n, ['w', 'wk', 'week']],
 ]
 
-/** A length of time as Go writes it, or in words: `2 days`. */
+/** Parses a Go duration or text such as `2 days`. */
 function duration(text: string): Result {
   const exact = parseDuration(text)
   if (exact !== null) return exact
@@ -118,7 +118,7 @@ function duration(text: string): Result {
     : new DurationValue(BigInt.asIntN(64, total))
 }
 
-/** Base64 in the alphabet of URLs: so the server reads it, though it writes the other one. */
+/** The API server decodes URL-safe base64 here, although it encodes standard base64. */
 function bytes(text: string): Result {
   const bare = text.replace(/[\r\n]/g, '')
   const at = bare.search(/[^A-Za-z0-9\-_=]/)
@@ -130,7 +130,7 @@ function bytes(text: string): Result {
   return Uint8Array.from(atob(standard), character => character.charCodeAt(0))
 }
 
-/** An object or a map: fields by their escaped names, keys as they are. */
+/** An object or a map. Object fields use escaped names, while map keys are not escaped. */
 export class SchemaMap extends MapValue {
   readonly json: JsonObject
   readonly #schema: Schema
@@ -142,7 +142,7 @@ export class SchemaMap extends MapValue {
     this.#schema = schema
   }
 
-  /** All fields count, those too that no schema names. */
+  /** Includes fields that the schema does not declare. */
   get size(): number {
     return Object.keys(this.json).length
   }
@@ -161,7 +161,7 @@ export class SchemaMap extends MapValue {
     if (known !== undefined) return known
     const json = this.json[name]
     const schema = this.#schemaOf(name)
-    // A field that is null is absent; an entry of a map is not.
+    // A null object field counts as absent, but a null map entry does not.
     if (schema === undefined || (isStruct && json === null)) return undefined
     const value = typedValue(json, schema)
     this.#known.set(name, value)
@@ -204,7 +204,7 @@ function typedList(json: unknown, { items, listType, listKeys }: Schema): Result
 
 type Element = () => Result
 
-/** How a kind of list tells which elements are the same one. Null keys nothing: order decides then. */
+/** Computes an element's key. Null for atomic lists, which compare by position. */
 type Identity = ((value: Value) => string) | null
 
 const atomic: Identity = null
@@ -216,7 +216,7 @@ const byKeys =
       names.map(name => (value instanceof MapValue ? (mapKey(value.get(name) ?? null) ?? '') : '')),
     )
 
-/** A list whose type says what equality and `+` mean: in order, as a set, or by the keys of elements. */
+/** A list whose equality and `+` depend on `x-kubernetes-list-type`. */
 class SchemaList extends ListValue {
   readonly #elements: readonly Element[]
   readonly #identity: Identity
@@ -262,7 +262,7 @@ class SchemaList extends ListValue {
     for (const element of added) {
       const key = identity(element())
       const place = places.get(key)
-      // Equal keys: the right side takes the place of the left; members of sets are the same anyway.
+      // For equal keys, the right element replaces the left one.
       if (place !== undefined) elements[place] = element
       else places.set(key, elements.push(element) - 1)
     }

@@ -1,7 +1,7 @@
 import type { TypeProvider } from '../check/declarations.ts'
 import { type Type, types } from '../check/types.ts'
 
-/** Types with fields, by their names. */
+/** Field types by struct name. */
 export type Structs = ReadonlyMap<string, ReadonlyMap<string, Type>>
 
 const { bool, dyn, int, string, timestamp } = types
@@ -16,9 +16,8 @@ export const requestType = named('AdmissionRequest')
 export const namespaceType = named('Namespace')
 
 /**
- * Types of `request` and `namespaceObject` (the server’s `pkg/admission/plugin/cel/compile.go`). The
- * namespace’s uid is declared in capitals, which its value does not have, and its times as timestamps,
- * which its value holds as texts: so expressions that use them fail there too.
+ * Types of `request` and `namespaceObject`. As upstream, the namespace declares `UID` and timestamps that do
+ * not match its actual values, so using them fails. Source: apiserver, `pkg/admission/plugin/cel/compile.go`.
  */
 export const admissionStructs: Structs = new Map([
   ['kubernetes.GroupVersionKind', fields({ group: string, version: string, kind: string })],
@@ -80,7 +79,7 @@ export const admissionStructs: Structs = new Map([
   ],
 ])
 
-/** Words that are no names of their own; a field of such a name is declared between underscores. */
+/** A field with one of these names is declared as `__name__`. */
 export const reservedWords: ReadonlySet<string> = new Set([
   ...['true', 'false', 'null', 'in', 'as', 'break', 'const', 'continue', 'else', 'for', 'function'],
   ...['if', 'import', 'let', 'loop', 'package', 'namespace', 'return', 'var', 'void', 'while'],
@@ -99,7 +98,7 @@ export function providerOf(structs: Structs, recognizesReserved = false): TypePr
   }
 }
 
-/** Asks one provider after the other. */
+/** Returns a provider that uses the first match. */
 export function firstOf(...providers: readonly TypeProvider[]): TypeProvider {
   return {
     findStruct: name => first(providers, provider => provider.findStruct(name)),

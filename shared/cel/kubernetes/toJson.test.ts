@@ -10,7 +10,7 @@ import {
   toGoFields,
 } from './index.ts'
 
-// What is expected is what an API server of Kubernetes 1.36 answered.
+// The expected values are responses from a Kubernetes 1.36 API server.
 
 const kind = { group: 'apps', version: 'v1', kind: 'Deployment' }
 const resource = { group: 'apps', version: 'v1', resource: 'deployments' }
@@ -36,7 +36,7 @@ function evaluated(expression: string, objectHere: unknown = object): Value {
   return operation.value ?? null
 }
 
-/** The JSON as text, why there is none after `!`, or `panic`. */
+/** Returns the JSON text, the error prefixed with `!`, or `panic`. */
 function patched(expression: string): string {
   const json = patchJson(evaluated(expression))
   if (json instanceof ServerPanic) return 'panic'

@@ -20,10 +20,9 @@ import { ForeignValue, type GoFields, type GoValue, toGoFields, toGoValue } from
 import { JsonPatchValue, ObjectValue } from './patchTypes.ts'
 
 /**
- * The value of an operation of a JSON patch, or why the server makes none of it. An `Object{…}` that is an item
- * of a list or an entry of a map outside of any other one makes it panic, unless lists were added up to it.
- * Some builds of a server have an unbreakable space behind `proto:`.
- * Source: kubernetes/kubernetes#142181; cel-go, `ConvertToNative`; apiserver, pkg/cel/mutation/dynamic/objects.go.
+ * Converts a JSONPatch value to JSON. The API server panics on an `Object{…}` in a top-level list or map,
+ * unless the list was concatenated. Some builds print a non-breaking space after `proto:`. Source:
+ * kubernetes/kubernetes#142181; cel-go, `ConvertToNative`; apiserver, pkg/cel/mutation/dynamic/objects.go.
  */
 export function patchJson(value: Value): Json | Fault {
   const json = converted(value)
@@ -40,7 +39,7 @@ type Fault = CelError | ServerPanic
 
 const isFault = (json: Json | Fault): json is Fault => json instanceof CelError || json instanceof ServerPanic
 
-/** A part that JSON cannot write, as the server names it; null where there is none. */
+/** Returns Go's name for the first NaN or infinite number, or null. */
 function notFinite(json: Json): string | null {
   if (typeof json === 'number' && !Number.isFinite(json))
     return Number.isNaN(json) ? 'NaN' : json > 0 ? '+Inf' : '-Inf'
@@ -71,13 +70,13 @@ function converted(value: Value): Json | Fault {
   return fields instanceof CelError ? fields : named(fields, part)
 }
 
-/** What a double cannot hold is a text. */
+/** Integers that a double cannot represent exactly become strings. */
 const whole = (value: bigint): Json => (Number.isSafeInteger(Number(value)) ? Number(value) : String(value))
 
 const base64 = (bytes: Uint8Array): string =>
   btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))
 
-/** The first fault ends it. */
+/** Stops at the first error. */
 function listed<T>(values: Iterable<T>, convert: (value: T) => Json | Fault): readonly Json[] | Fault {
   const items: Json[] = []
   for (const value of values) {
@@ -98,7 +97,7 @@ function named(fields: GoFields, convert: (value: GoValue) => Json | Fault): Jso
   return made
 }
 
-/** Of a part that has no form in JSON that is said; only then the server falls over its own value. */
+/** A conversion error takes precedence over the panic. */
 function item(value: Value): Json | Fault {
   const json = converted(value)
   return !isFault(json) && unwrapOptional(value) instanceof ObjectValue
@@ -118,7 +117,7 @@ function entries(map: MapValue): Json | Fault {
   return fields
 }
 
-/** A part of an object: whole numbers become doubles, whatever they lose. */
+/** Inside an object, integers become doubles even if they lose precision. */
 function part(value: GoValue): Json | Fault {
   if (typeof value === 'bigint') return Number(value)
   if (typeof value !== 'object' || value === null) return value
@@ -132,7 +131,7 @@ function part(value: GoValue): Json | Fault {
 
 const isList = (value: GoFields | readonly GoValue[]): value is readonly GoValue[] => Array.isArray(value)
 
-/** What stood in a sum of lists, or in the request, is made a value of an expression again, which an object then is no more. */
+/** Values from concatenated lists or the request are re-wrapped as CEL, so objects become maps. */
 function again(value: GoValue): Json | Fault {
   if (typeof value === 'bigint') return whole(value)
   if (typeof value !== 'object' || value === null) return value
@@ -147,7 +146,7 @@ function foreign({ type, value }: ForeignValue): Json | Fault {
     : converted(value)
 }
 
-/** Names that values of libraries give themselves when they are converted. */
+/** The type names that library values use in conversion errors. */
 const shortNames: ReadonlyMap<string, string> = new Map([
   ['kubernetes.URL', 'URL'],
   ['kubernetes.Quantity', 'Quantity'],
@@ -157,7 +156,7 @@ const shortNames: ReadonlyMap<string, string> = new Map([
   ['net.CIDR', 'CIDR'],
 ])
 
-/** Why a value does not become one of another type of the server’s own language. */
+/** Returns the error message for a failed conversion to a Go type. */
 function faultOf(value: Value, to: string): string {
   if (value instanceof TypeValue) return "type conversion not supported for 'type'"
   if (value instanceof OptionalValue) return 'optional.none() dereference'

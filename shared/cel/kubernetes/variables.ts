@@ -5,7 +5,7 @@ import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 
 export const variablesType = types.struct('kubernetes.variables')
 
-/** A policy’s variables that stand before an expression, with the types their expressions have. */
+/** The policy variables declared so far, with their types. */
 export class DeclaredVariables implements TypeProvider {
   readonly #compiled: Map<string, Compiled>
 
@@ -40,7 +40,7 @@ const kept = new Set<Type['kind']>([
   ...(['string', 'timestamp', 'uint'] as const),
 ])
 
-/** Simple types, and lists and maps of them, are kept; all else may be anything. */
+/** Primitive types, and lists and maps of them, are preserved. Other types become `dyn`. */
 function declaredType({ issues, type }: Compiled): Type {
   return issues.length > 0 ? types.dyn : withoutOthers(type)
 }
@@ -52,10 +52,7 @@ function withoutOthers(type: Type): Type {
   return types.dyn
 }
 
-/**
- * The value of `variables`: each is evaluated when it is first asked for, once. What that costs is added
- * up until somebody takes it: the expression that asked first pays.
- */
+/** The value of `variables`. Each is evaluated once, at the cost of the first expression to use it. */
 export class LazyVariables extends OpaqueValue {
   readonly type = variablesType
   readonly #declared: DeclaredVariables
@@ -99,7 +96,7 @@ export class LazyVariables extends OpaqueValue {
     return result instanceof CelError ? new CelError(`${faulty} to evaluate: ${result.message}`) : result
   }
 
-  /** What variables cost since this was last asked. */
+  /** Returns and resets the accumulated cost. */
   takeCost(): number {
     const cost = this.#cost
     this.#cost = 0

@@ -14,10 +14,7 @@ import { nominal, plainSize } from './costs.ts'
 import { member } from './define.ts'
 import { dnsLabelFaults, dnsSubdomainFaults } from './formats.ts'
 
-/**
- * Ends an evaluation whose answer hangs on a question that nobody has answered yet: ask it, and evaluate
- * again.
- */
+/** Aborts an evaluation that needs a missing decision. Resolve the query and evaluate again. */
 export class UnansweredQuestion extends Error {
   readonly question: AuthorizationQuestion
 
@@ -36,7 +33,7 @@ const pathCheckType = named('PathCheck')
 const groupCheckType = named('GroupCheck')
 const decisionType = named('Decision')
 
-/** What these values are has no equality: the server has none for them either. */
+/** As in the API server, these values cannot be compared. */
 abstract class AuthorizationValue extends OpaqueValue {
   equals(other: OpaqueValue): boolean {
     return this === other
@@ -63,7 +60,7 @@ class AuthorizerValue extends AuthorizationValue {
   }
 }
 
-/** What is asked of an authorizer, so far. */
+/** A partially built authorization check. */
 abstract class Check<T> extends AuthorizationValue {
   readonly authorizer: AuthorizerValue
   readonly asked: T
@@ -136,7 +133,7 @@ function resource({ authorizer, asked: group }: GroupCheck, name: string): Resul
   return new ResourceCheck(authorizer, { group, resource: name, ...rest })
 }
 
-/** A step that narrows what is asked of a resource. */
+/** Declares a builder method that sets one resource attribute. */
 const narrowing = (name: 'subresource' | 'namespace' | 'name'): FunctionDefinition =>
   member(
     name,
@@ -153,7 +150,7 @@ const reading = (
   read: (answer: AuthorizationAnswer) => Value,
 ) => member(name, `decision_${name}`, [decisionType], result, ({ answer }: Decision) => read(answer), nominal)
 
-/** A check is so dear that an expression can pay for two. */
+/** An expression's cost limit allows only two checks. */
 const checking = { cost: () => 350_000, costByName: true } as const
 
 export const authorizerFunctions: readonly FunctionDefinition[] = [
@@ -217,7 +214,7 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
   reading('reason', types.string, ({ reason }) => reason),
 ]
 
-/** Reading a selector: its text, and a requirement for every two characters of it. */
+/** Selector parsing costs one traversal, plus one requirement per two characters. */
 const selecting = {
   cost: ([, selector]: readonly Result[]): number => {
     const size = plainSize(selector)

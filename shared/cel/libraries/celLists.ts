@@ -8,13 +8,13 @@ import { Membership } from './membership.ts'
 import { comparableTypes, compareValues, isComparable } from './order.ts'
 import { withoutTrait } from './traits.ts'
 
-/** Name under which `sortBy` calls its sorting; it cannot be written. */
+/** The internal function that the `sortBy` macro expands to. Expressions cannot call it directly. */
 export const sortByAssociatedKeys = '@sortByAssociatedKeys'
 
 const list = types.list(types.param('T'))
 const anyList = types.list(types.dyn)
 
-/** 0, 1, 2 …, never written out: what asks for too many ends at the cost limit first. */
+/** A lazy range, so a huge size reaches the cost limit without allocating. */
 class RangeList extends ListValue {
   readonly size: number
 
@@ -51,7 +51,7 @@ function flatten(values: ListValue, depth = 1n): Result {
   return new ArrayList(flat)
 }
 
-/** Lists of anything: what is no list inside stays as it is. */
+/** Handles dynamic arguments. Elements that are not lists are kept unchanged. */
 function flattenAny(args: readonly Value[]): Result {
   const [values = null, depth] = args
   if (values instanceof ListValue && (depth === undefined || typeof depth === 'bigint'))
@@ -66,7 +66,7 @@ function gather(values: ListValue, depth: bigint, into: Value[]): void {
     else into.push(value)
 }
 
-/** The first of equal values. */
+/** Keeps the first occurrence of each value. */
 function distinct(values: ListValue): Result {
   const known = new Membership()
   const kept: Value[] = []
@@ -96,7 +96,7 @@ function sortBy(values: ListValue, keys: ListValue): Result {
   return new ArrayList(indices.map(index => values.at(index)))
 }
 
-/** Lists of anything: their elements are looked at while they are sorted. */
+/** Handles dynamic arguments, whose element types are checked at run time. */
 const sortAny =
   (name: string) =>
   (args: readonly Value[]): Result => {
@@ -105,7 +105,7 @@ const sortAny =
     return withoutTrait(name, values)
   }
 
-/** Making a list of so many elements, with so much work for each. */
+/** The cost of building a list of `size` elements at `factor` per element. */
 const allocating = (factor: number, size: number): number =>
   Number(BigInt.asUintN(64, BigInt(Math.trunc(size * factor)) + 11n))
 
@@ -121,7 +121,7 @@ function eachWithEach(values: Result | undefined): number {
   return allocating(isLong ? 2.1 : 2, size * size)
 }
 
-/** cel-go’s functions on lists, version 3. They are charged by signature. */
+/** cel-go's lists extension, version 3. Costs are per overload. */
 export const celListFunctions: readonly FunctionDefinition[] = [
   global(
     'lists.range',

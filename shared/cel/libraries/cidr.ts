@@ -27,7 +27,7 @@ class CidrValue extends OpaqueValue {
     this.network = network
   }
 
-  /** Bytes that its bits take. */
+  /** The prefix length in bytes. */
   override get size(): number {
     return Math.ceil(this.network.bits / 8)
   }
@@ -49,7 +49,7 @@ const failed = 'network address parse error during conversion from string: '
 
 function readCidr(text: string): CidrValue | CelError {
   const network = parseNetwork(text)
-  // The server says it twice.
+  // The API server repeats the prefix.
   if (typeof network === 'string') return new CelError(failed + failed + network)
   if (isFourInSix(network.address))
     return new CelError(`${failed}IPv4-mapped IPv6 address ${quoteGo(text)} is not allowed`)
@@ -66,7 +66,7 @@ function hasCidr({ network: { address, bits } }: CidrValue, { network: other }: 
 
 function hasIpOf(cidr: CidrValue, text: string): Result {
   const ip = readIp(text)
-  // Why the text is no address gets lost on the server.
+  // The API server discards the parse error.
   return ip instanceof CelError ? new CelError('no such overload') : hasIp(cidr, ip)
 }
 
@@ -75,13 +75,13 @@ function hasCidrOf(cidr: CidrValue, text: string): Result {
   return other instanceof CelError ? other : hasCidr(cidr, other)
 }
 
-/** Comparing the bytes of both, and reading the other one where it is a text. */
+/** The cost of comparing both addresses, plus parsing if the argument is a string. */
 const containsIpCost =
   (readsText: boolean): Cost =>
   ([cidr, other]) =>
     compared(plainSize(cidr)) + (readsText ? traversed(plainSize(other)) : 0)
 
-/** As above, and the bits of the other network besides. */
+/** Like `containsIpCost`, plus masking the other network. */
 const containsCidrCost =
   (readsText: boolean): Cost =>
   ([cidr, other]) =>
@@ -100,7 +100,7 @@ export const cidrFunctions: readonly FunctionDefinition[] = [
     (text: string) => readCidr(text) instanceof CidrValue,
     oneTraversal,
   ),
-  // Those that do not read a text come last in the server’s order too; their cost is that of the name.
+  // As upstream, the non-string overloads come last and provide the by-name cost.
   member('containsIP', 'cidr_contains_ip_string', [cidrType, string], bool, hasIpOf, {
     cost: containsIpCost(true),
   }),

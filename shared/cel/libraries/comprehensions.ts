@@ -17,7 +17,7 @@ function insertAll(map: MapValue, more: MapValue): Result {
   return gathered
 }
 
-/** What macros of two variables gather maps with; it has no name that can be written. */
+/** Internal functions that two-variable macros use to build maps. */
 export const comprehensionLibrary: Library = {
   since: 32,
   functions: [

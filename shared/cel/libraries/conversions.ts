@@ -54,7 +54,7 @@ function stringToUint(text: string): Result {
 }
 
 function doubleToInt(value: number): Result {
-  // The bounds are those that a double can come close to without leaving the range.
+  // Both bounds are exclusive, because doubles near the int64 limits are inexact.
   if (Number.isNaN(value) || value <= -(2 ** 63) || value >= 2 ** 63) return new CelError('integer overflow')
   return BigInt(Math.trunc(value))
 }
@@ -64,7 +64,7 @@ function doubleToUint(value: number): Result {
   return new UintValue(BigInt(Math.trunc(value)))
 }
 
-/** Numbers as Go writes them: digits may be parted by underscores, hexadecimal ones have a power of two. */
+/** Go float syntax, which allows underscores between digits and hex floats with a binary exponent. */
 const decimal = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/
 const hexadecimal = /^([+-]?)0[xX]([0-9a-fA-F]*)\.?([0-9a-fA-F]*)[pP]([+-]?\d+)$/
 const parted = /(?<=[0-9a-fA-FxX])_(?=[0-9a-fA-F])/g
@@ -118,7 +118,7 @@ export const conversionLibrary: readonly FunctionDefinition[] = [
   global('double', 'string_to_double', [string], double, stringToDouble),
   global('double', 'uint64_to_double', [uint], double, ({ value }: UintValue) => Number(value)),
   global('duration', 'duration_to_duration', [duration], duration, same),
-  // It is declared, but numbers are not converted.
+  // This overload is declared but always fails at run time.
   global('duration', 'int64_to_duration', [int], duration, () => failed('int', 'google.protobuf.Duration')),
   global(
     'duration',

@@ -3,39 +3,38 @@ import { patternFactor, sizeOf, traversalFactor } from '../run/sizes.ts'
 import { isError, ListValue, MapValue, OptionalValue, type Result, UintValue } from '../values/value.ts'
 
 /**
- * Costs of the server’s own functions, by the rules of `k8s.io/apiserver/pkg/cel/library/cost.go`. The
- * server charges them by the function’s name, whichever signature is found.
+ * Costs of the Kubernetes library functions, which are charged by name regardless of the overload. Source:
+ * `k8s.io/apiserver/pkg/cel/library/cost.go`.
  */
 
-/** Size as the server’s own functions see it: what an optional value holds is not looked at. */
+/** Like `sizeOf`, but an optional always has size 1. */
 export function plainSize(value: Result | undefined): number {
   return value instanceof OptionalValue ? 1 : sizeOf(value)
 }
 
 const traversed = (size: number): number => Math.ceil(size * traversalFactor)
 
-/** One unit, whatever the arguments. */
 export const nominal = { cost: (): number => 1, costByName: true } as const
 
-/** Going once over the first argument. */
+/** The cost of reading the first argument. */
 export const oneTraversal = {
   cost: ([first]: readonly Result[]): number => traversed(plainSize(first)),
   costByName: true,
 } as const
 
-/** Going over the first argument and writing as much. */
+/** The cost of reading the first argument and writing a result of the same size. */
 export const twoTraversals = {
   cost: ([first]: readonly Result[]): number => traversed(plainSize(first) * 2),
   costByName: true,
 } as const
 
-/** Writing the result. */
+/** The cost of building the result. */
 export const resultTraversal = {
   cost: (_: readonly Result[], result: Result): number => traversed(plainSize(result) * 2),
   costByName: true,
 } as const
 
-/** Matching a text with a pattern; an empty text still costs its pattern. */
+/** The cost of a regex match. The added 1 keeps it nonzero for an empty string. */
 export function patternCost(textSize: number, patternSize: number): number {
   return traversed(1 + textSize) * Math.ceil(patternSize * patternFactor)
 }
@@ -45,7 +44,7 @@ export const patternSearch = {
   costByName: true,
 } as const
 
-/** Going over a whole tree of values: texts by their bytes, all else by its number. */
+/** The cost of a recursive traversal. Strings count by bytes, and other scalars cost 1. */
 export const deepTraversal: { readonly cost: Cost; readonly costByName: true } = {
   cost: ([value]) => deepSize(value),
   costByName: true,

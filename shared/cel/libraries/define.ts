@@ -5,17 +5,17 @@ import type { Issue } from '../syntax/issue.ts'
 import type { MacroFamily } from '../syntax/macros.ts'
 import type { Result, Value } from '../values/value.ts'
 
-/** Looks at an expression whose types are right for what is wrong all the same. */
+/** An additional check that runs after type checking. */
 export type Validator = (expr: Expr, types: ReadonlyMap<number, Type>) => readonly Issue[]
 
-/** A set of functions and types that servers know from some release on. */
+/** A versioned set of functions and types. */
 export interface Library {
-  /** Minor of the release that brought it; 0 for what was always there. */
+  /** The Kubernetes minor version that added the library, or 0 if it was always available. */
   readonly since: number
-  /** Minor of the release that replaced it. */
+  /** The minor version that replaced it. */
   readonly until?: number
   readonly functions?: readonly FunctionDefinition[]
-  /** Types that may be written by their names. */
+  /** Types that expressions can refer to by name. */
   readonly types?: ReadonlyMap<string, Type>
   readonly validate?: Validator
   readonly macros?: readonly MacroFamily[]
@@ -23,16 +23,13 @@ export interface Library {
   readonly allowsMixedLiterals?: boolean
 }
 
-/** Type variables of signatures. */
+/** Type parameters for generic signatures. */
 export const A = types.param('A')
 export const B = types.param('B')
 
 type Extra = Pick<FunctionDefinition, 'cost' | 'costByName' | 'singleton' | 'isUnguarded' | 'patternAt'>
 
-/**
- * Defines a function called `name(…)`. `call` gets arguments of the types that are named: the caller
- * sees to it.
- */
+/** Defines a global function. The evaluator checks argument types before invoking `call`. */
 export function global<Arguments extends readonly (Value | undefined)[]>(
   name: string,
   id: string,

@@ -27,13 +27,13 @@ class FormatValue extends OpaqueValue {
   }
 }
 
-/** Nothing where the text is of the format, else what is wrong with it. */
+/** Returns `optional.none()` for valid text, or the list of errors. */
 function validate({ format }: FormatValue, text: string): Result {
   const faults = format.faults(text)
   return faults.length === 0 ? OptionalValue.none : OptionalValue.of(new StringList(faults))
 }
 
-/** Matching a pattern of the format’s length, whatever the format really does. */
+/** Every format is charged as a regex match of its nominal pattern size. */
 const validateCost: Cost = ([format, text]) =>
   format instanceof FormatValue ? patternCost(plainSize(text), format.format.patternSize) : 1
 

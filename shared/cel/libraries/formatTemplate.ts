@@ -1,21 +1,21 @@
 import { CelError } from '../values/value.ts'
 
-/** One `%…` of a template. */
+/** A `%` directive in a format string. */
 export interface Clause {
   readonly verb: 's' | 'd' | 'f' | 'e' | 'b' | 'x' | 'X' | 'o'
-  /** Digits behind the point; null where none were asked for. */
+  /** Null if no precision is specified. */
   readonly precision: number | null
 }
 
 export interface Placed {
   readonly clause: Clause
-  /** Position of its argument. */
+  /** The index of the clause's argument. */
   readonly index: number
 }
 
 const hexFault = 'only integers, byte buffers, and strings can be formatted as hex'
 
-/** What is said of an argument that a clause is not for. */
+/** Error messages for an argument of the wrong type. */
 export const clauseFaults: Readonly<Record<Clause['verb'], string>> = {
   s: 'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps',
   d: 'decimal clause can only be used on integers',
@@ -28,8 +28,8 @@ export const clauseFaults: Readonly<Record<Clause['verb'], string>> = {
 }
 
 /**
- * Takes a template apart; ends with an error where it is none, or where there are too few arguments.
- * Which of the two the server sees first depends on when it looks.
+ * Tokenizes a format string, ending with an error if it is malformed or has too few arguments. Which error
+ * takes precedence differs between compile time and run time.
  */
 export function* readTemplate(
   template: string,
@@ -58,7 +58,7 @@ export function* readTemplate(
   }
 }
 
-/** A clause and how long it is, or why it is none. */
+/** Returns an error message if the clause is invalid. */
 function readClause(text: string): { readonly clause: Clause; readonly length: number } | string {
   const digits = /^\.([0-9]*)/.exec(text)?.[1]
   const behind = digits === undefined ? 0 : digits.length + 1
@@ -74,7 +74,7 @@ function readClause(text: string): { readonly clause: Clause; readonly length: n
     )
   const verb = text.charAt(behind)
   if (isVerb(verb)) return { clause: { verb, precision }, length: behind + 1 }
-  // The server looks at bytes: of a longer character it names the first.
+  // For a multibyte character, the API server reports only the first byte.
   const [byte = 0] = new TextEncoder().encode(text.slice(behind, behind + 2))
   return `unrecognized formatting clause "${String.fromCharCode(byte)}"`
 }

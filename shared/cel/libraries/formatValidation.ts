@@ -6,10 +6,7 @@ import { type Clause, clauseFaults, readTemplate } from './formatTemplate.ts'
 
 type TypeOf = ReadonlyMap<number, Type>
 
-/**
- * What is wrong with calls of `format` whose template and list are both written out: the server says so
- * when it compiles them.
- */
+/** Checks `format` calls at compile time if both the format string and the list are literals. */
 export function validateFormatCalls(expr: Expr, typeOf: TypeOf): readonly Issue[] {
   const inside = childrenOf(expr).flatMap(child => validateFormatCalls(child, typeOf))
   if (expr.kind !== 'call' || expr.name !== 'format') return inside
@@ -48,11 +45,10 @@ const textual = new Set<Type['kind']>([
   ...(['timestamp', 'bytes', 'duration', 'type', 'null'] as const),
 ])
 
-/** Types that each clause is for. */
 const fitting: Readonly<Record<Clause['verb'], ReadonlySet<Type['kind']>>> = {
   s: textual,
   d: new Set(['int', 'uint']),
-  // Some texts are names of numbers.
+  // Strings such as "NaN" and "Infinity" are accepted.
   f: new Set(['double', 'string']),
   e: new Set(['double', 'string']),
   b: new Set(['bool', 'int', 'uint']),
@@ -61,7 +57,7 @@ const fitting: Readonly<Record<Clause['verb'], ReadonlySet<Type['kind']>>> = {
   o: new Set(['int', 'uint']),
 }
 
-/** The part of an argument that a clause is not for; null where all of it fits. */
+/** Returns the first subexpression whose type the clause does not accept, or null. */
 function misfitIn({ verb }: Clause, expr: Expr, typeOf: TypeOf): Expr | null {
   const type = typeOf.get(expr.id) ?? types.error
   if (type.kind !== 'dyn' && !fitting[verb].has(type.kind)) return expr

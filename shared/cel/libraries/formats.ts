@@ -1,18 +1,17 @@
 import { requestUriFault } from './urls.ts'
 
-/** A named form of text (`library/format.go`; rules of `k8s.io/apimachinery`’s validation). */
+/** A named string format. Source: `library/format.go` and `k8s.io/apimachinery` validation. */
 export interface Format {
   readonly name: string
-  /** Length of pattern that validating is charged by. */
+  /** The nominal regex length, used to compute the cost. */
   readonly patternSize: number
-  /** What is wrong with a text; empty for one of the format. */
+  /** Returns error messages, or an empty list for valid text. */
   readonly faults: (text: string) => readonly string[]
 }
 
-/** Lengths are those of UTF-8. */
 const byteLength = (text: string): number => new TextEncoder().encode(text).length
 
-/** Bytes are called so for the parts of label keys and their values alone. */
+/** The limit is always in bytes, but only label key and value messages say so. */
 const tooLong = (text: string, most: number, unit: 'bytes' | 'characters'): readonly string[] =>
   byteLength(text) > most ? [`must be no more than ${most} ${unit}`] : []
 
@@ -21,7 +20,6 @@ function mismatch(message: string, pattern: string, examples: readonly string[])
   return `${message} (e.g. ${shown}regex used for validation is '${pattern}')`
 }
 
-/** A rule that is one pattern and a greatest length. */
 interface PatternRule {
   readonly pattern: string
   readonly most: number
@@ -69,10 +67,7 @@ const value: PatternRule = {
   examples: ['MyValue', 'my_value', '12345'],
 }
 
-/**
- * Patterns in forms that take linear time: JavaScript’s engine goes back and forth over those that are
- * shown.
- */
+/** Linear-time equivalents of the displayed patterns, which would backtrack in JavaScript. */
 const linear: ReadonlyMap<PatternRule, (text: string) => boolean> = new Map([
   [label, isLabel],
   [subdomain, (text: string) => text.split('.').every(isLabel)],
@@ -126,7 +121,7 @@ function qualifiedNameFaults(text: string): readonly string[] {
   return faults
 }
 
-/** What the server generates goes behind a prefix, so that one may end in a dash. */
+/** A prefix may end in a dash, because the API server appends a generated suffix. */
 function asPrefix(text: string): string {
   return text.length > 1 && text.endsWith('-') ? `${text.slice(0, -2)}a` : text
 }
@@ -143,7 +138,7 @@ function isDate(text: string): boolean {
 function isDateTime(text: string): boolean {
   const [date = '', time] = text.toLowerCase().split('t')
   if (time === undefined || !isDate(date)) return false
-  // The character before the fraction may be any.
+  // Any character is accepted as the decimal separator.
   const found = /^([0-9]{2}):([0-9]{2}):([0-9]{2})(?:.[0-9]+)?(?:z|[+-][0-9]{2}:[0-9]{2})$/u.exec(time)
   const [, hours = '99', minutes = '99', seconds = '99'] = found ?? []
   return hours <= '23' && minutes <= '59' && seconds <= '59'
@@ -164,7 +159,7 @@ function uriFaults(text: string): readonly string[] {
   return fault === null ? [] : [fault]
 }
 
-/** Formats by the names of the functions that give them. */
+/** Keyed by CEL function name. */
 export const formats: ReadonlyMap<string, Format> = new Map([
   ['dns1123Label', { name: 'DNS1123Label', patternSize: 30, faults: labelFaults }],
   ['dns1123Subdomain', { name: 'DNS1123Subdomain', patternSize: 60, faults: dnsSubdomainFaults }],

@@ -1,7 +1,6 @@
 /**
- * What Kubernetes adds to the expression language, by the release that brought it (the server’s
- * `pkg/cel/environment/base.go`): functions on texts, lists, sets, patterns, URLs, quantities, addresses,
- * formats and versions, and the authorizer. The core library of the language is part of `Environment`.
+ * The Kubernetes CEL libraries and the versions that added them. The standard library is part of
+ * `Environment`. Source: apiserver, `pkg/cel/environment/base.go`.
  */
 
 import { authorizerFunctions, selectorFunctions } from './authorizer.ts'
@@ -21,7 +20,7 @@ import { formatFunction } from './stringFormat.ts'
 import { joinFunctions, oldJoinFunctions, quoteFunction, stringFunctions } from './strings.ts'
 import { urlFunctions } from './urls.ts'
 
-/** Libraries in the order in which the server adds them: signatures are tried in it. */
+/** In the API server's registration order, which determines overload resolution. */
 export const kubernetesLibraries: readonly Library[] = [
   { since: 0, functions: urlFunctions },
   { since: 0, functions: regexFunctions },
@@ -40,5 +39,5 @@ export const kubernetesLibraries: readonly Library[] = [
   { since: 34, functions: celListFunctions },
 ]
 
-/** What mutating policies have besides. */
+/** Available only to mutating policies. */
 export const patchLibrary: Library = { since: 0, functions: jsonPatchFunctions }

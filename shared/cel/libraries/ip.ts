@@ -31,7 +31,7 @@ export class IpValue extends OpaqueValue {
   }
 }
 
-/** An address as policies may have it: no zone, and none of IPv4 in the form of IPv6. */
+/** Rejects addresses with a zone and IPv4-mapped IPv6 addresses. */
 export function readIp(text: string): IpValue | CelError {
   const address = parseAddress(text)
   if (typeof address === 'string')

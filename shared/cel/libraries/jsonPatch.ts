@@ -3,7 +3,7 @@ import type { FunctionDefinition } from '../run/functions.ts'
 import { oneTraversal } from './costs.ts'
 import { global } from './define.ts'
 
-/** `jsonpatch.escapeKey`, which mutating policies alone may call. */
+/** Available only to mutating policies. */
 export const jsonPatchFunctions: readonly FunctionDefinition[] = [
   global(
     'jsonpatch.escapeKey',

@@ -33,7 +33,7 @@ function isSorted(list: ListValue): Result {
   return true
 }
 
-/** The element that no other one is preferred to: an order of `preferred` makes the later one win. */
+/** Implements `min` and `max`. An element wins if comparing the best so far to it gives `order`. */
 function best(name: string, preferred: 1 | -1): (list: ListValue) => Result {
   return list => {
     let found: Value | undefined
@@ -92,7 +92,7 @@ const ofComparable = (
     member(name, id(word), [types.list(type)], result(type), call, deepTraversal),
   )
 
-/** The server’s own functions on lists (`library/lists.go`). */
+/** The Kubernetes list library. Source: `library/lists.go`. */
 export const listFunctions: readonly FunctionDefinition[] = [
   ...ofComparable(
     'isSorted',

@@ -1,6 +1,6 @@
-/** Doubles as Go’s `golang.org/x/text` writes them in en_US; halves are rounded to even. */
+/** Formats doubles like `golang.org/x/text` in en_US, rounding half to even. */
 
-/** Digits behind the point that are written at most. */
+/** Limits the precision and the padded width. */
 const mostDigits = 1000
 
 /** `1,234.500000` */
@@ -12,7 +12,7 @@ export function fixed(value: number, digits: number): string {
   return (value < 0 ? '-' : '') + (fraction === undefined ? grouped : `${grouped}.${fraction}`)
 }
 
-/** `1234.500000`, as Go’s `%f`; of a finite number. */
+/** Formats a finite number like Go's `%f`, such as `1234.500000`. */
 export function plainFixed(value: number, digits: number): string {
   const kept = Math.min(digits, mostDigits)
   const text = rounded(Math.abs(value), kept)
@@ -23,13 +23,12 @@ export function plainFixed(value: number, digits: number): string {
   return (value < 0 || Object.is(value, -0) ? '-' : '') + text.slice(0, point) + fraction
 }
 
-/** Digits behind the point of the scientific form. */
 const scientificDigits = 6
 const superscripts = '⁰¹²³⁴⁵⁶⁷⁸⁹'
 
 /**
- * `1.234500×10⁰³`
- * @param width what is asked for as digits: the server takes it for the least width
+ * Formats as `1.234500×10⁰³`.
+ * @param width The requested precision, which the API server treats as a minimum width.
  */
 export function scientific(value: number, width: number): string {
   return (notFinite(value) ?? finiteScientific(value)).padStart(Math.min(width, mostDigits))
@@ -54,7 +53,7 @@ function notFinite(value: number): string | null {
   return value < 0 ? '-∞' : '∞'
 }
 
-/** `value` × 10^`digits` as the nearest integer, exactly. */
+/** Rounds `value` × 10^`digits` to an integer with exact arithmetic. */
 function rounded(value: number, digits: number): bigint {
   const { mantissa, power } = binary(value)
   const shift = 10n ** BigInt(Math.abs(digits))
@@ -67,7 +66,7 @@ function rounded(value: number, digits: number): bigint {
   return isUp ? whole + 1n : whole
 }
 
-/** A finite double that is not negative, as an integer times a power of two. */
+/** Splits a finite, non-negative double into `mantissa` × 2^`power`. */
 function binary(value: number): { readonly mantissa: bigint; readonly power: number } {
   const view = new DataView(new ArrayBuffer(8))
   view.setFloat64(0, value)

@@ -2,15 +2,10 @@ import { mapKey } from '../values/containers.ts'
 import { equal } from '../values/equality.ts'
 import { CelError, type Value } from '../values/value.ts'
 
-/**
- * Comparisons of values with each other after which a search gives up: what takes more is over any cost
- * limit by far, but only once it is done.
- */
+/** Cost is charged only after a call returns, so stop early once it is far over any limit. */
 const mostComparisons = 1_200_000
 
-/**
- * Values that were met. What may be a map’s key is looked up, the rest compared one by one.
- */
+/** A set of CEL values. Valid map keys are hashed, and other values are searched linearly. */
 export class Membership {
   readonly #keys = new Set<string>()
   readonly #others: Value[] = []

@@ -30,7 +30,7 @@ function uintOf(value: bigint): Result {
     : new CelError('unsigned integer overflow')
 }
 
-/** Cost of copying two texts into one. */
+/** The cost of concatenating two strings or byte arrays. */
 const joinCost: Cost = ([one, other]) => Math.ceil((sizeOf(one) + sizeOf(other)) * traversalFactor)
 
 type Operate = (left: Value, right: Value) => Result
@@ -111,7 +111,7 @@ function minus(one: Value, other: Value): Result {
   if (!(one instanceof TimestampValue)) return withoutTrait(operators.subtract, one)
   if (other instanceof TimestampValue) return subtractTimes(one, other)
   if (!(other instanceof DurationValue)) return noSuchOverload()
-  // The shortest duration has no opposite.
+  // Negating the minimum duration overflows.
   const opposite = checkDuration(-other.nanoseconds)
   return opposite instanceof CelError ? opposite : addTime(one, opposite.nanoseconds)
 }
@@ -149,7 +149,7 @@ const divide = arithmetic(operators.divide, {
 const modulo = arithmetic(operators.modulo, {
   int: (a, b) => {
     if (b === 0n) return zero('modulus')
-    // The smallest number has no opposite: the server calls that an overflow.
+    // The API server reports MinInt64 % -1 as an overflow.
     return a === -(2n ** 63n) && b === -1n ? new CelError('integer overflow') : a % b
   },
   uint: (a, b) => (b === 0n ? zero('modulus') : uintOf(a % b)),
@@ -191,7 +191,6 @@ const signs: readonly FunctionDefinition[] = [
   unary(operators.not, 'logical_not', bool, not),
 ]
 
-/** Operators that compare, and whether an order satisfies each. */
 const comparisons: readonly (readonly [operator: string, word: string, holds: (order: number) => boolean])[] =
   [
     [operators.less, 'less', order => order < 0],
@@ -200,7 +199,7 @@ const comparisons: readonly (readonly [operator: string, word: string, holds: (o
     [operators.greaterEquals, 'greater_equals', order => order >= 0],
   ]
 
-/** Pairs of types that have an order, under the words that name them in overloads. */
+/** Comparable type pairs, with their overload ID suffixes. */
 const ordered: readonly (readonly [words: string, left: Type, right: Type])[] = [
   ['bool', bool, bool],
   ['int64', int, int],
@@ -218,7 +217,7 @@ const ordered: readonly (readonly [words: string, left: Type, right: Type])[] = 
   ['duration', duration, duration],
 ]
 
-/** Pairs of different number types; servers before 1.28 do not compare them. */
+/** Comparisons across numeric types, which require Kubernetes 1.28. */
 export const crossTypeOverloads: ReadonlySet<string> = new Set(
   comparisons.flatMap(([, word]) =>
     ordered.filter(([, left, right]) => left.kind !== right.kind).map(([words]) => `${word}_${words}`),
@@ -277,7 +276,7 @@ const contain: readonly FunctionDefinition[] = [
   global(operators.in, 'in_map', [A, types.map(A, B)], bool, contains, { singleton: inSingleton }),
 ]
 
-/** Signatures of what the plan evaluates itself: they are there to be checked. */
+/** The planner implements these operators. The signatures are for type checking only. */
 const planned: readonly FunctionDefinition[] = [
   global(operators.conditional, 'conditional', [bool, A, A], A, (a: boolean, b: Value, c: Value) =>
     a ? b : c,

@@ -21,10 +21,10 @@ const optionalV = types.optional(V)
 const listV = types.list(V)
 const mapKV = types.map(K, V)
 
-/** What the plan does itself; its signatures are there to be checked. */
+/** The planner implements these functions. The signatures are for type checking only. */
 const planned = (): Result => new CelError('no such overload')
 
-/** The first moment that the server’s time can hold counts as nothing. */
+/** Go's zero `time.Time`, in nanoseconds since the epoch. */
 const firstMoment = -62_135_596_800_000_000_000n
 
 function isZero(value: Value): boolean {
@@ -49,7 +49,7 @@ function unwrap(list: ListValue): Result {
   return new ArrayList(values)
 }
 
-/** Optional values: the syntax `.?`, `[?`, `{?` and the functions that open what it makes. */
+/** Optional values: the `.?`, `[?` and `{?` syntax and related functions. */
 export const optionalLibrary: Library = {
   since: 28,
   types: new Map([['optional_type', types.optional(V)]]),

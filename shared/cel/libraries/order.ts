@@ -2,7 +2,7 @@ import { type Type, types } from '../check/types.ts'
 import { compareBytes, compareNumbers, compareStrings, numberOf } from '../values/equality.ts'
 import { DurationValue, TimestampValue, type Value } from '../values/value.ts'
 
-/** Types whose values have an order, under the names that overloads call them by. */
+/** Ordered types, with the names used in overload IDs. */
 export const comparableTypes: readonly (readonly [name: string, type: Type])[] = [
   ['int', types.int],
   ['uint', types.uint],
@@ -22,7 +22,7 @@ export const isComparable = (value: Value): boolean =>
   value instanceof TimestampValue ||
   value instanceof DurationValue
 
-/** -1, 0 or 1; NaN for two values that have no order. Numbers of all types are compared. */
+/** Returns -1, 0 or 1, or NaN if the values are not comparable. Numeric types can be mixed. */
 export function compareValues(one: Value, other: Value): number {
   if (typeof one === 'string' && typeof other === 'string') return compareStrings(one, other)
   if (typeof one === 'boolean' && typeof other === 'boolean') return Math.sign(Number(one) - Number(other))

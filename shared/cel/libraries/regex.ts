@@ -17,7 +17,7 @@ function find(text: string, pattern: string): Result {
   return matcher.find() ? (matcher.group() ?? '') : ''
 }
 
-/** Matches that do not overlap, at most `limit` of them, all for a negative one. */
+/** Returns up to `limit` non-overlapping matches, or all of them if `limit` is negative. */
 function findAll(text: string, pattern: string, limit = -1n): Result {
   const expression = compilePattern(pattern)
   if (expression instanceof CelError) return illegal(expression)
@@ -25,7 +25,7 @@ function findAll(text: string, pattern: string, limit = -1n): Result {
   const matcher = expression.matcher(text)
   let previousEnd = -1
   while ((limit < 0n || found.length < limit) && matcher.find()) {
-    // A match of nothing right behind another one does not count.
+    // Like Go, skip an empty match that directly follows another match.
     if (matcher.start() === matcher.end() && matcher.start() === previousEnd) continue
     previousEnd = matcher.end()
     found.push(matcher.group() ?? '')
@@ -33,7 +33,7 @@ function findAll(text: string, pattern: string, limit = -1n): Result {
   return new StringList(found)
 }
 
-/** A pattern that is a constant is read before anything runs. */
+/** Constant patterns are compiled before evaluation. */
 const searching = { ...patternSearch, patternAt: 1 } as const
 
 export const regexFunctions: readonly FunctionDefinition[] = [

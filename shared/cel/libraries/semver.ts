@@ -11,9 +11,9 @@ const { bool, int, string } = types
 
 interface Version {
   readonly numbers: readonly [major: bigint, minor: bigint, patch: bigint]
-  /** Parts behind `-`; those of digits alone are numbers. */
+  /** The identifiers after `-`. Numeric ones are bigints. */
   readonly preRelease: readonly (bigint | string)[]
-  /** Parts behind `+`; they have no order. */
+  /** The identifiers after `+`, which do not affect ordering. */
   readonly build: readonly string[]
 }
 
@@ -38,7 +38,7 @@ class SemverValue extends OpaqueValue {
   }
 }
 
-/** Words of the parser’s messages for each of the three numbers. */
+/** Component names for error messages. */
 const places = [
   ['major', 'Major'],
   ['minor', 'Minor'],
@@ -92,13 +92,13 @@ function eachPart<Part>(text: string | null, read: (part: string) => Part | CelE
   return parts
 }
 
-/** Text before and behind a mark; null where there is no mark. */
+/** Splits at the first separator, like Go's `strings.Cut`. */
 function cut(text: string, mark: string): readonly [before: string, behind: string | null] {
   const at = text.indexOf(mark)
   return at < 0 ? [text, null] : [text.slice(0, at), text.slice(at + 1)]
 }
 
-/** Three parts between dots, the last one with all that follows. */
+/** Splits on dots into at most three parts. */
 function threeParts(text: string): readonly string[] {
   const [first = '', second, ...rest] = text.split('.')
   if (second === undefined) return [first]
@@ -123,10 +123,10 @@ function parse(text: string): Version | CelError {
   return build instanceof CelError ? build : { numbers: [major, minor, patch], preRelease, build }
 }
 
-/** A lenient form: without `v`, with missing numbers as zero, and without zeros in front. */
+/** Strips a `v` prefix and leading zeros, and defaults missing components to zero. */
 function parseLoosely(text: string): Version | CelError {
   const parts = threeParts(text.replace(/^v/, '')).map(part => {
-    // A character of several bytes counts as several.
+    // Go measures the length in bytes.
     if (new TextEncoder().encode(part).length <= 1) return part
     const bare = part.replace(/^0+/, '')
     return /^[0-9]/.test(bare) ? bare : `0${bare}`
@@ -149,7 +149,7 @@ function compareVersions(one: Version, other: Version): number {
     if (order !== 0) return order
   }
   const [mine, others] = [one.preRelease, other.preRelease]
-  // A version that is no pre-release comes behind all of its pre-releases.
+  // A release sorts after its pre-releases.
   if (mine.length === 0 || others.length === 0) return Math.sign(others.length - mine.length)
   for (const [index, part] of mine.entries()) {
     const counterpart = others[index]
@@ -185,7 +185,7 @@ const numberOf = (name: string, index: 0 | 1 | 2): FunctionDefinition =>
     `semver_${name}`,
     [semverType],
     int,
-    // Numbers are unsigned there, and become signed ones unseen.
+    // As upstream, uint64 components silently wrap to int64.
     ({ version }: SemverValue) => BigInt.asIntN(64, version.numbers[index]),
     nominal,
   )

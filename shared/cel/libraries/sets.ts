@@ -30,7 +30,7 @@ function equivalent(one: ListValue, other: ListValue): boolean | CelError {
   return isCovered === true ? contains(other, one) : isCovered
 }
 
-/** Charged by signature: a call whose signature is found while it runs costs one unit. */
+/** Charged per overload, so a dynamically dispatched call costs only 1. */
 const eachWithEach =
   (times: number): Cost =>
   ([one, other]) =>

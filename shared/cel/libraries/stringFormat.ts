@@ -22,10 +22,7 @@ import { member } from './define.ts'
 import { type Clause, clauseFaults, readTemplate } from './formatTemplate.ts'
 import { fixed, plainFixed, scientific } from './localeNumbers.ts'
 
-/**
- * `string.format(list)` as version 2 of cel-go’s strings library has it, in the locale en_US: `%f` groups
- * thousands.
- */
+/** `string.format` from cel-go's strings library, version 2. In en_US, `%f` groups thousands. */
 function format(template: string, list: ListValue): Result {
   let text = ''
   for (const part of readTemplate(template, list.size, 'whenRun')) {
@@ -86,7 +83,7 @@ function hex(value: Value): Text {
   return value instanceof Uint8Array ? bytesToHex(value) : integer(value, 'x', 16)
 }
 
-/** Numbers, and the words for those that JSON does not have. */
+/** Strings that float clauses accept as numbers. */
 const namedNumbers: ReadonlyMap<string, number> = new Map([
   ['NaN', Number.NaN],
   ['Infinity', Number.POSITIVE_INFINITY],
@@ -119,7 +116,7 @@ function decode(bytes: Uint8Array): Text {
   )
 }
 
-/** A value inside a list or a map, where texts stand between quotes. */
+/** Formats a list element or map entry. Strings are quoted. */
 function formatInside(value: Value): Text {
   if (typeof value === 'number')
     return Number.isFinite(value) ? plainFixed(value, defaultPrecision) : quoteGo(printDouble(value))
@@ -145,7 +142,7 @@ function formatList(list: ListValue): Text {
   return `[${parts.join(', ')}]`
 }
 
-/** Entries in the order of their keys’ texts. */
+/** Entries are sorted by formatted key. */
 function formatMap(map: MapValue): Text {
   const entries: (readonly [key: string, value: string])[] = []
   for (const key of map.keys()) {

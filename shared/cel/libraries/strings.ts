@@ -12,7 +12,7 @@ const strings = types.list(string)
 
 const outOfRange = (index: bigint): CelError => new CelError(`index out of range: ${index}`)
 
-/** Characters are code points, as the server counts them. */
+/** Indexes are in code points, as in the API server. */
 function charAt(text: string, index: bigint): Result {
   const characters = [...text]
   if (index < 0n || index > characters.length) return outOfRange(index)
@@ -58,7 +58,7 @@ function range(text: string, start: bigint, end: bigint): Result {
   return characters.slice(Number(start), Number(end)).join('')
 }
 
-/** Parts between separators; an empty separator stands between all characters. At most `limit` parts, -1 for all. */
+/** Like Go's `strings.SplitN`. An empty separator splits into characters. */
 function parts(text: string, separator: string, limit: bigint): readonly string[] {
   if (limit === 0n) return []
   const all = separator === '' ? [...text] : text.split(separator)
@@ -71,7 +71,7 @@ function split(text: string, separator: string, limit = -1n): Result {
   return new StringList(parts(text, separator, limit))
 }
 
-/** Characters that no result may have more of: a text may grow by itself over and over. */
+/** Limits result size, because repeated calls can grow a string exponentially. */
 const longest = 2 ** 26
 
 const tooLong = (): CelError => new CelError('the result is too long')
@@ -80,7 +80,7 @@ function replace(text: string, old: string, by: string, limit = -1n): Result {
   const mostTimes = old === '' ? text.length + 1 : text.length / old.length
   if (text.length + mostTimes * by.length > longest) return tooLong()
   if (old !== '') return parts(text, old, limit < 0n ? -1n : limit + 1n).join(by)
-  // Between all characters, and at both ends.
+  // An empty pattern matches between all characters and at both ends.
   const characters = [...text]
   const times = limit < 0n ? characters.length + 1 : Math.min(Number(limit), characters.length + 1)
   const head = characters.slice(0, Math.max(times - 1, 0))
@@ -88,11 +88,11 @@ function replace(text: string, old: string, by: string, limit = -1n): Result {
   return start + characters.slice(head.length).join('')
 }
 
-/** What Go calls space: unlike JavaScript’s, without the byte order mark and with the next-line sign. */
+/** Go's whitespace. Unlike JavaScript's, it includes U+0085 and excludes the byte order mark. */
 const space = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]'
 const ends = new RegExp(`^${space}+|${space}+$`, 'g')
 
-/** The server prints the number behind null, which is 0. */
+/** The API server prints null as its protobuf enum value, 0. */
 const shown = (value: Value): string => (value === null ? '0' : showValue(value))
 
 const joining =
@@ -114,15 +114,15 @@ const joins = (join: (list: ListValue, separator?: string) => Result): readonly 
   member('join', 'list_join_string', [strings, string], string, join, resultTraversal),
 ]
 
-/** `join` of version 0, which servers before 1.29 have. */
+/** `join` from library version 0, used before Kubernetes 1.29. */
 export const oldJoinFunctions = joins(
   joining(element => `unsupported type conversion from '${typeNameOf(element)}' to string`),
 )
 
-/** `join` of version 2. */
+/** `join` from library version 2. */
 export const joinFunctions = joins(joining(element => `join: invalid input: ${shown(element)}`))
 
-/** Functions on texts that servers always had (cel-go’s strings library, version 0). */
+/** cel-go's strings library, version 0, which is available in every Kubernetes version. */
 export const stringFunctions: readonly FunctionDefinition[] = [
   member('charAt', 'string_char_at_int', [string, int], string, charAt),
   member('indexOf', 'string_index_of_string', [string, string], int, indexOf, deepTraversal),
@@ -168,7 +168,7 @@ export const stringFunctions: readonly FunctionDefinition[] = [
   member('trim', 'string_trim', [string], string, (text: string) => text.replace(ends, ''), oneTraversal),
 ]
 
-/** What version 2 of the library brought besides `format`. */
+/** Added in library version 2. */
 export const quoteFunction: FunctionDefinition = global(
   'strings.quote',
   'strings_quote',

@@ -15,7 +15,7 @@ const traversal: Cost = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
 const both: Cost = ([text, part]) =>
   Math.ceil(sizeOf(text) * traversalFactor) * Math.ceil(sizeOf(part) * traversalFactor)
 
-/** A text of nothing still costs its pattern. */
+/** The added 1 keeps the cost nonzero for an empty string. */
 const match: Cost = ([text, pattern]) =>
   Math.ceil((1 + sizeOf(text)) * traversalFactor) * Math.ceil(sizeOf(pattern) * patternFactor)
 
@@ -24,7 +24,7 @@ function matches(text: string, pattern: string): Result {
   return expression instanceof CelError ? expression : expression.matcher(text).find()
 }
 
-/** The server has one implementation, which only texts can be handed to. */
+/** Upstream uses one implementation for both overloads, which accepts only strings. */
 function singleton([text = null, pattern = null]: readonly Value[]): Result {
   if (typeof text !== 'string') return withoutTrait('matches', text)
   return typeof pattern === 'string' ? matches(text, pattern) : noSuchOverload()

@@ -6,7 +6,6 @@ import { member } from './define.ts'
 
 const { duration, int, string, timestamp } = types
 
-/** Parts of a moment: function, overload, and what it reads. */
 const parts: readonly (readonly [name: string, id: string, read: (time: CalendarTime) => number])[] = [
   ['getFullYear', 'timestamp_to_year', time => time.year],
   ['getMonth', 'timestamp_to_month', time => time.month - 1],
@@ -33,7 +32,7 @@ const ofMoments: readonly FunctionDefinition[] = parts.flatMap(([name, id, read]
   ]
 })
 
-/** Whole units of a length of time. */
+/** Each getter returns the total number of whole units. */
 const lengths: readonly (readonly [name: string, id: string, nanoseconds: bigint])[] = [
   ['getHours', 'duration_to_hours', 3_600_000_000_000n],
   ['getMinutes', 'duration_to_minutes', 60_000_000_000n],

@@ -1,11 +1,11 @@
 import { CelError, DurationValue, TimestampValue, type Value } from '../values/value.ts'
 
-/** What the server says of an operator whose right side does not go with its left. */
+/** The error for a right operand whose type does not match the left. */
 export const noSuchOverload = (): CelError => new CelError('no such overload')
 
 /**
- * What the server says of an operator whose left side cannot have it at all. Types that answer calls
- * themselves say less.
+ * The error for a left operand that does not support the operator. Types that implement cel-go's Receiver
+ * trait omit the operator name.
  */
 export function withoutTrait(name: string, value: Value): CelError {
   const answersItself =

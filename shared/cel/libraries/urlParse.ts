@@ -1,22 +1,22 @@
 import { parseAddress } from '#shared/ip/address.ts'
 import { quoteGo } from '#shared/text/index.ts'
 
-/** A URL taken apart as Go’s `net/url` does. Texts hold one character for each byte of UTF-8. */
+/** A URL parsed like Go's `net/url`. Strings contain one character per UTF-8 byte. */
 export interface UrlParts {
   readonly scheme: string
   readonly opaque: string
-  /** Null where there is none; already escaped. */
+  /** Escaped userinfo, or null. */
   readonly user: string | null
   readonly host: string
   readonly path: string
-  /** As it was written, where that is not how the path would be escaped. */
+  /** The original path, if it differs from the default escaping. */
   readonly rawPath: string
   readonly forceQuery: boolean
   readonly rawQuery: string
   readonly omitHost: boolean
 }
 
-/** Why a text is no URL, in Go’s words. */
+/** The message matches Go's. */
 export class UrlFault extends Error {}
 
 export function toBytes(text: string): string {
@@ -29,7 +29,7 @@ export function fromBytes(bytes: string): string {
 
 type Mode = 'path' | 'host' | 'zone' | 'user' | 'query' | 'fragment'
 
-/** Characters besides letters, digits and `-_.~` that stand for themselves. */
+/** Characters that need no escaping, besides letters, digits and `-_.~`. */
 const plain: Readonly<Record<Mode, string>> = {
   path: '$&+,/:;=@',
   host: '!"$&\'()*+,:;<=>[]',
@@ -50,7 +50,7 @@ export function escapeUrl(text: string, mode: Mode): string {
 
 const badEscape = (text: string): UrlFault => new UrlFault(`invalid URL escape ${quoteGo(fromBytes(text))}`)
 
-/** @throws UrlFault for escapes that are none, and for characters that may not stand there */
+/** @throws UrlParseError for invalid escapes and disallowed characters. */
 export function unescapeUrl(text: string, mode: Mode): string {
   let plainText = ''
   for (let at = 0; at < text.length; at++) {
@@ -59,7 +59,7 @@ export function unescapeUrl(text: string, mode: Mode): string {
       const written = text.slice(at, at + 3)
       if (!/^%[0-9a-fA-F]{2}$/.test(written)) throw badEscape(written)
       const code = Number.parseInt(written.slice(1), 16)
-      // A host may escape what is not ASCII, and `%25` before a zone; a zone more than that.
+      // A host may escape only non-ASCII bytes and `%25`. A zone may escape more.
       if (mode === 'host' && code < 0x80 && written !== '%25') throw badEscape(written)
       const decoded = String.fromCharCode(code)
       if (mode === 'zone' && written !== '%25' && decoded !== ' ' && !isPlain(decoded, 'host'))
@@ -74,8 +74,8 @@ export function unescapeUrl(text: string, mode: Mode): string {
 }
 
 /**
- * @param isRequest whether it must be absolute, as the target of a request is
- * @throws UrlFault
+ * @param isRequest Requires an absolute URL or path, as in an HTTP request.
+ * @throws UrlParseError
  */
 export function parseUrl(text: string, isRequest: boolean): UrlParts {
   if (/[\x00-\x1f\x7f]/.test(text)) throw new UrlFault('net/url: invalid control character in URL')
@@ -150,7 +150,7 @@ function parseHost(scheme: string, host: string): string {
   if (bracket === 0) return parseLiteral(host)
   const colon = host.indexOf(':')
   if (colon >= 0) {
-    // A second colon is a fault in the addresses of the web alone.
+    // A second colon is an error only for http and https.
     const isWeb = scheme === 'http' || scheme === 'https'
     const port = host.slice(isWeb ? colon : host.lastIndexOf(':'))
     if (!isPort(port)) throw badPort(port)
@@ -158,7 +158,7 @@ function parseHost(scheme: string, host: string): string {
   return unescapeUrl(host, 'host')
 }
 
-/** `[address]:port`. */
+/** Parses an IPv6 literal host, `[address]:port`. */
 function parseLiteral(host: string): string {
   const end = host.lastIndexOf(']')
   if (end < 0) throw new UrlFault("missing ']' in host")
@@ -176,7 +176,7 @@ function parseLiteral(host: string): string {
   return `[${name}]${port}`
 }
 
-/** The path as it is sent: as written where that is a valid form of it. */
+/** Uses the original path if it is validly encoded. */
 export function escapedPath({ path, rawPath }: UrlParts): string {
   if (rawPath !== '' && [...rawPath].every(byte => isPlain(byte, 'path') || "!'()*[]%".includes(byte)))
     return rawPath

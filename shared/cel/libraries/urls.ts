@@ -22,7 +22,7 @@ const { string } = types
 class UrlValue extends OpaqueValue {
   readonly type = urlType
   readonly parts: UrlParts
-  /** Behind `#`, as it was written; empty where there is none. */
+  /** The raw text after `#`, or empty. */
   readonly fragment: string
 
   constructor(parts: UrlParts, fragment: string) {
@@ -41,7 +41,7 @@ class UrlValue extends OpaqueValue {
   }
 }
 
-/** Null for a URL; why it is none otherwise. */
+/** Returns the parse error message, or null. */
 function faultOf(parse: () => unknown, shown: string): string | null {
   try {
     parse()
@@ -52,7 +52,7 @@ function faultOf(parse: () => unknown, shown: string): string | null {
   }
 }
 
-/** The server parses it as the target of a request first, where `#` means nothing, then as a URL. */
+/** The API server parses the text first as a request URI, where `#` is not special, then as a URL. */
 function toUrl(text: string): Result {
   const bytes = toBytes(text)
   const hash = bytes.indexOf('#')
@@ -67,7 +67,6 @@ function toUrl(text: string): Result {
     : new CelError(`URL parse error during conversion from string: ${fault}`)
 }
 
-/** Name and port of a host. */
 function splitHost(host: string): { readonly name: string; readonly port: string } {
   const colon = host.lastIndexOf(':')
   const hasPort = colon >= 0 && /^:[0-9]*$/.test(host.slice(colon))
@@ -76,7 +75,7 @@ function splitHost(host: string): { readonly name: string; readonly port: string
   return { name: isLiteral ? name.slice(1, -1) : name, port: hasPort ? host.slice(colon + 1) : '' }
 }
 
-/** Most parameters that Go reads from a query. */
+/** Go's limit on query parameters. */
 const mostParameters = 10_000
 
 function query({ parts: { rawQuery } }: UrlValue): Result {
@@ -96,7 +95,7 @@ function query({ parts: { rawQuery } }: UrlValue): Result {
   return EntriesMap.of([...found].map(([key, values]) => [key, new StringList(values)] as const))
 }
 
-/** Null for a pair that is escaped wrongly: Go leaves it out. */
+/** Returns null for an invalid escape, as Go skips such pairs. */
 function decodePair(pair: readonly [string, string]): readonly [string, string] | null {
   try {
     return [fromBytes(unescapeUrl(pair[0], 'query')), fromBytes(unescapeUrl(pair[1], 'query'))]
@@ -126,6 +125,6 @@ export const urlFunctions: readonly FunctionDefinition[] = [
   member('getQuery', 'url_get_query', [urlType], types.map(string, types.list(string)), query, nominal),
 ]
 
-/** Whether a text is a URL, as `format.uri` asks; null if it is, else why not. */
+/** Validates text for `format.uri`. Returns null if it is valid. */
 export const requestUriFault = (text: string): string | null =>
   faultOf(() => parseUrl(toBytes(text), true), text)

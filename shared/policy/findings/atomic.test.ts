@@ -17,7 +17,7 @@ const schemas = new Map<string, Fields>(
   }),
 )
 
-/** The schema at a field, with what the field says beside its reference; lists are gone into. */
+/** Resolves a `$ref` and merges in its sibling keywords. */
 function resolved(schema: Fields): Fields {
   const reference = stringOf(schema.$ref) || stringOf(fieldsOf(listOf(schema.allOf)[0]).$ref)
   return reference === ''

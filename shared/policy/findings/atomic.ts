@@ -3,7 +3,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { type Fields, fieldsOf, isMapping, listOf, ownValue, stringOf } from '#shared/kube/index.ts'
 import { atomicInKind, atomicInPodSpec } from './atomicPaths.ts'
 
-/** Paths of built-in resources that are atomic; lists are named without their items. */
+/** Returns the atomic field paths of a built-in resource. Paths omit list indices. */
 function builtInPaths(resource: string): readonly string[] {
   const template = podTemplatePath(resource)
   return [
@@ -12,10 +12,7 @@ function builtInPaths(resource: string): readonly string[] {
   ]
 }
 
-/**
- * The atomic field at or above a path of field names, of a built-in kind or of one that a
- * definition declares; null where there is none, or nothing is known.
- */
+/** Returns the atomic field at or above a path, for a built-in kind or a CRD. Null if none is known. */
 export function atomicAt(
   resource: string,
   path: readonly string[],
@@ -30,7 +27,7 @@ export function atomicAt(
   return null
 }
 
-// Lists are atomic unless they say otherwise, maps and structs only where they say so.
+// Lists are atomic by default. Maps and structs are atomic only if marked.
 function atomicInDefinition(definition: KubeObject, path: readonly string[]): string | null {
   const versions = listOf(fieldsOf(definition.spec).versions).map(fieldsOf)
   const version = versions.find(each => each.storage === true) ?? versions[0]

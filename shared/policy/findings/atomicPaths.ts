@@ -1,7 +1,7 @@
 /**
- * Fields of built-in kinds that can be replaced as a whole only: atomic lists, maps and structs, the
- * outermost of each path, with those of metadata and status left out. Source: the OpenAPI documents of
- * Kubernetes 1.36 (`x-kubernetes-list-type`, `x-kubernetes-map-type`), with which a test compares them.
+ * The outermost atomic lists, maps and structs of built-in kinds, excluding metadata and status. A test
+ * checks these against `x-kubernetes-list-type` and `x-kubernetes-map-type` in the Kubernetes 1.36 OpenAPI
+ * documents.
  */
 const ofContainer: readonly string[] = [
   'args',
@@ -72,7 +72,7 @@ export const atomicInPodSpec: readonly string[] = [
   'volumes.storageos.secretRef',
 ]
 
-/** The rest, by resource. */
+/** Atomic paths outside the Pod spec. */
 export const atomicInKind: ReadonlyMap<string, readonly string[]> = new Map([
   ['bindings', ['target']],
   ['endpoints', ['subsets']],

@@ -1,7 +1,7 @@
 import { identityOf, itemsOf } from '#shared/kube/index.ts'
 import type { FindingSources } from './scene.ts'
 
-/** Groups of the API server itself that have a dot. Source: kubernetes 1.36, pkg/apis and staging. */
+/** Built-in API groups whose names contain a dot. Upstream: kubernetes 1.36, pkg/apis and staging. */
 const ownGroups: ReadonlySet<string> = new Set(
   [
     'admissionregistration',
@@ -26,7 +26,7 @@ const ownGroups: ReadonlySet<string> = new Set(
   ].map(name => `${name}.k8s.io`),
 )
 
-/** Tells kinds of the API server itself from custom ones, also where definitions may not be read. */
+/** Returns a predicate for built-in resources. It also works if CRDs cannot be read. */
 export function builtInKinds({ definitions }: FindingSources): (group: string, resource: string) => boolean {
   const custom = new Set(itemsOf(definitions).map(each => identityOf(each).name))
   return (group, resource) =>

@@ -13,10 +13,9 @@ import {
 } from './expressions.ts'
 import type { Probe } from './probedRequest.ts'
 
-/** How many policies and webhooks are kept compiled. */
 const kept = 20_000
 
-/** Compiles each policy and webhook once: they change far more seldom than what is around them. */
+/** Caches compiled policies and webhooks, which change much less often than the rest of the cluster. */
 export class ExpressionCache implements Expressions {
   readonly #known = new LRUCache<string, CompiledExpressions>({ max: kept })
   readonly #compilers = new Map<string, PolicyCompiler>()
@@ -49,7 +48,7 @@ export class ExpressionCache implements Expressions {
     return holds
   }
 
-  // An environment costs more than a short expression: what has no variables of its own shares one.
+  // Creating a CEL environment is expensive, so expressions without variables share a compiler.
   #compilerFor({ texts, hasParams }: ExpressionTexts, minor: number): PolicyCompiler {
     const options = { minor, hasParams }
     if (texts.some(({ name }) => name !== undefined)) return new PolicyCompiler(options)

@@ -3,7 +3,7 @@ import { fieldsOf } from '#shared/kube/index.ts'
 import type { CompiledExpressions } from './expressions.ts'
 import type { Probe } from './probedRequest.ts'
 
-/** Whether all conditions hold; one that fails, or that an authorizer decides, does not. */
+/** Whether all match conditions are true for a probe. Errors and authorizer checks count as false. */
 export function conditionsHold(compiled: CompiledExpressions, probe: Probe): boolean {
   if (compiled.tooLong.length > 0) return false
   const { group, version, kind } = probe.kind

@@ -10,12 +10,12 @@ import {
   resourceOfKind,
 } from '#shared/kube/index.ts'
 
-/** Longest text of a value that is shown in full where it does not change. */
+/** Unchanged strings longer than this are truncated. */
 const longestShown = 240
 
 /**
- * A change as YAML before and after. Entries of the lists on the way to what changes are left out
- * where nothing in them does: a configuration may hold hundreds.
+ * Renders a patch as YAML before and after. Unchanged entries of the enclosing lists are omitted, because a
+ * configuration can have hundreds.
  */
 export function diffOf(
   object: FindingObject,
@@ -36,7 +36,7 @@ export function diffOf(
   }
 }
 
-/** An object that is to be created. */
+/** Returns the diff for creating an object. */
 export function creation(object: KubeObject): FixDiff {
   const { group, version } = parseApiVersion(object.apiVersion)
   const resource = { group, version, resource: resourceOfKind(object.kind) }
@@ -49,7 +49,6 @@ export function creation(object: KubeObject): FixDiff {
   }
 }
 
-/** A JSON pointer of names and positions. */
 export const pointer = (...path: readonly (string | number)[]): string => formatPointer(path)
 
 function applied(value: unknown, path: readonly string[], operation: FixOperation): unknown {
@@ -69,12 +68,12 @@ function applied(value: unknown, path: readonly string[], operation: FixOperatio
   return Object.fromEntries(entries)
 }
 
-/** What of a value is worth showing beside a change at `paths`, of which none leads elsewhere. */
+/** Trims a value to the parts that are relevant to the changes at `paths`. */
 function excerpt(value: unknown, paths: readonly (readonly string[])[]): unknown {
   if (typeof value === 'string') return shortened(value, paths.length > 0)
   if (Array.isArray(value)) {
     const touched = new Set(paths.filter(path => path.length > 1).map(path => Number(path[0])))
-    // Of a list whose items themselves come and go all is shown.
+    // Show the whole list if items are added or removed.
     const isWhole = paths.length === 0 || touched.size < paths.length
     const shown = isWhole ? value.keys() : [...touched].sort((a, b) => a - b)
     return [...shown].flatMap(index =>
@@ -96,7 +95,7 @@ function shortened(text: string, isChanged: boolean): string {
   return `${text.slice(0, 40)}… (${text.length.toLocaleString('en')} characters)`
 }
 
-/** Sets a field whether it is there or not. */
+/** Returns an `add` or `replace` operation, depending on whether the field exists. */
 export function setting(content: unknown, path: readonly (string | number)[], value: unknown): FixOperation {
   let at = content
   for (const step of path) {

@@ -9,7 +9,7 @@ import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
 import { ExpressionCache } from './cache.ts'
 import { findings } from './find.ts'
 
-// Manifests of public projects, kept beside the checkout; without them these tests are skipped.
+// Manifests from public projects, stored next to the checkout. The tests are skipped without them.
 const shared = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../../shared')
 const corpus = join(shared, 'corpus')
 const isThere = existsSync(corpus)
@@ -26,7 +26,7 @@ const files = isThere
   ? readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(file => file.endsWith('.yaml'))
   : []
 
-/** A manifest may be part of anything: what it lacks may well be there. */
+/** A manifest is only part of a cluster, so missing objects may exist elsewhere. */
 const partial: ObjectListState = {
   state: 'unreadable',
   error: { kind: 'gone', reason: 'NotInDump', message: 'It is not in the dump.' },
@@ -79,7 +79,7 @@ describe.skipIf(!isThere)('findings of manifests of public projects', () => {
       }
   })
 
-  // What a manifest leaves to others (a bundle, a Service, a binding) is no finding of it.
+  // A CA bundle, Service or binding that may be installed separately is not reported as missing.
   it.each([
     ['cert-manager/webhooks.yaml', []],
     ['istio/webhooks.yaml', ['object-selector-dodgeable']],
@@ -90,7 +90,7 @@ describe.skipIf(!isThere)('findings of manifests of public projects', () => {
       ['blocks-dry-run', 'duplicate-webhook-name', 'no-rules', 'review-version-deprecated'],
     ],
     ['kubernetes-website/static-deny-privileged-policy.yaml', ['ephemeral-containers-not-covered']],
-    // The documentation’s own first example writes `args`, which the server refuses.
+    // The first example in the Kubernetes docs sets the atomic `args`, which the API server rejects.
     [
       'kubernetes-website/map-applyconfiguration-sidecar-v1alpha1.yaml',
       ['deprecated-version', 'mutation-atomic'],

@@ -4,22 +4,22 @@ import { type Compiled, childrenOf, type Expr, perExpressionLimit } from '#share
 import type { DeclaredVariables, ExpressionRole, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
 import type { Probe } from './probedRequest.ts'
 
-/** What checks see of a compiled expression: nothing that runs, so it may come from another thread. */
+/** The serializable part of a compiled expression, which can be sent between threads. */
 export type SeenExpression = Pick<Compiled, 'source' | 'issues' | 'message' | 'expr'>
 
-/** One expression of a policy or webhook, compiled as the server does. */
+/** One compiled expression of a policy or webhook. */
 export interface PlacedExpression {
   readonly place: ExpressionRole
-  /** Where it stands: in the policy's object, or in the webhook's entry. */
+  /** The field path within the policy or the webhook entry. */
   readonly field: string
   readonly compiled: SeenExpression
-  /** What a condition or validation that reads nothing always comes to. */
+  /** The result of a condition or validation that reads no variables. */
   readonly constant?: boolean
 }
 
 export interface SeenExpressions {
   readonly expressions: readonly PlacedExpression[]
-  /** Fields whose text is too long to be looked at. */
+  /** Fields that were skipped because their expression is too long. */
   readonly tooLong: readonly string[]
 }
 
@@ -32,22 +32,22 @@ export interface CompiledExpressions extends SeenExpressions {
   readonly variables: DeclaredVariables
 }
 
-/** What the checks ask about expressions. What is not known yet is empty, or no. */
+/** Provides compiled expressions to checks. Pending results are empty or false. */
 export interface Expressions {
   ofPolicy(policy: Policy, minor: number): SeenExpressions
   ofWebhook(webhook: Webhook, minor: number): SeenExpressions
-  /** Whether the match conditions of a webhook hold for a request. */
+  /** Whether a webhook's match conditions are true for a request. */
   holds(webhook: Webhook, probe: Probe, minor: number): boolean
 }
 
-/** Longest expression that is looked at, in characters; what people write has hundreds. */
+/** In characters. Handwritten expressions rarely exceed a few hundred. */
 const longestExpression = 50_000
 
 export interface ExpressionText {
   readonly place: ExpressionRole
   readonly field: string
   readonly source: string
-  /** Of variables. */
+  /** Set only for variables. */
   readonly name?: string
 }
 
@@ -72,7 +72,7 @@ export function compile(texts: readonly ExpressionText[], compiler: PolicyCompil
   return { expressions, variables: compiler.variables, tooLong }
 }
 
-/** Without what runs, which no other thread can be handed. */
+/** Removes the executable parts, which cannot be sent to another thread. */
 export function seen({ expressions, tooLong }: CompiledExpressions): SeenExpressions {
   return {
     expressions: expressions.map(each => {
@@ -127,7 +127,7 @@ export function textsOfPolicy(policy: Policy): ExpressionTexts {
   return { texts, hasParams: policy.paramKind !== null }
 }
 
-/** A node and all below it, from the outside in. */
+/** Yields a node and its descendants in pre-order. */
 export function* nodesOf(expr: Expr | undefined): Generator<Expr> {
   const waiting = expr === undefined ? [] : [expr]
   for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
@@ -147,19 +147,19 @@ const roots: ReadonlySet<string> = new Set([
   'authorizer.requestResource',
 ])
 
-/** Variables of the server that an expression names. */
+/** Returns the built-in variables that an expression references. */
 export function rootsOf(expr: Expr | undefined): ReadonlySet<string> {
   const found = new Set<string>()
   for (const node of nodesOf(expr)) if (node.kind === 'ident' && roots.has(node.name)) found.add(node.name)
   return found
 }
 
-/** The value of a literal text; null for anything else. */
+/** Returns the value of a string literal, or null for any other node. */
 export function literalText(expr: Expr | undefined): string | null {
   return expr?.kind === 'literal' && expr.literal.type === 'string' ? expr.literal.value : null
 }
 
-/** Whether an expression reads a field of some name, anywhere. */
+/** Whether an expression reads a field with this name at any depth. */
 export function readsField(expr: Expr | undefined, field: string): boolean {
   for (const node of nodesOf(expr)) {
     if (node.kind === 'select' && node.field === field) return true

@@ -3,17 +3,17 @@ import type { FindingObject, FindingSeverity } from '#shared/admission/findings/
 import { escapeSarifText, formatSarif } from '#shared/policy/audit/sarif.ts'
 import type { FindingsView } from './view.ts'
 
-/** Version of the JSON that findings are handed out as; see docs/findings.md. */
+/** The version of the JSON export format. See docs/findings.md. */
 const findingsJsonVersion = 1
 
-/** Something that was not read. */
+/** Data that could not be loaded. */
 export interface FindingsGap {
-  /** Kind of objects; empty where it is something else. */
+  /** The affected kind. Empty if the gap is not about one kind. */
   readonly kind: string
   readonly message: string
 }
 
-/** What could not be looked at: of it nothing is found, which says nothing about it. */
+/** Lists what could not be checked, so that missing findings are not mistaken for a clean result. */
 export function gapsOfFindings({ sources, loading, trials }: FindingsView): readonly FindingsGap[] {
   const unread = sources.flatMap(({ kind, state, error }): readonly FindingsGap[] => {
     if (state === 'unreadable') return [{ kind, message: error?.message ?? `Could not load ${kind}.` }]
@@ -28,7 +28,6 @@ export function gapsOfFindings({ sources, loading, trials }: FindingsView): read
   return [...unread, ...others.map(message => ({ kind: '', message }))]
 }
 
-/** Findings with what could not be looked at. */
 export function findingsJson(view: FindingsView): string {
   const { findings, omitted, notes } = view
   const file = { version: findingsJsonVersion, findings, omitted, gaps: gapsOfFindings(view), notes }
@@ -42,7 +41,7 @@ const levels: Readonly<Record<FindingSeverity, 'error' | 'warning' | 'note'>> = 
   info: 'note',
 }
 
-/** Findings as a log of the Static Analysis Results Interchange Format, 2.1.0. */
+/** Formats findings as SARIF 2.1.0. */
 export function findingsSarif(view: FindingsView, toolVersion: string): string {
   const { findings, omitted, notes } = view
   const ids = [...new Set(findings.map(({ id }) => id))]

@@ -42,22 +42,22 @@ const checks: readonly Check[] = [
   declarations,
 ]
 
-/** Longest list that is told; what is beyond it is the least grave. */
+/** Beyond this limit, the least severe findings are omitted. */
 const mostFindings = 1000
 
 export interface Found {
-  /** The worst first. */
+  /** Most severe first. */
   readonly findings: readonly Finding[]
-  /** Number of further ones. */
+  /** The number of findings beyond `maxFindings`. */
   readonly omitted: number
-  /** What cannot be told, in sentences. */
+  /** Describes what could not be checked. */
   readonly notes: readonly string[]
   /** The notes about Kyverno and Gatekeeper objects that could not be read. */
   readonly engineGaps: readonly string[]
   readonly checkInput: Scene
 }
 
-/** Everything that is wrong or risky in a configuration. Pure; never throws on odd objects. */
+/** Runs all checks on a configuration. Does not throw on malformed objects. */
 export function findings(sources: FindingSources): Found {
   return runSteps(checkSteps(sources))
 }
@@ -80,7 +80,7 @@ export function* checkSteps(sources: FindingSources): Steps<Found> {
   }
 }
 
-/** Most webhooks, policies and bindings that checks look at; real clusters have some hundreds. */
+/** Applies separately to webhooks, policies and bindings. Real clusters have a few hundred. */
 const mostLookedAt = 2000
 
 function bounded(scene: Scene): { readonly scene: Scene; readonly notes: readonly string[] } {
@@ -104,7 +104,7 @@ function rankOf(draft: Draft): number {
   return severities.indexOf(draft.severity ?? checkTexts[draft.id].severity)
 }
 
-/** Two checks may come to the same from two sides, as static and measured cost do. */
+/** Merges duplicates. For example, the static and measured cost checks can report the same finding. */
 function once(drafts: readonly Draft[]): readonly Draft[] {
   const byKey = new Map<string, Draft>()
   for (const draft of drafts) {

@@ -2,10 +2,10 @@ import type { FixOperation } from '#shared/admission/findings/types.ts'
 import { fieldsOf, type KubeObject, listOf, stringOf, stringsOf } from '#shared/kube/index.ts'
 import { pointer, setting } from './change.ts'
 
-/** The label that every namespace carries with its own name. */
+/** Set on every namespace to the namespace's name. */
 const nameLabel = 'kubernetes.io/metadata.name'
 
-/** Leaves namespaces out of the namespaceSelector at `path`, beside what it asks for already. */
+/** Returns operations that add namespace exclusions to the namespaceSelector at `path`. */
 export function excludingNamespaces(
   content: unknown,
   path: readonly (string | number)[],
@@ -34,7 +34,7 @@ export function valueAt(content: unknown, path: readonly (string | number)[]): u
   )
 }
 
-/** Takes operations out of the rules at `path` that name them beside others. */
+/** Removes an operation from the rules at `path`, except from rules that list no other operation. */
 export function withoutOperation(
   content: unknown,
   path: readonly (string | number)[],
@@ -48,7 +48,7 @@ export function withoutOperation(
   })
 }
 
-/** A binding that puts a policy in force without refusing anything yet. */
+/** Creates an initial binding for a policy. A validating binding only warns and audits. */
 export function firstBinding(policy: KubeObject): KubeObject {
   const isMutating = policy.kind === 'MutatingAdmissionPolicy'
   const name = stringOf(fieldsOf(policy.metadata).name)

@@ -5,15 +5,15 @@ import { identityOf, itemsOf } from '#shared/kube/index.ts'
 import type { Probe } from './probedRequest.ts'
 import type { FindingSources } from './scene.ts'
 
-/** Labels of a namespace; where they are not known, the one that every namespace has. */
+/** Always includes the name label, even if the namespace is unknown. */
 export function labelsOfNamespace(sources: FindingSources, name: string): Labels {
   const found = itemsOf(sources.namespaces).find(object => identityOf(object).name === name)
   return { 'kubernetes.io/metadata.name': name, ...(found === undefined ? {} : identityOf(found).labels) }
 }
 
 /**
- * Whether a webhook is certainly called for a request whose object carries no labels. What cannot be
- * told, as the answer of an authorizer, counts as no.
+ * Whether a webhook is definitely called for an object without labels. Returns false if the result is
+ * unknown, such as when it depends on the authorizer.
  */
 export function isCalled(sources: FindingSources, webhook: Webhook, probe: Probe): boolean {
   const { group, version, resource } = probe.resource

@@ -1,6 +1,6 @@
 import type { Rule } from '#shared/admission/model/rules.ts'
 
-/** Whether a rule takes all that another takes. Versions count as written. */
+/** Whether `rule` matches every request that `other` matches. Versions are compared literally. */
 export function covers(rule: Rule, other: Rule): boolean {
   return (
     every(
@@ -17,7 +17,7 @@ export function covers(rule: Rule, other: Rule): boolean {
   )
 }
 
-/** Whether some request could match both rules; versions are left aside, as Equivalent does. */
+/** Whether some request could match both rules. Ignores versions, like matchPolicy `Equivalent`. */
 export function canMeet(a: Rule, b: Rule): boolean {
   return (
     meet(a.operations, b.operations) &&

@@ -36,37 +36,36 @@ import { creation, diffOf } from './change.ts'
 import type { Expressions } from './expressions.ts'
 import type { Trial } from './trials.ts'
 
-/** What the checks are made from. What is unreadable yields no finding, never one of absence. */
+/** The cluster data for checks. Unreadable data produces no findings and is never reported as missing. */
 export interface FindingSources extends WebhookSnapshot, PolicySnapshot, HealthSources {
-  /** Minor of the server's release. */
+  /** The server's minor version. */
   readonly minor: number
-  /** CustomResourceDefinitions, with their conversions. */
+  /** Must include each CRD's conversion settings. */
   readonly definitions: ObjectListState
-  /** One whole CRD, if `definitions` omits the schemas. */
+  /** Loads one full CRD, if `crds` omits the schemas. */
   readonly schemaOf?: (name: string) => ObjectListState
   readonly apiServices: ObjectListState
   /** Absent if Kyverno and Gatekeeper are not checked. */
   readonly engines?: EngineState
   readonly expressions: Expressions
-  /** Expressions as tried on existing objects. */
+  /** The results of evaluating expressions against existing objects. */
   readonly trials: readonly Trial[]
 }
 
-/** What every check looks at: the inventories, and the objects they were read from. */
+/** The inventories that every check receives, and their source objects. */
 export interface Scene {
   readonly sources: FindingSources
   readonly webhooks: WebhookInventory
   readonly policies: PolicyInventory
   /** In the order of `webhooks`. */
   readonly health: readonly WebhookHealth[]
-  /** The object of a webhook, policy or binding as the cluster has it. */
+  /** Returns the raw webhook configuration, policy or binding. */
   readonly content: (kind: string, name: string) => KubeObject | null
   readonly policyOf: (binding: BindingEntry) => PolicyEntry | null
-  /** Bindings that put a policy in force. */
   readonly bindingsOf: (policy: PolicyEntry) => readonly BindingEntry[]
 }
 
-/** A finding as a check makes it; what is always true of the check is filled in. */
+/** A finding as a check returns it. Omitted fields default to the check's standard text. */
 export interface Draft {
   readonly id: FindingId
   readonly objects: readonly FindingObject[]
@@ -75,11 +74,11 @@ export interface Draft {
   readonly title?: string
   readonly why?: string
   readonly fix?: string
-  /** Changes of the first object, whose content is `of`. */
+  /** A suggested patch for the first object. `target` is that object's content. */
   readonly change?: { readonly of: KubeObject | null; readonly operations: readonly FixOperation[] }
-  /** An object that is missing, which is the fix. */
+  /** A missing object to create as the fix. */
   readonly create?: KubeObject
-  /** Tells findings of one check and the same objects apart. */
+  /** Distinguishes findings with the same check and object. */
   readonly about?: string
 }
 
@@ -109,7 +108,7 @@ export function* sceneSteps(sources: FindingSources): Steps<Scene> {
   }
 }
 
-/** A finding whole, with the words of its check. */
+/** Fills in the check's default text and renders the fix. */
 export function finished(draft: Draft): Finding {
   const texts = checkTexts[draft.id]
   const [first] = draft.objects
@@ -133,7 +132,7 @@ export function finished(draft: Draft): Finding {
   }
 }
 
-/** The same for two drafts that say the same. */
+/** Returns a key for deduplicating drafts. */
 export function keyOfDraft({ id, objects, about }: Draft): string {
   return [id, ...objects.slice(0, 1).map(keyOf), about ?? ''].join('|')
 }
@@ -150,7 +149,7 @@ export function policyKind(flavour: PolicyFlavor): string {
   return flavour === 'mutating' ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy'
 }
 
-/** The configuration of a webhook, with a field of the webhook where one is given. */
+/** Returns a reference to a webhook, or to one of its fields, within its configuration. */
 export function objectOfWebhook(entry: WebhookEntry, field = ''): FindingObject {
   const { phase, index } = entry.webhook
   const path = `webhooks[${index}]${field === '' ? '' : `.${field}`}`
@@ -177,12 +176,12 @@ export function serviceObject(ref: ObjectRef): FindingObject {
   return { kind: 'Service', ref }
 }
 
-/** e.g. `webhook a.acme.io of acme`. */
+/** For example `Webhook a.acme.io in acme`. */
 export function namedWebhook({ webhook }: WebhookEntry): string {
   return `Webhook ${webhook.name || `#${webhook.index + 1}`} in ${webhook.configuration}`
 }
 
-/** Refuses when it fails: Fail, which is the default. */
+/** Whether failurePolicy is Fail, which is the default. */
 export function fails(entry: WebhookEntry): boolean {
   return entry.webhook.failurePolicy.value !== 'Ignore'
 }

@@ -6,22 +6,22 @@ import { budgets, EvaluationGroup, type RequestAttributes } from '#shared/cel/ku
 import { identityOf, type KubeObject, type ResourceInfo } from '#shared/kube/index.ts'
 import { type CompiledExpressions, isCondition, type RunnableExpression, rootsOf } from './expressions.ts'
 
-/** What came of one expression, tried on existing objects. */
+/** The result of evaluating one expression against existing objects. */
 export interface Trial {
   /** The policy or webhook, with the field of the expression. */
   readonly expression: FindingObject
   readonly tried: number
   readonly failed: number
-  /** The first object it failed on, and how. */
+  /** The first object for which evaluation failed, and the error. */
   readonly example: { readonly object: FindingObject; readonly message: string } | null
   readonly highestCost: number
   readonly costliest: FindingObject | null
-  /** Of the request it was tried as, e.g. `UPDATE`. */
+  /** The simulated operation, such as `UPDATE`. */
   readonly operation: string
 }
 
 export interface TrialSubject {
-  /** The policy or webhook. */
+  /** Returns a reference to a field of the policy or webhook. */
   readonly at: (field: string) => FindingObject
   readonly compiled: CompiledExpressions
   readonly matchers: readonly {
@@ -30,14 +30,14 @@ export interface TrialSubject {
     readonly rules: readonly Rule[]
     readonly excludeRules?: readonly Rule[]
   }[]
-  /** The parameter as JSON; null where there is none. */
+  /** The parameter object as JSON, or null. */
   readonly params: unknown
 }
 
 export interface TriedObject {
   readonly object: KubeObject
   readonly info: ResourceInfo
-  /** Null for what is in no namespace, and where it is not known, which is not the same to expressions. */
+  /** Null if the object is cluster-scoped or its namespace is unknown. */
   readonly namespace: KubeObject | null
 }
 
@@ -49,12 +49,12 @@ interface Tally {
   costliest: FindingObject | null
 }
 
-// An object that is there would most often be sent again.
+// In order of preference. An existing object is most likely to be updated.
 const tryable = ['UPDATE', 'CREATE', 'DELETE'] as const
 
 /**
- * Tries the expressions of one policy or webhook on objects, one after another, as if each were
- * sent again unchanged. Answers of an authorizer are not known, so expressions that ask it are left out.
+ * Evaluates a policy's or webhook's expressions against objects, as if each were resubmitted unchanged.
+ * Expressions that need the authorizer are skipped.
  */
 export class ExpressionTrial {
   readonly #subject: TrialSubject
@@ -70,12 +70,12 @@ export class ExpressionTrial {
     )
   }
 
-  /** Objects that were left aside because their namespace, which expressions read, is not known. */
+  /** The number of objects skipped because an expression reads their namespace, which is unknown. */
   get leftAside(): number {
     return this.#leftAside
   }
 
-  /** Tries one object; one that is not matched is left aside. */
+  /** Ignores objects that do not match. */
   add(tried: TriedObject, isCancelled: () => boolean = () => false): void {
     const operation = this.#operationFor(tried)
     if (operation === null) return
@@ -146,9 +146,9 @@ export class ExpressionTrial {
     isCancelled: () => boolean,
   ): unknown {
     const outcome = group.evaluate(expression.compiled)
-    // Compile errors are told of on their own.
+    // Compile errors are reported by a separate check.
     if (outcome.kind === 'unanswered' || expression.compiled.issues.length > 0) return null
-    // What was given up for its length says nothing.
+    // A canceled evaluation is inconclusive.
     if (isCancelled()) return null
     const known = this.#tallies.get(expression)
     const tally = known ?? { tried: 0, failed: 0, example: null, highestCost: 0, costliest: null }

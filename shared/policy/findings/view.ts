@@ -3,28 +3,28 @@ import type { Finding } from '#shared/admission/findings/types.ts'
 import type { MetricsStatus, PolicyHealth, WebhookHealth } from '#shared/admission/health/types.ts'
 import type { SourceNote } from '#shared/kube/index.ts'
 
-/** What the findings of a context are made of, and what could not be looked at. */
+/** A context's findings, with the status of the data that they are based on. */
 export interface FindingsView {
-  /** Whether Secrets may be read, for serving certificates: only once somebody asked for it. */
+  /** Whether the user has opted in to reading serving certificates from Secrets. */
   readonly readsSecrets: boolean
-  /** Whether servers of webhooks are asked for their certificates by a TLS handshake: only once somebody agreed. */
+  /** Whether the user has opted in to fetching webhook certificates with a TLS handshake. */
   readonly asksServers: boolean
-  /** The worst first. */
+  /** Most severe first. */
   readonly findings: readonly Finding[]
-  /** Findings beyond the longest list that is sent, the least grave; usually 0. */
+  /** The number of least severe findings dropped by the size limit. Usually 0. */
   readonly omitted: number
-  /** Every kind that was read, and how that went: what is unreadable yields no finding. */
+  /** The load status of each kind. Unreadable kinds produce no findings. */
   readonly sources: readonly SourceNote[]
-  /** Checks that were not made or not made whole, in sentences. */
+  /** Describes checks that were skipped or incomplete. */
   readonly notes: readonly string[]
   /** The notes about Kyverno and Gatekeeper objects that could not be read. */
   readonly engineGaps?: readonly string[]
-  /** Readings that are not answered yet: what is missing meanwhile yields no finding. */
+  /** The number of pending requests. Data that is still loading produces no findings. */
   readonly loading: number
-  /** Expressions of policies tried on existing objects: how far that is. */
+  /** Progress of evaluating expressions against existing objects. */
   readonly trials: { readonly done: number; readonly wanted: number }
   readonly engines: readonly Engine[]
-  /** Of webhooks, as in `admission.webhooks`. */
+  /** Webhook health, as in `admission.webhooks`. */
   readonly webhooks: readonly WebhookHealth[]
   readonly policies: readonly PolicyHealth[]
   readonly measures: MetricsStatus

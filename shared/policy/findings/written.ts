@@ -3,15 +3,15 @@ import { literalText, nodesOf, type SeenExpression } from './expressions.ts'
 
 /** A field that a mutation sets. */
 export interface WrittenField {
-  /** Names of the fields on the way; items of lists have none of their own. */
+  /** Field names only, without list indices. */
   readonly path: readonly string[]
-  /** Key of the item or map entry where it is written down, e.g. `proxy`; else empty. */
+  /** The list item's name or the map key if it is a literal, such as `proxy`. Otherwise empty. */
   readonly item: string
-  /** The value where it is written down, as text; null where it is computed. */
+  /** The literal value as text. Null if it is computed. */
   readonly value: string | null
 }
 
-/** Fields that an apply configuration names, from the types it constructs. */
+/** Returns the fields that an apply configuration sets, based on the types that it constructs. */
 export function appliedFields(compiled: SeenExpression): readonly WrittenField[] {
   const found: WrittenField[] = []
   for (const node of nodesOf(compiled.expr)) {
@@ -31,7 +31,7 @@ export function appliedFields(compiled: SeenExpression): readonly WrittenField[]
   return found
 }
 
-// Structs, and lists of them, name their own fields.
+// Nested structs are visited separately.
 function isStructural(value: Expr): boolean {
   if (value.kind === 'struct') return true
   for (const node of nodesOf(value))
@@ -46,10 +46,10 @@ function written(value: Expr): string | null {
     : value.literal.type
 }
 
-/** One operation of a JSON patch, as far as it is written down. */
+/** The literal parts of a JSON Patch operation. */
 export interface WrittenOperation {
   readonly op: string
-  /** Null where it is computed. */
+  /** Null if it is computed. */
   readonly path: string | null
   readonly value: string | null
 }
@@ -70,8 +70,8 @@ export function patchOperations(compiled: SeenExpression): readonly WrittenOpera
 }
 
 /**
- * Whether the value of a JSON patch holds, in a list or map, types that stand in none of their kind: the API
- * server panics on making it, see `patchJson` of the expressions.
+ * Whether a JSON Patch value has `Object` structs in a list or map with no enclosing struct. The API server
+ * panics when it converts these. See `patchJson`.
  */
 export function hasBareObjects(compiled: SeenExpression): boolean {
   for (const node of nodesOf(compiled.expr)) {
@@ -94,7 +94,7 @@ function holdsBareObject(expr: Expr, isWithin: boolean): boolean {
       if (isSumOfItems(expr))
         return itemsOf(expr).some(each => each.kind !== 'struct' && holdsBareObject(each, false))
       return valueArguments(expr).some(each => holdsBareObject(each, isWithin))
-    // `map` adds to a list in each step.
+    // The `map` macro appends to its result in `step`.
     case 'comprehension':
       return holdsBareObject(expr.macro === 'filter' ? expr.range : expr.step, isWithin)
     default:
@@ -102,7 +102,7 @@ function holdsBareObject(expr: Expr, isWithin: boolean): boolean {
   }
 }
 
-/** Lists that are added up, all with an item: the server makes JSON of their items before they are values again. */
+/** For a concatenation of non-empty lists, the API server converts the items to JSON first. */
 const isSumOfItems = (expr: Expr): boolean =>
   expr.kind === 'call' && expr.name === '_+_' && expr.args.every(each => isFilled(each) || isSumOfItems(each))
 
@@ -111,13 +111,13 @@ const isFilled = (expr: Expr): boolean => expr.kind === 'list' && expr.elements.
 const itemsOf = (expr: Expr): readonly Expr[] =>
   expr.kind === 'call' ? expr.args.flatMap(itemsOf) : expr.kind === 'list' ? expr.elements : []
 
-/** Arguments of a call whose values come to be the value, or a part of it. */
+/** Returns the arguments that can become the call's result or a part of it. */
 function valueArguments(call: Extract<Expr, { kind: 'call' }>): readonly Expr[] {
   if (call.name === '_?_:_') return call.args.slice(1)
   return ['_+_', 'of', 'optional.of', 'dyn'].includes(call.name) ? call.args : []
 }
 
-/** Whether an expression chooses: a condition, or a question about a list. */
+/** Whether a mutation is conditional: it uses a ternary, a list predicate or a `test` operation. */
 export function isGuarded(compiled: SeenExpression): boolean {
   for (const node of nodesOf(compiled.expr)) {
     if (node.kind === 'call' && node.name === '_?_:_') return true

@@ -3,12 +3,11 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** The folder test/cluster. */
 const folder = dirname(dirname(fileURLToPath(import.meta.url)))
-/** The module of the old server, beside the main one and no part of it. */
+/** The older API server is a separate Go module. */
 const oldFolder = 'old'
 
-/** The exit code by which build.mjs says that there is no Go to build with. */
+/** The exit code of build.mjs when Go is missing. */
 const noGoCode = 3
 
 /** The cluster cannot be run on this machine. */
@@ -29,11 +28,9 @@ const isOld = (file: string): boolean => file.startsWith(oldFolder + sep)
 const isGo = (file: string): boolean => file.endsWith('.go') || file.endsWith('go.mod')
 
 /**
- * Returns the path of the cluster binary, built when it is absent or older
- * than its sources. The first build takes minutes: call this in a test run's
- * global setup. GATEHOUSE_CLUSTER_BINARY names a binary to take instead.
- *
- * @throws ClusterUnavailableError when there is no Go to build it with.
+ * Returns the path of the cluster binary, building it if it is missing or stale. The first build takes
+ * minutes, so call this in global setup. GATEHOUSE_CLUSTER_BINARY overrides the path.
+ * @throws ClusterUnavailableError if Go is not installed
  */
 export function ensureBinary(): Promise<string> {
   const given = process.env.GATEHOUSE_CLUSTER_BINARY
@@ -43,9 +40,8 @@ export function ensureBinary(): Promise<string> {
 }
 
 /**
- * The same for the old server, whose first build takes minutes too.
- *
- * @throws ClusterUnavailableError when there is no Go to build it with.
+ * Like `ensureBinary`, for the older API server.
+ * @throws ClusterUnavailableError if Go is not installed
  */
 export function ensureOldBinary(): Promise<string> {
   return ensure(join(folder, oldFolder, 'bin', 'oldserver'), oldFolder, file => isGo(file) && isOld(file))

@@ -10,28 +10,31 @@ import type { Webhook } from './webhook.ts'
 import { connectWebhook } from './webhook.ts'
 
 export interface ClusterOptions {
-  /** `default` serves what a stock server does, `all` every alpha and beta API too. */
+  /** `default` serves the stock APIs; `all` also enables every alpha and beta API. */
   readonly profile?: 'default' | 'all'
-  /** Fake nodes; 2 if absent. */
+  /** The number of fake nodes. Defaults to 2. */
   readonly nodes?: number
-  /** The state folder; a temporary one if absent. */
+  /** The state folder. Defaults to a temporary one. */
   readonly dir?: string
   readonly port?: number
-  /** Keep the folder after stop, and start on what an earlier run kept there. */
+  /** Preserves the state folder on stop, and reuses existing state on start. */
   readonly keep?: boolean
   /** Write an audit log; see `Cluster.auditLog`. */
   readonly audit?: boolean
   readonly apiServerFlags?: readonly string[]
 }
 
-/** `admin` by client certificate, `token` by bearer token; `viewer` and `team` have no rights until a test binds a role. */
+/**
+ * `admin` uses a client certificate and `token` a bearer token. `viewer` and `team` have no permissions until
+ * a test binds a role.
+ */
 export type ClusterUser = 'admin' | 'token' | 'viewer' | 'team'
 
 export interface KubectlOptions {
   readonly input?: string
   /** Impersonates this user (--as). */
   readonly as?: string
-  /** Uses this user's kubeconfig; admin if absent. */
+  /** The user whose kubeconfig to use. Defaults to `admin`. */
   readonly user?: ClusterUser
   readonly signal?: AbortSignal
 }
@@ -54,20 +57,20 @@ export interface LoadOptions {
 
 export interface SeedOptions {
   readonly count: number
-  /** Spread over these, which are made if absent; `seed` if absent. */
+  /** Namespaces to spread the pods over, created if needed. Defaults to `seed`. */
   readonly namespaces?: readonly string[]
-  /** Begins every name. */
+  /** A prefix for pod names. */
   readonly prefix?: string
-  /** Number of the first pod, so that a second call adds to the first. */
+  /** The index of the first pod, so that a second call can add more. */
   readonly start?: number
 }
 
 export interface ChurnOptions {
   readonly kind: 'pods' | 'configmaps'
-  /** Operations a second. */
+  /** Operations per second. */
   readonly rate: number
   readonly seconds: number
-  /** The same number gives the same operations. */
+  /** The random seed. */
   readonly seed?: number
   readonly namespace?: string
   readonly signal?: AbortSignal
@@ -90,33 +93,33 @@ export interface Cluster {
   readonly caFile: string
   readonly caPem: string
   readonly version: string
-  /** The components' log. */
+  /** The path of the control plane's log. */
   readonly log: string
-  /** The audit log, one JSON event a line, if asked for. */
+  /** The path of the JSON Lines audit log, if `audit` is enabled. */
   readonly auditLog: string | undefined
   readonly readyMs: number
   readonly webhook: Webhook
   userKubeconfig(user: ClusterUser): string
-  /** The real kubectl. A failure is a result, not an exception. */
+  /** Runs the real kubectl. Does not throw on a nonzero exit code. */
   kubectl(args: readonly string[], options?: KubectlOptions): Promise<CommandResult>
   /** Applies objects with kubectl (server-side); throws with its message if it fails. */
   apply(yamlText: string): Promise<void>
   load(options: LoadOptions): Promise<void>
-  /** Copies pods that look alive, and that nothing runs, straight into etcd: thousands a second. */
+  /** Writes fake running pods directly to etcd, at thousands per second. */
   seed(options: SeedOptions): Promise<void>
   churn(options: ChurnOptions): Promise<ChurnCounts>
-  /** Writes, reads or deletes a key of etcd, for objects that the API would refuse. */
+  /** Direct etcd access, for objects that the API server would reject. */
   readonly etcd: {
     put(key: string, value: string): Promise<void>
     get(key: string): Promise<string>
     delete(key: string): Promise<void>
   }
-  /** Ends the server and keeps what it has; `bringUp` starts it again at the same address. */
+  /** Stops the server but preserves its state. `bringUp` restarts it at the same address. */
   takeDown(): Promise<void>
   bringUp(): Promise<void>
-  /** Both: the server goes away for some seconds and comes back. */
+  /** `takeDown` followed by `bringUp`, which takes a few seconds. */
   restart(): Promise<void>
-  /** Ends the server at once, as a crash would; `bringUp` starts it again. */
+  /** Kills the server. `bringUp` restarts it. */
   crash(): Promise<void>
   stop(): Promise<void>
   [Symbol.asyncDispose](): Promise<void>
@@ -137,10 +140,9 @@ interface ReadyLine {
 }
 
 /**
- * Starts a control plane and waits until pods can be made and run (3 s on two
- * idle cores, after the build). It ends with `stop`, or when this process does.
- *
- * @throws ClusterUnavailableError when this machine cannot run it.
+ * Starts a control plane and waits until it can run pods (about 3 s on two idle cores, once built). It runs
+ * until `stop` is called or this process exits.
+ * @throws ClusterUnavailableError if this machine cannot run it
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   const binary = await ensureBinary()
@@ -205,7 +207,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   }
 }
 
-/** Some components end the process without a word on standard error: their log has it. */
+/** Some components exit without writing to stderr, so include the end of their log. */
 function withLogTail(error: unknown, dir: string): Error {
   const log = join(dir, 'cluster.log')
   const tail = existsSync(log)
@@ -235,10 +237,10 @@ function upFlags(dir: string, options: ClusterOptions): readonly string[] {
   ]
 }
 
-/** The file that marks a folder as a cluster's. */
+/** Marks a folder as containing cluster state. */
 const stateFile = 'cluster.json'
 
-/** A cluster process that can end and start again on what it kept. */
+/** A cluster process that can be restarted with its state intact. */
 class RestartableService {
   #service: Service | undefined
   #startsOnKept: boolean
@@ -261,7 +263,7 @@ class RestartableService {
       ...this.#flags,
       ...(this.#startsOnKept ? ['-keep'] : []),
     ])
-    // Whoever crashes from here on leaves nothing behind, unless asked to keep.
+    // Unless `keep` is set, the cluster deletes its state even if this process crashes.
     this.#service.send(this.#keep ? 'keep' : 'discard')
     this.#startsOnKept = true
     return this.#service.ready
@@ -281,7 +283,7 @@ class RestartableService {
   async stop(): Promise<void> {
     await this.#service?.stop()
     this.#service = undefined
-    // A running cluster removes its state itself; one that was taken down, or crashed, could not.
+    // A running cluster deletes its own state on stop, but a stopped or crashed one cannot.
     if (!this.#keep && existsSync(join(this.#dir, stateFile)))
       rmSync(this.#dir, { recursive: true, force: true })
     this.#startsOnKept = this.#keep

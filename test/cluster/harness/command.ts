@@ -15,7 +15,7 @@ export interface CommandOptions {
   readonly signal?: AbortSignal
 }
 
-/** Runs a command to its end. A failure is a result, not an exception. */
+/** Runs a command to completion. Does not throw on a nonzero exit code. */
 export async function runCommand(
   program: string,
   args: readonly string[],
@@ -37,29 +37,26 @@ export async function runCommand(
   return { stdout, stderr, code }
 }
 
-/** A command that runs until it is stopped, and says in one line of JSON that it is ready. */
+/** A long-running process that prints one line of JSON when it is ready. */
 export interface Service {
   readonly ready: unknown
   /** Writes a line to the service's standard input. */
   send(line: string): void
-  /** Closes its standard input, which ends it, and waits for that. */
+  /** Closes stdin and waits for the process to exit. */
   stop(): Promise<void>
-  /** Ends it at once, as a crash would. */
+  /** Sends SIGKILL to simulate a crash. */
   kill(): Promise<void>
 }
 
 /** How long a stopping service may take before it is killed. */
 const stopMillis = 30_000
 
-/**
- * Starts a service. Its standard input stays open until stop, and closes by
- * itself when this process dies: then the service ends too.
- */
+/** The service exits when its stdin closes, so it cannot outlive this process. */
 export async function startService(program: string, args: readonly string[]): Promise<Service> {
   const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'] })
   let said = ''
   child.stderr.setEncoding('utf8').on('data', (text: string) => (said += text))
-  child.stdin.on('error', () => undefined) // it has ended: its exit says so
+  child.stdin.on('error', () => undefined) // reported through the exit code
   const ended = new Promise<number>(resolve => {
     child.once('close', code => resolve(code ?? -1)).once('error', () => resolve(-1))
   })

@@ -19,7 +19,7 @@ afterAll(async () => {
 
 const lines = (text: string): readonly string[] => text.trim().split('\n')
 
-/** Reads through the proxy until the stream ends; answers its lines and how it ended. */
+/** Reads a response through the proxy to its end. Returns the body, status and any error. */
 function read(path: string): Promise<{ text: string; status: number; error?: string }> {
   return new Promise(resolve => {
     let text = ''

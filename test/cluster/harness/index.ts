@@ -1,11 +1,8 @@
 /**
- * The test cluster from TypeScript: `startCluster` runs a real Kubernetes
- * control plane (etcd, API server, controllers, scheduler) with fake nodes
- * whose pods really run, and an admission webhook server that records what it
- * is asked; `startProxy` puts a proxy before it that cuts, stalls and garbles
- * on command. Both are processes of their own that end with this one. The
- * binary is built when its sources are newer; where that cannot be done,
- * `ClusterUnavailableError` says why.
+ * The test cluster harness. `startCluster` runs a real control plane (etcd, API server, controllers and
+ * scheduler), fake nodes that run pods, and a recording webhook server. `startProxy` puts a fault-injecting
+ * proxy in front of it. Both run as child processes that exit with this one. The binary is rebuilt when
+ * stale; `ClusterUnavailableError` is thrown if it cannot be built.
  */
 export { ClusterUnavailableError } from './binary.ts'
 export type {

@@ -4,19 +4,22 @@ import { join } from 'node:path'
 import { ensureBinary, ensureOldBinary } from './binary.ts'
 import { type CommandResult, runCommand, startService } from './command.ts'
 
-/** A server of Kubernetes 1.31: etcd and the API server, without controllers, nodes and running pods. */
+/** A Kubernetes 1.31 API server and etcd, without controllers or nodes. */
 export interface OldServer {
   readonly dir: string
-  /** Of a user with all rights. */
+  /** An admin kubeconfig. */
   readonly kubeconfig: string
   readonly version: string
   readonly readyMs: number
-  /** kubectl of the newer version. A failure is a result, not an exception. */
+  /** Runs the current kubectl version. Does not throw on a nonzero exit code. */
   kubectl(args: readonly string[], input?: string): Promise<CommandResult>
   stop(): Promise<void>
 }
 
-/** Starts an old server; it ends with `stop`, or when this process does. @throws ClusterUnavailableError */
+/**
+ * Starts the server, which runs until `stop` is called or this process exits.
+ * @throws ClusterUnavailableError
+ */
 export async function startOldServer(): Promise<OldServer> {
   const [binary, newer] = [await ensureOldBinary(), await ensureBinary()]
   const dir = await mkdtemp(join(tmpdir(), 'gatehouse-old-'))

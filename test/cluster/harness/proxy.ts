@@ -5,26 +5,26 @@ import { ensureBinary } from './binary.ts'
 import type { ClusterUser } from './cluster.ts'
 import { startService } from './command.ts'
 
-/** Which requests a fault meets; an absent field meets all. */
+/** Selects the requests that a fault applies to. An omitted field matches everything. */
 export interface FaultMatch {
-  /** A regular expression (Go's) on the path and query. */
+  /** A Go regular expression, matched against the path and query. */
   readonly path?: string
   readonly method?: string
-  /** Watches only, or all but watches. */
+  /** True matches only watches; false matches everything else. */
   readonly watch?: boolean
 }
 
 interface FaultCommon {
   readonly match?: FaultMatch
-  /** How many requests it meets; all until cleared if absent. */
+  /** The number of requests to affect. Unlimited by default. */
   readonly count?: number
-  /** Meets the watches that are open already, too. */
+  /** Also applies to watches that are already open. */
   readonly open?: boolean
-  /** In a watch: acts after so many events. */
+  /** For watches, the number of events to deliver before the fault triggers. */
   readonly afterEvents?: number
 }
 
-/** What goes wrong. In a watch, all but `delay` and `status` act after `afterEvents` events. */
+/** `delay` and `status` ignore `afterEvents`. */
 export type Fault = FaultCommon &
   (
     | { readonly action: 'cut' | 'reset' | 'stall' | 'gone-event' | 'truncate' | 'malformed' }
@@ -49,19 +49,19 @@ export interface ProxyStats {
   readonly faults: readonly ActiveFault[]
 }
 
-/** A proxy before a cluster that makes what goes wrong in networks. */
+/** A proxy that injects network faults in front of a cluster. */
 export interface FaultProxy {
-  /** Of the admin's bearer token, through the proxy. */
+  /** A kubeconfig that connects through the proxy with the admin token. */
   readonly kubeconfig: string
   readonly server: string
   userKubeconfig(user: Exclude<ClusterUser, 'admin'>): string
-  /** Puts a fault in force and returns its number. */
+  /** Activates a fault and returns its ID. */
   addFault(fault: Fault): Promise<number>
-  /** Ends one fault, or all; what they stalled goes on. */
+  /** Removes one fault, or all of them, and resumes any requests they stalled. */
   clearFaults(id?: number): Promise<void>
-  /** Cuts all open connections now, and says how many there were. */
+  /** Drops all open connections and returns their count. */
   cut(): Promise<number>
-  /** Goes silent on all connections, until `resume`. */
+  /** Stops forwarding on all connections until `resume` is called. */
   stall(): Promise<void>
   resume(): Promise<void>
   stats(): Promise<ProxyStats>
@@ -69,7 +69,7 @@ export interface FaultProxy {
   [Symbol.asyncDispose](): Promise<void>
 }
 
-/** Starts a proxy before a cluster; it ends with `stop`, or when this process does. */
+/** Starts a proxy, which runs until `stop` is called or this process exits. */
 export async function startProxy(cluster: { readonly tokenKubeconfig: string }): Promise<FaultProxy> {
   const binary = await ensureBinary()
   const dir = join(tmpdir(), `gatehouse-proxy-${randomUUID()}`)

@@ -1,10 +1,10 @@
 import { request } from 'node:https'
 
-/** One AdmissionReview as it came. */
+/** A received AdmissionReview. */
 export interface WebhookRecord {
   readonly time: string
   readonly path: string
-  /** The host that the API server called: NAME.NAMESPACE.svc through a Service. */
+  /** The host that the API server called, e.g. NAME.NAMESPACE.svc for a Service. */
   readonly host: string
   readonly review: {
     readonly request: {
@@ -23,22 +23,21 @@ export interface WebhookRecord {
   }
 }
 
-/** What a webhook answers; the empty answer allows without a change. */
+/** A scripted webhook response. `{}` allows the request unchanged. */
 export interface WebhookAnswer {
   readonly allowed?: boolean
   readonly status?: Readonly<Record<string, unknown>>
   readonly patch?: readonly object[]
-  /** Sent as the patch, be it one or not. */
+  /** Sent verbatim as the patch, even if invalid. */
   readonly patchRaw?: string
   readonly warnings?: readonly string[]
   readonly auditAnnotations?: Readonly<Record<string, string>>
   readonly delayMs?: number
-  /** Answers with this code and `body`, and with no AdmissionReview. */
+  /** Responds with this status and `body` instead of an AdmissionReview. */
   readonly httpStatus?: number
   readonly body?: string
 }
 
-/** A webhook's clientConfig. */
 export interface WebhookClientConfig {
   readonly url?: string
   readonly service?: {
@@ -47,27 +46,27 @@ export interface WebhookClientConfig {
     readonly port: number
     readonly path?: string
   }
-  /** The authority, in base64 as the API wants it. */
+  /** The base64-encoded CA certificate. */
   readonly caBundle: string
 }
 
 /** The recording webhook server of a cluster. */
 export interface Webhook {
-  /** https://127.0.0.1:PORT; the path after it says what the webhook does (see the README). */
+  /** `https://127.0.0.1:PORT`. The request path selects the webhook's behavior (see the README). */
   readonly url: string
   readonly caPem: string
-  /** The host's outer address, or '' on a machine that has loopback only. */
+  /** The host's non-loopback address, or `''` if it has none. */
   readonly serviceAddress: string
   readonly servicePort: number
   /** A clientConfig that calls `path` by URL. */
   clientConfig(path: string): WebhookClientConfig
-  /** What came, oldest first; of paths that begin with `pathPrefix` if given. */
+  /** Returns the recorded requests, oldest first, optionally filtered by path prefix. */
   requests(pathPrefix?: string): Promise<readonly WebhookRecord[]>
-  /** Forgets all requests and all answers that were set. */
+  /** Clears the recorded requests and scripted responses. */
   clear(): Promise<void>
-  /** From now on answers this path so, whatever its name says. */
+  /** Overrides the response for a path. */
   answer(path: string, answer: WebhookAnswer): Promise<void>
-  /** Makes a Service that leads here, and returns a clientConfig that calls `path` through it. */
+  /** Creates a Service for this server and returns a clientConfig that calls `path` through it. */
   serviceFor(namespace: string, name: string, path?: string): Promise<WebhookClientConfig>
 }
 
@@ -76,11 +75,10 @@ export interface WebhookPlace {
   readonly caPem: string
   readonly serviceAddress: string
   readonly servicePort: number
-  /** Makes the Service in the cluster. */
   readonly makeService: (namespace: string, name: string) => Promise<void>
 }
 
-/** The port of the Services that `webhook-service` makes. */
+/** The port of the Services that `webhook-service` creates. */
 const servicePortOfCluster = 443
 
 export function connectWebhook(place: WebhookPlace): Webhook {

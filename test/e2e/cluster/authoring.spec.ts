@@ -1,4 +1,3 @@
-/** Job 10 (see what a drafted policy would deny) and the fix of a finding, on the realistic fixture. */
 import type { Page } from '@playwright/test'
 import { sidebar } from '../navigation.ts'
 import { expect, expectAccessible, test } from '../realistic.ts'
@@ -25,7 +24,6 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
   ])
   const deployments = listed.stdout.trim().split('\n').length
   await openOverview()
-  // Actions 1 and 2.
   await page.keyboard.press('ControlOrMeta+k')
   await expect(page.getByRole('combobox')).toBeFocused()
   await page.keyboard.type('create policy replicas')
@@ -37,7 +35,6 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
   const problems = page.getByRole('region', { name: 'Problems' })
   await expect(problems).toContainText("undefined field 'replicaz'. Did you mean replicas?")
 
-  // Action 3.
   await page.keyboard.press('ControlOrMeta+s')
   const impact = page.getByRole('dialog').getByRole('region', { name: 'Impact' })
   await expect(impact).toContainText(`Checked ${deployments} existing objects`)

@@ -38,7 +38,7 @@ test.beforeAll(async () => {
   cluster = await startCluster()
   proxy = await startProxy(cluster)
   await cluster.apply(configuration)
-  // The policy and the webhook are in force a moment after they were taken.
+  // The policy and webhook take effect shortly after they are created.
   await expect(async () => {
     await cluster.kubectl(['create', 'configmap', `allowed-${Date.now()}`])
     await cluster.kubectl(['create', 'configmap', `refused-${Date.now()}`])

@@ -25,7 +25,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(async () => cluster?.stop())
 
-/** Opens the cluster and goes to the row of the Deployment, by keys alone. */
+/** Opens the cluster and selects the Deployment using only the keyboard. */
 async function openDeployment(page: Page): Promise<void> {
   await expect(
     page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /127\.0\.0\.1/ }),

@@ -35,7 +35,7 @@ spec:
         - {name: app, image: app, command: [sh, -c, ${JSON.stringify(script)}]}
 `
 
-/** What a line may hold to be read as another one, or to act on whoever shows it. */
+/** Lines that try to spoof their content or control the viewer. */
 const hostile = [
   'clipboard \u001b]52;c;ZXZpbA==\u0007 end',
   'title \u001b]0;owned\u0007\u001b]2;owned\u001b\\ end',
@@ -47,7 +47,7 @@ const hostile = [
   'markup <img src=x onerror=alert(1)><script>alert(2)</script> end',
   'address javascript:alert(1) https://evil.example/track.png end',
 ]
-/** Each of the sixteen colours, as text and behind it. */
+/** Each of the 16 ANSI colors as foreground and background. */
 const colours = Array.from({ length: 16 }, (_, index) => index).map(
   index => `colour ${index} \u001b[38;5;${index}mtext\u001b[0m \u001b[48;5;${index}mbehind\u001b[0m`,
 )
@@ -66,7 +66,7 @@ const hostilePod = JSON.stringify({
 const log = (page: Page): Locator => page.getByRole('grid', { name: /^Log of/ })
 const lines = (page: Page): Locator => log(page).getByRole('row')
 
-/** Opens the context and goes to logs of it. */
+/** Opens the context and navigates to the logs view. */
 async function openLogs(page: Page, query: string): Promise<void> {
   await page.getByRole('row', { name: /127\.0\.0\.1/ }).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()

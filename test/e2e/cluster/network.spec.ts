@@ -1,4 +1,3 @@
-/** Job 7 (can workload A reach workload B) and the impact of a network policy, on the realistic fixture. */
 import type { Page } from '@playwright/test'
 import { sidebar } from '../navigation.ts'
 import { expect, expectAccessible, test } from '../realistic.ts'

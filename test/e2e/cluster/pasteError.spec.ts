@@ -1,4 +1,3 @@
-/** Job 4 (from a pasted kubectl error to its rule) on the realistic fixture. */
 import type { Cluster } from '../../cluster/harness/index.ts'
 import { markedRule, paletteStatus, pasteError } from '../pasteError.ts'
 import { expect, realistic, test } from '../realistic.ts'

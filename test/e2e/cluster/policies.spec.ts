@@ -1,4 +1,3 @@
-/** Job 5 (every policy that applies to a namespace) on the realistic fixture. */
 import { goTo } from '../navigation.ts'
 import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 

@@ -1,4 +1,3 @@
-/** Jobs 1 and 2 (find an object, see what is broken) on the realistic fixture. */
 import { writeFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { type Cluster, startProxy } from '../../cluster/harness/index.ts'
@@ -171,7 +170,7 @@ test('each open context shows its own problem count, and search covers both', as
   await openObject(page, 'Deployment', 'comments')
   await expect(page).toHaveURL(/\/deployments\/blog\/comments/)
   await expect(tile(page, 'admin')).toHaveAttribute('aria-current', 'true')
-  // No Overview is visible now, and the counts still follow the cluster.
+  // The counts keep updating although no Overview is visible.
   await cluster.kubectl(['delete', 'deployment', 'mailer', '-n', 'shop'])
   await expect(tile(page, 'admin')).toHaveAttribute('aria-description', '1 problem')
   await expect(tile(page, 'team')).not.toHaveAttribute('aria-description')

@@ -20,7 +20,7 @@ test.afterAll(async () => {
 })
 test.afterEach(() => proxy.clearFaults())
 
-/** The row of the real cluster; the sample stands beside it. */
+/** The test cluster's row, as opposed to the sample cluster's. */
 const testCluster = (page: Page): Locator =>
   page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /127\.0\.0\.1/ })
 
@@ -149,7 +149,7 @@ test('hostile content of the cluster is inert text', async ({ page, open }) => {
     }, `#/c/${context}/o/core/v1/configmaps/default/hostile/${tab}`)
     await expect(page.getByRole('heading', { name: 'hostile', level: 1 })).toBeVisible()
     await expect(page.getByRole('tabpanel').locator(content).first()).toBeAttached()
-    // The editor puts empty images of its own beside marks of hidden characters.
+    // CodeMirror adds its own empty images next to hidden-character widgets.
     expect(await page.locator('main img:not(.cm-widgetBuffer), main script, [onerror]').count()).toBe(0)
     expect(await page.locator('main b', { hasText: 'bold' }).count()).toBe(0)
   }

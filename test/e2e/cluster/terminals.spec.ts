@@ -35,7 +35,7 @@ const screen = (page: Page) => page.getByRole('tabpanel').locator('.xterm-rows')
 const dock = (page: Page) => page.getByRole('region', { name: 'Dock' })
 const dockTabs = (page: Page) => dock(page).getByRole('tab')
 
-/** Opens the context and leaves one pod in the list, active. */
+/** Filters the Pods list to one pod and selects it. */
 async function goToPod(page: Page, name: string): Promise<void> {
   const rows = page.getByRole('grid', { name: 'Pods' }).getByRole('row')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
@@ -102,7 +102,7 @@ test('by keyboard: a shell follows its size, ends with its code and opens again;
   await expect(screen(page)).toContainText('42 again')
   await expect(page.getByRole('contentinfo')).toContainText('2 terminals')
 
-  // What runs lives in the engine: the page may come and go.
+  // Terminals run in the engine, so they survive a page reload.
   await page.reload()
   await expect(dockTabs(page)).toHaveCount(2)
   await page.keyboard.press('ControlOrMeta+Shift+ArrowDown')
@@ -160,8 +160,8 @@ test.describe('what a process puts out', () => {
     ['for the clipboard, or a wish to write it,', '\\e]52;c;ZXZpbA==\\a\\e]52;c;?\\a'],
     ['for its version', '\\e[>c\\e[=c\\e[>q\\e[5n'],
   ]
-  // Where the cursor is, is answered, for line editors draw their prompt by it: an answer to what was
-  // asked before would come before that one.
+  // The cursor position query does get a reply, since line editors need it. It serves as a sentinel: a reply
+  // to any earlier query would arrive first.
   for (const [what, text] of questions)
     test(`a question ${what} is not answered`, async () => {
       await line(page, `printf '${text}\\e[6n'; read -s -d R a; echo "heard \${a}." | cat -v`)
@@ -171,7 +171,7 @@ test.describe('what a process puts out', () => {
       expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine')
     })
 
-  // The screen lies over its letters, and finds the link under the pointer when it moves.
+  // xterm overlays the text and detects links on mouse move, so hover first and force the click.
   async function clickOn(text: string, modifiers: readonly 'Control'[]): Promise<void> {
     const letters = screen(page).locator('span', { hasText: new RegExp(`^${text}$`) })
     await letters.hover({ force: true })

@@ -7,7 +7,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goToView } from '../navigation.ts'
 
 let cluster: Cluster
-/** Of this test alone: what is “in the container” is a folder of it. */
+/** A temporary folder that serves as the fake container's working directory. */
 let folder: string
 
 test.beforeAll(async () => {
@@ -38,7 +38,7 @@ test.afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** Opens the cluster and goes to the row of the pod, by keys alone. */
+/** Opens the cluster and selects the pod using only the keyboard. */
 async function openPod(page: Page): Promise<void> {
   await expect(
     page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /127\.0\.0\.1/ }),
@@ -92,7 +92,7 @@ test('by keyboard: a container is browsed, a folder of it is copied here, and a 
   )
   await expectAccessible(page)
 
-  // What is there already is asked about, and replaced only then.
+  // Overwriting an existing file requires confirmation.
   await writeFile(join(app.dataFolder, 'app.conf'), 'colour = red')
   await goToView(page)
   await page.keyboard.press('Shift+C')

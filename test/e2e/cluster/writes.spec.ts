@@ -13,7 +13,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => cluster?.stop())
 
-/** Refuses deployments of the new namespace that ask for more than 3 pods. */
+/** Denies Deployments with more than 3 replicas. */
 const policy = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -71,7 +71,7 @@ async function connect(page: Page): Promise<void> {
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
 }
 
-/** Pastes a text into a new draft. */
+/** Pastes YAML into a new draft. */
 async function applyYaml(page: Page, text: string): Promise<void> {
   await runCommand(page, 'apply yaml')
   await page.getByRole('textbox', { name: 'Manifest' }).evaluate((editor, pasted) => {
@@ -106,7 +106,7 @@ test('by keyboard: a text goes in the order of its needs, one is refused by a po
   await expectAccessible(page)
 
   await cluster.kubectl(['delete', 'validatingadmissionpolicybinding', 'replica-limit'])
-  // The server takes some time to forget a policy.
+  // The API server takes a moment to stop enforcing a deleted binding.
   await expect(async () => {
     await page.getByRole('button', { name: 'Retry failed' }).press('Enter')
     const send = page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })
@@ -218,7 +218,7 @@ test('by keyboard: an object that changes every 100 ms is edited, its conflicts 
   let isOver = false
   const ticking = (async () => {
     for (let tick = 0; !isOver; tick++) {
-      // Were its field ever set back or taken, it would meet a conflict.
+      // This apply would conflict if the edit ever reverted or took ownership of its field.
       expect((await other.write(configMap('busy', `tick: t${tick}`), ticker)).phase).toBe('done')
       await new Promise(resolve => setTimeout(resolve, 100))
     }

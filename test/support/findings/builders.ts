@@ -58,7 +58,7 @@ const noPods = (operations: readonly string[]): Fields => ({
   resources: ['configmaps'],
 })
 
-/** A webhook of which nothing is to be said. */
+/** Returns a healthy webhook that produces no findings. */
 function hook(over: Fields): Fields {
   return {
     name: 'a.acme.io',
@@ -114,9 +114,9 @@ function binding(phase: 'Validating' | 'Mutating', name: string, spec: Fields): 
 }
 
 /**
- * Objects of a text. Beside plain objects there are shorthands, whose fields change something healthy:
- * `hook`, `mutatingHook` (name `name`, one webhook), `policy`, `mutatingPolicy` (of name p, its spec),
- * `binding`, `mutatingBinding` (of name b).
+ * Expands a shorthand document into a healthy object with the given overrides. The shorthands are `hook`,
+ * `mutatingHook`, `hooks`, `policy`, `mutatingPolicy`, `binding` and `mutatingBinding`. The `called` key sets
+ * the object's name. Other documents are returned unchanged.
  */
 function expanded(document: Fields): KubeObject {
   const [[shorthand = '', value] = []] = Object.entries(document)
@@ -249,7 +249,7 @@ export function serving(
   } as const satisfies ServingCertificate
 }
 
-/** A mutating policy that writes fields, with its binding. */
+/** Returns a bound mutating policy that sets the given fields. */
 export function writer(policy: string, binding: string, fields: string): string {
   return `mutatingPolicy: {called: ${policy}, mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: 'Object{${fields}}'}}]}\n---\nmutatingBinding: {called: ${binding}, policyName: ${policy}}`
 }

@@ -43,7 +43,7 @@ export const apiService = (spec: string, status = '{}') =>
   `{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.metrics.example.com, creationTimestamp: '2026'}, spec: ${spec}, status: ${status}}`
 export const named = 'service: {namespace: acme, name: hook, port: 443, path: /check}'
 
-/** For each check an example that is found and one, as near to it as can be, that is not. */
+/** For each check, an example that triggers it and a nearly identical one that does not. */
 export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = {
   ...engineCases,
   'no-target': { fires: webhookTo('{}'), quiet: 'hook: {}' },

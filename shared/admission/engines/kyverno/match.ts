@@ -63,7 +63,7 @@ export function matchesKind(selector: KindSelector, { kind, subresource }: Trace
   )
 }
 
-/** The alternatives or conjuncts of a `match` or `exclude` block. */
+/** Returns the `any` or `all` filters of a `match` or `exclude` block. */
 export function filtersOf(block: unknown): readonly Fields[] {
   const listed = [listAt(block, 'any'), listAt(block, 'all')].find(list => list.length > 0)
   return (listed ?? [block]).map(fieldsOf)

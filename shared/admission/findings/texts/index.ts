@@ -6,7 +6,6 @@ import { reachTexts } from './reach.ts'
 import type { CheckText } from './text.ts'
 import { wayTexts } from './way.ts'
 
-/** The words of every check. */
 export const checkTexts: Readonly<Record<FindingId | OptionalFindingId, CheckText>> = {
   ...wayTexts,
   ...reachTexts,

@@ -1,6 +1,6 @@
 import type { CheckText } from './text.ts'
 
-/** Checks of policies, their bindings, parameters and expressions, and of declarations. */
+/** Text for the policy, binding, parameter, expression and validation checks. */
 export const policyTexts = {
   'policy-not-bound': {
     severity: 'medium',

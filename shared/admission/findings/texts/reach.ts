@@ -1,6 +1,6 @@
 import type { CheckText } from './text.ts'
 
-/** Checks of what webhooks do to the cluster, and of rules and selectors. */
+/** Text for the availability, rule and selector checks. */
 export const reachTexts = {
   'webhook-deadlock': {
     severity: 'high',

@@ -1,11 +1,11 @@
 import type { FindingSeverity } from '../types.ts'
 
-/** What is always true of a check; the documentation has the same words. */
+/** A check's standard text, which is also used to generate the documentation. */
 export interface CheckText {
-  /** Where a check does not choose by the case. */
+  /** The default. A check can override it for each finding. */
   readonly severity: FindingSeverity
   readonly title: string
-  /** What was found, in one or two sentences. */
+  /** One or two sentences. */
   readonly means: string
   readonly why: string
   readonly fix: string

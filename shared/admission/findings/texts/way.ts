@@ -1,6 +1,6 @@
 import type { CheckText } from './text.ts'
 
-/** Checks of the way to the server of a webhook, a conversion or an aggregated API. */
+/** Text for the connectivity checks of admission webhooks, conversion webhooks and aggregated APIs. */
 export const wayTexts = {
   'no-target': {
     severity: 'high',

@@ -24,7 +24,7 @@ import { pointer } from '../change.ts'
 import { type Draft, type Scene, serviceObject } from '../scene.ts'
 import { withObjects } from './entries.ts'
 
-/** Conversions of custom resources by a webhook, and aggregated APIs: called as webhooks are. */
+/** Checks conversion webhooks and aggregated APIs, which are called like admission webhooks. */
 export function backends(scene: Scene): readonly Draft[] {
   return [
     ...itemsOf(scene.sources.definitions).flatMap(object => conversion(scene, object)),
@@ -88,7 +88,7 @@ function conversion(scene: Scene, object: KubeObject): readonly Draft[] {
     ref: refOf('apiextensions.k8s.io', 'customresourcedefinitions', name),
     field: 'spec.conversion.webhook',
   }
-  // With one version nothing is ever converted.
+  // A CRD with one version needs no conversion.
   if (versions.length < 2) return []
   const found = [
     ...called(scene, callee, stringOf(client.caBundle), crd, object),
@@ -113,7 +113,7 @@ function aggregated(scene: Scene, object: KubeObject): readonly Draft[] {
   const { name } = identityOf(object)
   const spec = fieldsOf(object.spec)
   const service = fieldsOf(spec.service)
-  // Without a Service the API server answers itself.
+  // Without a Service, the API server serves the API locally.
   if (stringOf(service.name) === '') return []
   const consequence = `The resources of ${name} are unavailable, which also blocks namespace deletion.`
   const callee = calleeOf(spec, { reviewVersions: { value: ['v1'], isExplicit: true }, consequence }, object)
@@ -122,7 +122,7 @@ function aggregated(scene: Scene, object: KubeObject): readonly Draft[] {
     ref: refOf('apiregistration.k8s.io', 'apiservices', name),
   }
   const isInsecure = spec.insecureSkipTLSVerify === true
-  // Where the system's roots or nothing at all vouches, an absent bundle is no fault.
+  // No CA bundle is needed if TLS verification is skipped.
   const bundle = isInsecure ? null : stringOf(spec.caBundle)
   return [
     ...called(scene, callee, bundle, own, object),

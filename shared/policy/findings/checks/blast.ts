@@ -53,7 +53,7 @@ const reviews = [
   review('authorization.k8s.io', 'subjectaccessreviews', 'SubjectAccessReview'),
 ]
 
-/** Checks of what stops when a webhook with Fail does not answer. */
+/** Checks which critical requests are blocked if a webhook with failurePolicy Fail is down. */
 export function blast(scene: Scene): readonly Draft[] {
   return scene.webhooks.webhooks
     .filter(entry => fails(entry) && entry.webhook.client.type !== 'neither')
@@ -88,7 +88,7 @@ function everything(entry: WebhookEntry): readonly Draft[] {
   ]
 }
 
-// Objects have to ask for it, or conditions leave out what matters: those are tried one by one.
+// Whether the webhook is opt-in or has match conditions. The probes cover those cases individually.
 function isNarrowed({ webhook }: WebhookEntry): boolean {
   const optsIn = webhook.objectSelector.requirements.some(each =>
     ['=', 'In', 'Exists'].includes(each.operator),
@@ -104,7 +104,7 @@ function isNamespaced(rule: { readonly scope: string }): boolean {
 }
 
 function systemPods(scene: Scene, entry: WebhookEntry): readonly Draft[] {
-  // What lives there itself is told of under its own namespace.
+  // The `blocks-own-namespace` check covers webhooks that run in kube-system.
   if (serviceOf(entry.webhook)?.namespace === 'kube-system') return []
   if (!isCalled(scene.sources, entry.webhook, systemPod)) return []
   const of = contentOfWebhook(scene, entry)

@@ -11,7 +11,7 @@ import {
   webhookKind,
 } from '../scene.ts'
 
-/** Checks of declarations: names that are there twice, and what the server refuses to take. */
+/** Checks for duplicate webhook names and for specs that the API server would reject. */
 export function declarations(scene: Scene): readonly Draft[] {
   const named = new Map<string, number>()
   for (const { webhook } of scene.webhooks.webhooks) {
@@ -51,7 +51,7 @@ function refused(faults: readonly string[], object: FindingObject): readonly Dra
   return faults.length === 0 ? [] : [{ id: 'declaration-refused', objects: [object], evidence: faults }]
 }
 
-// Source of the rules: kubernetes, apis/admissionregistration/validation.
+// Upstream: kubernetes, apis/admissionregistration/validation.
 function faultsOfWebhook({ webhook }: WebhookEntry, named: ReadonlyMap<string, number>): readonly string[] {
   const faults: string[] = []
   if (webhook.name.split('.').length < 3 || !/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(webhook.name))

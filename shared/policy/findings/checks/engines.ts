@@ -24,7 +24,7 @@ export function engines({ sources, webhooks, health }: Scene): readonly Draft[] 
   ]
 }
 
-/** What the engine checks could not read. */
+/** Returns notes on the data that the engine checks could not read. */
 export function engineGaps({ sources }: Scene): readonly string[] {
   const gaps = (sources.engines?.gaps ?? []).map(
     ({ kind, reason }) => `${kind} objects were not fully checked. ${reason}`,

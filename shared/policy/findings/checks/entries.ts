@@ -17,7 +17,7 @@ import {
   serviceObject,
 } from '../scene.ts'
 
-/** Null for a check that could not run, which is a note. */
+/** Returns null for a check that could not run, which is reported as a note instead. */
 export function withObjects(
   { id, severity, title, detail }: EntryFinding,
   objects: readonly FindingObject[],
@@ -30,7 +30,7 @@ export function webhookProblems(scene: Scene): readonly Draft[] {
   return chainsOnce(draftsOfWebhooks(scene))
 }
 
-/** Webhooks of one chain say the same of it: they are told of together. */
+/** Merges the identical findings of all webhooks in a slow chain. */
 function chainsOnce(drafts: readonly Draft[]): readonly Draft[] {
   const chains = Map.groupBy(
     drafts.filter(({ id }) => id === 'slow-chain'),
@@ -44,7 +44,7 @@ function chainsOnce(drafts: readonly Draft[]): readonly Draft[] {
   return [...drafts.filter(({ id }) => id !== 'slow-chain'), ...together]
 }
 
-/** Objects of one finding that are named. */
+/** The maximum number of objects listed in one finding. */
 const mostObjects = 20
 
 function draftsOfWebhooks(scene: Scene): readonly Draft[] {
@@ -104,7 +104,7 @@ function changesOfWebhook(
   }
 }
 
-// A Service with one port leaves no choice.
+// Returns the Service's port if it has exactly one.
 function onlyPort(scene: Scene, entry: WebhookEntry): number | null {
   const target = serviceOf(entry.webhook)
   if (target === null) return null
@@ -173,7 +173,7 @@ function changesOfBinding(id: EntryFinding['id'], content: KubeObject | null): r
   }
 }
 
-/** What cannot be told, in sentences, each once. */
+/** Returns deduplicated notes for the checks that could not run. */
 export function unknowns(scene: Scene): readonly string[] {
   const entries = [...scene.webhooks.webhooks, ...scene.policies.policies, ...scene.policies.bindings]
   const said = entries.flatMap(entry =>

@@ -11,7 +11,7 @@ interface Owner {
   readonly compiled: SeenExpressions
 }
 
-/** Checks of expressions by themselves, without any object. */
+/** Static checks of CEL expressions. */
 export function expressions(scene: Scene): readonly Draft[] {
   return ownersOf(scene).flatMap(owner =>
     owner.compiled.expressions.flatMap(expression => [
@@ -42,7 +42,7 @@ function ownersOf(scene: Scene): readonly Owner[] {
   ]
 }
 
-/** Fields of expressions that were not looked at, for the notes. */
+/** Returns a note for each expression that was too long to analyze. */
 export function notLookedAt(scene: Scene): readonly string[] {
   return ownersOf(scene).flatMap(({ name, compiled }) =>
     compiled.tooLong.map(field => `${field} of ${name} is too long to analyze.`),
@@ -61,7 +61,7 @@ function constant(
   { place, field, compiled, constant: value }: PlacedExpression,
 ): readonly Draft[] {
   const decides = isCondition(place)
-  // What refuses everything that its rules and conditions match may well be meant so.
+  // An always-false validation may be an intentional deny-all, so it is not reported.
   if (decides ? value !== false : value !== true) return []
   const evidence = decides
     ? [`The match condition “${compiled.source}” is always false, so ${owner.name} never runs.`]
@@ -76,7 +76,7 @@ function namespaceInCondition(owner: Owner, { place, field, compiled }: PlacedEx
   return [{ id: 'condition-namespace-object', objects: [owner.at(field)], evidence }]
 }
 
-/** Cost of one question to the authorizer, and of what an expression may spend. */
+/** The CEL cost of one authorizer check. */
 const checkCost = 350_000
 const expressionLimit = 1_000_000
 
@@ -116,7 +116,7 @@ function squares(owner: Owner, { field, compiled }: PlacedExpression): readonly 
   return []
 }
 
-// Loops over what a policy writes down itself are bounded.
+// Only lists from the object count, because literal lists have a fixed size.
 function readsLists(range: Expr): boolean {
   const named = rootsOf(range)
   return named.has('object') || named.has('oldObject')

@@ -12,7 +12,7 @@ import {
   type Scene,
 } from '../scene.ts'
 
-/** Checks of ways around what is to refuse requests. */
+/** Checks for ways to bypass validating webhooks and policies. */
 export function gaps(scene: Scene): readonly Draft[] {
   return [
     ...scene.webhooks.webhooks.flatMap(entry =>
@@ -45,7 +45,7 @@ function ofPolicy(scene: Scene, entry: PolicyEntry): readonly Draft[] {
   ]
 }
 
-// Labels that the server or its controllers write, whatever the user says.
+// Labels that the API server sets and users cannot change.
 const givenLabels: ReadonlySet<string> = new Set(['kubernetes.io/metadata.name'])
 
 function dodged(selector: LabelSelector, object: FindingObject, who: string): readonly Draft[] {
@@ -99,7 +99,7 @@ function debugContainers(scene: Scene, entry: PolicyEntry): readonly Draft[] {
   return [{ id: 'ephemeral-containers-not-covered', objects: [object], evidence }]
 }
 
-// Checks of new Pods are what debug containers get around.
+// Ephemeral containers bypass checks that run on Pod creation.
 function takesPods(rules: readonly Rule[]): boolean {
   const pods = { group: '', version: '', resource: 'pods', subresource: '', namespaced: true }
   return rules.some(rule => ruleMatches(rule, { ...pods, operation: 'CREATE' }))

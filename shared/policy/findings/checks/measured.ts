@@ -1,6 +1,6 @@
 import { type Draft, fails, namedWebhook, objectOfWebhook, type Scene } from '../scene.ts'
 
-/** Statuses that come from observed calls. A configuration that cannot work has its own findings. */
+/** Reports webhooks whose observed calls fail or are slow. Other checks cover configuration errors. */
 export function measured(scene: Scene): readonly Draft[] {
   return scene.webhooks.webhooks.flatMap((entry, index): readonly Draft[] => {
     const { status, reason, observedAt } = scene.health[index] ?? {}

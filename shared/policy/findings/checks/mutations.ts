@@ -10,7 +10,7 @@ import { canMeet } from '../ruleSets.ts'
 import { type Draft, objectOfPolicy, objectOfWebhook, type Scene } from '../scene.ts'
 import { appliedFields, hasBareObjects, isGuarded, patchOperations } from '../written.ts'
 
-/** Checks of what mutating policies write, and of mutating webhooks that are called again. */
+/** Checks the fields that mutating policies set, and the reinvocation of mutating webhooks. */
 export function mutations(scene: Scene): readonly Draft[] {
   const policies = scene.policies.policies.filter(entry => entry.policy.flavor === 'mutating')
   return [
@@ -56,7 +56,7 @@ function atomic(scene: Scene, entry: PolicyEntry): readonly Draft[] {
         for (const { group, resource } of resourcesOf(entry)) {
           const definition =
             definitions.find(each => identityOf(each).name === `${resource}.${group}`) ?? null
-          // A custom kind may be called like a built-in one.
+          // A custom resource may have the same name as a built-in one.
           if (definition === null && !isBuiltIn(group, resource)) continue
           const whole = definition && scene.sources.schemaOf?.(definition.metadata.name)
           const found = atomicAt(resource, path, (whole && itemsOf(whole)[0]) ?? definition)
@@ -133,7 +133,7 @@ function twoWriters(scene: Scene, policies: readonly PolicyEntry[]): readonly Dr
   return [...writers].flatMap(([path, all]) => clashing(path, all))
 }
 
-// The name by which an item of a list is found is no field that is set.
+// A list item's `name` is its merge key, so it does not count as a write.
 function isKeyOfItem(path: readonly string[], item: string): boolean {
   return item !== '' && path.at(-1) === 'name' && path.length > 2
 }
@@ -153,13 +153,13 @@ function clashing(path: string, all: readonly Writing[]): readonly Draft[] {
   return [{ id: 'mutation-two-writers', objects, evidence, about: path }]
 }
 
-// Conditions can exclude each other in ways that are not looked at: what has any is not told of.
+// Match conditions may be mutually exclusive, so two policies that both have them are not reported.
 function meets(a: PolicyEntry, b: PolicyEntry): boolean {
   if (a.policy.matchConditions.length > 0 && b.policy.matchConditions.length > 0) return false
   return a.policy.match.rules.some(left => b.policy.match.rules.some(right => canMeet(left, right)))
 }
 
-/** Webhooks that are compared with each other; a cluster has a handful that are called again. */
+/** Limits pairwise comparisons. Real clusters have only a few reinvoked webhooks. */
 const mostCompared = 300
 
 function mutual(scene: Scene): readonly Draft[] {
@@ -190,7 +190,7 @@ function shareRequests(scene: Scene, a: WebhookEntry, b: WebhookEntry): boolean 
   const meet = a.webhook.rules.some(left => b.webhook.rules.some(right => canMeet(left, right)))
   if (!meet) return false
   const objects = [a, b].map(({ webhook }) => webhook.objectSelector)
-  // Which objects satisfy two selectors at once is not known; one is enough to tell.
+  // If both have an objectSelector, it is unknown whether any object matches both.
   if (objects.every(each => !isEmptySelector(each))) return false
   const namespaces = scene.sources.namespaces.state === 'known' ? itemsOf(scene.sources.namespaces) : []
   const selectors = [a, b].map(({ webhook }) => webhook.namespaceSelector)

@@ -7,7 +7,7 @@ import { setting } from '../change.ts'
 import { labelsOfNamespace } from '../probe.ts'
 import { type Draft, objectOfBinding, objectOfPolicy, type Scene } from '../scene.ts'
 
-/** Checks of parameters that are there today. */
+/** Checks bindings whose parameters were resolved. */
 export function parameters(scene: Scene): readonly Draft[] {
   return [
     ...scene.policies.bindings.flatMap(entry => {
@@ -91,7 +91,7 @@ function newNamespaces(
   ]
 }
 
-// A namespace has to ask for it where a selector wants a label that new ones do not have.
+// A selector that requires a label makes the policy opt-in, so new namespaces do not match.
 function takesNewNamespaces(policy: PolicyEntry, { binding }: BindingEntry): boolean {
   const matches = [policy.policy.match, ...(binding.match === null ? [] : [binding.match])]
   return matches.every(each =>
@@ -101,7 +101,7 @@ function takesNewNamespaces(policy: PolicyEntry, { binding }: BindingEntry): boo
   )
 }
 
-// Kinds of custom resources have informers of another make, which are kept.
+// Custom resources are unaffected, because the API server keeps their informers running.
 function onlyUse(scene: Scene): readonly Draft[] {
   const isBuiltIn = builtInKinds(scene.sources)
   const users = new Map<string, BindingEntry[]>()

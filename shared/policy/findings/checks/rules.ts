@@ -40,7 +40,7 @@ const neverToPolicies: ReadonlyMap<string, readonly string[]> = new Map([
   ],
 ])
 
-/** Checks of rules: what can never match, and what is said twice. */
+/** Checks for rules that are redundant or can never match. */
 export function rules(scene: Scene): readonly Draft[] {
   return [
     ...scene.webhooks.webhooks.flatMap(entry => ofWebhook(scene, entry)),

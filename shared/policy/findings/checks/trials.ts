@@ -2,10 +2,10 @@ import type { FindingObject } from '#shared/admission/findings/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type Draft, fails, policyKind, type Scene } from '../scene.ts'
 
-/** What one expression may spend. */
+/** The CEL cost limit per expression. */
 const limit = 1_000_000
 
-/** Checks of expressions as tried on existing objects. */
+/** Reports the errors and high costs seen when evaluating expressions against existing objects. */
 export function tried(scene: Scene): readonly Draft[] {
   return scene.sources.trials.flatMap((trial): readonly Draft[] => {
     const found: Draft[] = []
@@ -33,7 +33,7 @@ export function tried(scene: Scene): readonly Draft[] {
   })
 }
 
-/** Whether an error of it refuses the request. */
+/** Whether an evaluation error denies the request. */
 function refuses(scene: Scene, { kind, ref }: FindingObject): boolean {
   const policy = scene.policies.policies.find(
     entry => entry.ref.name === ref.name && policyKind(entry.policy.flavor) === kind,

@@ -15,7 +15,7 @@ import { builtInKinds } from '../builtIn.ts'
 import { setting } from '../change.ts'
 import { contentOfWebhook, type Draft, objectOfPolicy, objectOfWebhook, type Scene } from '../scene.ts'
 
-/** Checks of versions: of the kinds that rules name, and of the configuration itself. */
+/** Checks the API versions that rules list, and the version of the configuration itself. */
 export function versions(scene: Scene): readonly Draft[] {
   const { served } = scene.sources
   return [
@@ -50,7 +50,7 @@ interface Versions {
   readonly preferred: string
 }
 
-// Of kinds that rules name; a wildcard of groups, resources or versions names none.
+// Returns the resources for which rules list only some served versions. Wildcards are skipped.
 function versionsOf(rules: readonly Rule[], served: ServedResources): readonly Versions[] {
   const found = new Map<string, { named: Set<string>; kinds: readonly ResourceInfo[] }>()
   for (const rule of rules) {
@@ -109,7 +109,7 @@ function converted(rules: readonly Rule[], served: ServedResources, object: Find
   return [{ id: 'equivalent-converts', objects: [object], evidence }]
 }
 
-// Groups whose kinds are one and the same under both; only these have built-in versions left that differ.
+// Resources that are served under two API groups. Maps `group|resource` to the other group.
 const twins: ReadonlyMap<string, string> = new Map([
   ['|events', 'events.k8s.io'],
   ['events.k8s.io|events', ''],
@@ -175,7 +175,7 @@ function old(scene: Scene): readonly Draft[] {
   )
 }
 
-// Without discovery, as of manifests, by the release in which v1 came.
+// Without discovery, as for manifests, falls back to the release that introduced v1.
 function hasStable(kind: string, served: ServedResources, minor: number): boolean {
   const kinds = served.resources.filter(
     each => each.group === 'admissionregistration.k8s.io' && each.kind === kind,

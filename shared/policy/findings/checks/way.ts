@@ -12,7 +12,7 @@ import {
   serviceObject,
 } from '../scene.ts'
 
-/** Checks of the way to a webhook that its view has no problem for. */
+/** Connectivity checks in addition to those in the webhook inventory. */
 export function way(scene: Scene): readonly Draft[] {
   const paths = pathsByService(scene)
   return scene.webhooks.webhooks.flatMap(entry => [
@@ -24,7 +24,7 @@ export function way(scene: Scene): readonly Draft[] {
   ])
 }
 
-// Source: apiserver, util/webhook ValidateWebhookURL, and a URL that is each replica's own machine.
+// Upstream: apiserver, util/webhook ValidateWebhookURL. Also flags loopback URLs.
 function address(entry: WebhookEntry): readonly Draft[] {
   const { client } = entry.webhook
   if (client.type !== 'url' && client.type !== 'both') return []
@@ -64,7 +64,7 @@ function partsOf(text: string) {
   return { scheme: scheme.toLowerCase(), user, host: host.toLowerCase(), query, fragment }
 }
 
-// Source of the first: apiserver, util/webhook ValidateWebhookService.
+// Path validation follows apiserver, util/webhook ValidateWebhookService.
 function oddPath(entry: WebhookEntry, paths: ReadonlyMap<string, ReadonlySet<string>>): readonly Draft[] {
   const service = serviceOf(entry.webhook)
   if (service === null) return []
@@ -81,7 +81,7 @@ function oddPath(entry: WebhookEntry, paths: ReadonlyMap<string, ReadonlySet<str
   return [{ id: 'service-path-odd', severity: 'low', objects, evidence: [seen] }]
 }
 
-/** Paths that webhooks of a Service give. */
+/** Returns the webhook paths in use for each Service. */
 function pathsByService(scene: Scene): ReadonlyMap<string, ReadonlySet<string>> {
   const found = new Map<string, Set<string>>()
   for (const { webhook } of scene.webhooks.webhooks) {
@@ -97,7 +97,7 @@ function pathFault(path: string): string {
   if (path === '' || path === '/') return ''
   if (!path.startsWith('/')) return 'must start with a slash.'
   const segments = path.slice(1).split('/')
-  // A slash at the end is taken.
+  // A trailing slash is allowed.
   if (segments.at(-1) === '') segments.pop()
   if (segments.includes('')) return 'must not contain an empty segment.'
   const odd = segments.find(segment => !/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(segment))
