@@ -13,7 +13,7 @@ const definition = 'o/apiextensions.k8s.io/v1/customresourcedefinitions/_/applic
 export async function benchEdit(): Promise<void> {
   const file = largeDefinition()
   if (!existsSync(file)) {
-    console.log(`edit: skipped, because ${file} is not here; GATEHOUSE_SHARED names another folder.`)
+    console.log(`edit: skipped, because ${file} does not exist. Set GATEHOUSE_SHARED to the corpus's parent.`)
     return
   }
   await using cluster = await startCluster()

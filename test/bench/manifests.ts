@@ -24,7 +24,7 @@ export function benchManifests(): Promise<void> {
       for (const [command, args] of Object.entries(commands)) {
         const id = `manifests.under-${limit}.${command}`
         const { cpuSeconds, peakMb, output } = await costOfCommand([...args, file], home)
-        if (/input is too large|larger than the limit/.test(output)) throw new Error(`${id} was refused`)
+        if (/input is too large|larger than the limit/.test(output)) throw new Error(`${id} was rejected`)
         report(`${id}.memory`, peakMb, 'MB', '1200')
         report(`${id}.cpu`, cpuSeconds, 's')
       }

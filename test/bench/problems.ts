@@ -19,7 +19,7 @@ export function benchProblems(): Promise<void> {
       report('problems.complete', performance.now() - began, 'ms', '3000')
       report('problems.longest-task', (await app.loop()).longestTask, 'ms', '20')
       if (!problems[1]?.blocksRequests || problems[2]?.code !== 'crash')
-        throw new Error('The problem list lacks the planted failures.')
+        throw new Error('The problem list is missing the seeded failures.')
       const after = await app.memory()
       report('problems.memory', (after.live - before.live) / 1e6, 'MB', '50')
       report('problems.resident', (after.rss - before.rss) / 1e6, 'MB')

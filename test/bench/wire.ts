@@ -51,5 +51,5 @@ export async function readWire(tokenKubeconfig: string): Promise<WireTimes> {
 }
 
 function failed(): never {
-  throw new Error('the kubeconfig names no cluster')
+  throw new Error('the kubeconfig has no cluster')
 }

@@ -10,13 +10,13 @@ const runs = 9
 export function benchYaml(): Promise<void> {
   const file = largeDefinition()
   if (!existsSync(file)) {
-    console.log(`yaml: skipped, because ${file} is not here; GATEHOUSE_SHARED names another folder.`)
+    console.log(`yaml: skipped, because ${file} does not exist. Set GATEHOUSE_SHARED to the corpus's parent.`)
     return Promise.resolve()
   }
   const before = parse(readFileSync(file, 'utf8')) as Definition
   const after = structuredClone(before)
   const [version] = after.spec.versions
-  if (version === undefined) throw new Error('the definition has no version')
+  if (version === undefined) throw new Error('the CRD has no versions')
   version.schema.openAPIV3Schema.properties.spec.description = 'changed'
   const printed: number[] = []
   const compared: number[] = []

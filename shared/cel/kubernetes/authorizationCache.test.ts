@@ -19,8 +19,8 @@ const resource: AuthorizationQuestion = {
   },
 }
 
-describe('answers', () => {
-  it('are found for the same question alone', () => {
+describe('AuthorizationCache', () => {
+  it('returns a decision only for an identical query', () => {
     const answers = new AuthorizationCache()
     const answer = { decision: 'allow', reason: 'it may' } as const
     answers.add(path, answer)
@@ -31,8 +31,8 @@ describe('answers', () => {
   })
 })
 
-describe('reviews', () => {
-  it('ask for a path', () => {
+describe('toAccessReviewSpec', () => {
+  it('builds nonResourceAttributes for a path', () => {
     expect(toAccessReviewSpec(path)).toEqual({
       user: 'ada',
       groups: ['devs'],
@@ -41,7 +41,7 @@ describe('reviews', () => {
     })
   })
 
-  it('ask for a resource without what was not said', () => {
+  it('omits empty resource attributes', () => {
     expect(toAccessReviewSpec(resource)).toEqual({
       user: 'ada',
       uid: '7',

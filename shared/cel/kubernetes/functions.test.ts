@@ -3,7 +3,7 @@ import { listFunctions } from './functions.ts'
 
 const find = (minor: number, name: string) => listFunctions(minor).find(one => one.name === name)
 
-describe('functions of a release', () => {
+describe('listFunctions', () => {
   it.each([
     ['startsWith', 26, true],
     ['quantity', 27, false],
@@ -15,7 +15,7 @@ describe('functions of a release', () => {
     ['transformList', 31, false],
   ])('%s in 1.%i: %s', (name, minor, isThere) => expect(find(minor, name) !== undefined).toBe(isThere))
 
-  it('say on what they are called, and what comes of it', () => {
+  it('includes receivers and the signature', () => {
     expect(find(36, 'startsWith')).toEqual({
       name: 'startsWith',
       isMember: true,
@@ -24,7 +24,7 @@ describe('functions of a release', () => {
     })
   })
 
-  it('leave out operators, and each stands once as member and once as function', () => {
+  it('excludes operators and duplicates', () => {
     const keys = listFunctions(36).map(({ name, isMember }) => `${name} ${isMember}`)
     expect(new Set(keys).size).toBe(keys.length)
     expect(keys.every(key => /^[a-z]/i.test(key))).toBe(true)

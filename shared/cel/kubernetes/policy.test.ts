@@ -47,7 +47,7 @@ function group(policy: PolicyCompiler, changes: Partial<AdmissionInput> = {}, bu
   return new EvaluationGroup({ input: { ...input, ...changes }, variables: policy.variables, budget })
 }
 
-describe('expressions of a policy', () => {
+describe('PolicyCompiler', () => {
   it.each([
     ['validation', 'object.spec.replicas', 'must evaluate to bool but got dyn'],
     ['validation', '1', 'must evaluate to bool but got int'],
@@ -55,7 +55,7 @@ describe('expressions of a policy', () => {
     ['auditAnnotation', '1', 'must evaluate to one of [string null_type] but got int'],
     ['applyConfiguration', 'Object.spec{}', 'must evaluate to Object but got Object.spec'],
     ['jsonPatch', '[1]', 'must evaluate to list(JSONPatch) but got list(int)'],
-  ] as const)('%s %s is refused: %s', (place, expression, message) => {
+  ] as const)('rejects %s %s: %s', (place, expression, message) => {
     expect(policyOf().compile(place, expression).message).toBe(message)
   })
 
@@ -70,29 +70,29 @@ describe('expressions of a policy', () => {
     ['newPolicyMatchCondition', 'variables.x', "reference to 'variables'"],
     ['validation', 'Object{} == Object{}', "reference to 'Object'"],
     ['validation', "jsonpatch.escapeKey('a') == ''", "reference to 'jsonpatch'"],
-  ] as const)('%s may not use what %s does', (place, expression, part) => {
+  ] as const)('reports an undeclared reference in %s %s', (place, expression, part) => {
     expect(policyOf().compile(place, expression).message).toContain(part)
   })
 
-  it('a match condition of a policy may use params and, once it is stored, variables', () => {
+  it('allows params in match conditions, and variables only in stored ones', () => {
     const policy = policyOf()
     policy.addVariable('x', '1')
     expect(policy.compile('newPolicyMatchCondition', 'params == null').message).toBe('')
     expect(policy.compile('policyMatchCondition', 'variables.x == 1').message).toBe('')
   })
 
-  it('knows params only where the policy has a kind of them', () => {
+  it('declares params only if the policy has a paramKind', () => {
     expect(policyOf().compile('validation', 'params == null').message).toBe('')
     expect(policyOf({ hasParams: false }).compile('validation', 'params == null').message).toContain(
       "reference to 'params'",
     )
   })
 
-  it('may use what the server before knew, when it is written anew', () => {
+  it('limits new expressions to the previous minor version', () => {
     expect([usableMinor(36, 'stored'), usableMinor(36, 'new')]).toEqual([36, 35])
   })
 
-  it('is checked against the types of a schema where they are known', () => {
+  it('type-checks against a schema if one is provided', () => {
     const structs = new Map([['T', new Map([['spec', types.int]])]])
     const typed = { provider: providerOf(structs), object: types.struct('T') }
     const policy = new PolicyCompiler({ minor: 36, hasParams: false, typed })
@@ -106,7 +106,7 @@ describe('expressions of a policy', () => {
 })
 
 describe('variables', () => {
-  it('are evaluated once, and paid for by the expression that asks first', () => {
+  it('are evaluated once and charged to the first expression that uses them', () => {
     const policy = policyOf()
     policy.addVariable('sum', 'object.spec.list.map(x, x * 2).sum()')
     const uses = policy.compile('validation', 'variables.sum == 12')
@@ -118,7 +118,7 @@ describe('variables', () => {
     expect(both.remaining).toBe(10_000_000 - first.cost - second.cost)
   })
 
-  it('fail only those that use them', () => {
+  it('fail only the expressions that depend on them', () => {
     const policy = policyOf()
     policy.addVariable('bad', '1 / 0')
     const outcome = group(policy).evaluate(policy.compile('validation', 'variables.bad == 1'))
@@ -133,14 +133,14 @@ describe('variables', () => {
     })
   })
 
-  it('are undefined before they stand', () => {
+  it('cannot be used before they are declared', () => {
     const policy = policyOf()
     expect(policy.addVariable('early', 'variables.late').message).toContain("undefined field 'late'")
   })
 })
 
-describe('a group', () => {
-  it('ends when its budget does', () => {
+describe('EvaluationGroup', () => {
+  it('stops when the cost budget is exhausted', () => {
     const policy = policyOf()
     const dear = policy.compile('validation', 'lists.range(1000).size() == 1000')
     const poor = group(policy, {}, 1500)
@@ -153,7 +153,7 @@ describe('a group', () => {
     expect(budgets.matchConditions).toBe(2_500_000)
   })
 
-  it('names the question that it cannot go on without', () => {
+  it('reports the authorization check that it needs', () => {
     const policy = policyOf()
     const expression = "authorizer.requestResource.check('get').allowed()"
     const compiled = policy.compile('validation', expression)
@@ -169,13 +169,13 @@ describe('a group', () => {
     expect(answered.evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
   })
 
-  it('has null for the namespace of what is in none, and nothing for what a request did not say', () => {
+  it('uses null for a missing namespace and omits unset request fields', () => {
     const policy = policyOf()
     const compiled = policy.compile('validation', 'namespaceObject == null && !has(request.subResource)')
     expect(group(policy).evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
   })
 
-  it('survives objects of odd shapes', () => {
+  it('tolerates malformed objects and special keys', () => {
     const policy = policyOf()
     const object = JSON.parse('{"__proto__": {"x": 1}, "constructor": 2}')
     const compiled = policy.compile('validation', "has(object.constructor) && object['__proto__'].x == 1")
@@ -194,7 +194,7 @@ describe('patches', () => {
     return outcome.value
   }
 
-  it('turn into JSON', () => {
+  it('convert to JSON', () => {
     const value = patch(
       'applyConfiguration',
       "Object{spec: Object.spec{replicas: object.spec.replicas + 1, names: ['a'], big: 9007199254740993, ?gone: optional.none()}}",
@@ -206,7 +206,7 @@ describe('patches', () => {
     expect(patchJson(value)).toEqual({ spec: { replicas: 8, names: ['a'], big: 9007199254740992 } })
   })
 
-  it('tell which types stand in fields of other names', () => {
+  it('report type names that do not match their fields', () => {
     const value = patch('applyConfiguration', 'Object{spec: Object.spec{a: [Object.spec.b{}]}}')
     if (!(value instanceof ObjectValue)) return expect.unreachable()
     expect(findTypeNameErrors(value)).toEqual([
@@ -214,7 +214,7 @@ describe('patches', () => {
     ])
   })
 
-  it('are operations with their values', () => {
+  it('expose JSONPatch operations and their values', () => {
     const value = patch(
       'jsonPatch',
       "[JSONPatch{op: 'add', path: '/spec/' + jsonpatch.escapeKey('a/b'), value: 1}]",

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { CelError } from '../values/value.ts'
 import { declareSchema, escapeName, RuleCompiler, readSchema, unescapeName } from './index.ts'
 
-describe('names of fields', () => {
+describe('field name escaping', () => {
   it.each([
     ['a-b', 'a__dash__b'],
     ['a.b', 'a__dot__b'],
@@ -10,16 +10,16 @@ describe('names of fields', () => {
     ['a__b', 'a__underscores__b'],
     ['namespace', '__namespace__'],
     ['namespaces', 'namespaces'],
-  ])('%s is written %s, and back', (name, escaped) => {
+  ])('round-trips %s as %s', (name, escaped) => {
     expect(escapeName(name)).toBe(escaped)
     expect(unescapeName(escaped)).toBe(name)
   })
 
-  it.each(['', '1a', 'a b', 'é', 'a$'])('%j cannot be written', name => {
+  it.each(['', '1a', 'a b', 'é', 'a$'])('cannot escape %j', name => {
     expect(escapeName(name)).toBeNull()
   })
 
-  it.each(['__nope__', 'a__if__', '__namespace__x'])('%s is no escaped name', text => {
+  it.each(['__nope__', 'a__if__', '__namespace__x'])('cannot unescape %s', text => {
     expect(unescapeName(text)).toBeNull()
   })
 })
@@ -44,25 +44,25 @@ describe('rules', () => {
     expect(rules.message('self.nope')?.error).toMatch(/^messageExpression compilation failed: /)
   })
 
-  it('tell whether they look at the old value', () => {
+  it('report whether they use oldSelf', () => {
     const rules = rulesOf(number)
     expect(rules.rule('self.i > 1')?.usesOldSelf).toBe(false)
     expect(rules.rule('[1].all(x, self.i > oldSelf.i)')?.usesOldSelf).toBe(true)
   })
 
-  it('have an optional old value where the rule says so', () => {
+  it('support optionalOldSelf', () => {
     const rules = rulesOf(number, true)
     const grows = 'oldSelf.i.optMap(old, self.i > old).orValue(true)'
     expect(evaluate(rules, grows, { self: { i: 1 } })).toBe(true)
     expect(evaluate(rules, grows, { self: { i: 1 }, oldSelf: { i: 2 } })).toBe(false)
   })
 
-  it('cannot see what has no type', () => {
+  it('are unavailable for untyped schemas', () => {
     expect(rulesOf({ 'x-kubernetes-preserve-unknown-fields': true }).rule('true')).toBeNull()
     expect(rulesOf({ type: 'array', items: {} }).rule('true')).toBeNull()
   })
 
-  it('meet data that does not go with its schema as an error', () => {
+  it('return an error for data that does not match the schema', () => {
     const rules = rulesOf({ type: 'array', items: { type: 'string' } })
     const result = evaluate(rules, "self == ['a']", { self: [null] })
     expect((result as CelError).message).toBe('invalid data, got null for schema with nullable=false')
@@ -80,19 +80,19 @@ describe('schemas', () => {
   })
 
   it.each([null, 5, [], 'x', { type: 7, properties: 3, items: [], additionalProperties: true }])(
-    'of a shape like %j are read without a crash',
+    'tolerate the malformed input %j',
     json => {
       expect(() => declareSchema(readSchema(json), 'T', true)).not.toThrow()
     },
   )
 
-  it('end at a depth of their own', () => {
+  it('have a depth limit', () => {
     let deep: unknown = { type: 'string' }
     for (let level = 0; level < 5000; level++) deep = { type: 'array', items: deep }
     expect(() => readSchema(deep)).not.toThrow()
   })
 
-  it('keep fields apart from what objects inherit', () => {
+  it('support properties named __proto__ and constructor', () => {
     const schema = readSchema(
       JSON.parse(
         '{"type":"object","properties":{"__proto__":{"type":"string"},"constructor":{"type":"integer"}}}',

@@ -47,7 +47,7 @@ const invalid = (type: string): string => `!proto: invalid type: ${type}`
 const written = invalid('[]ref.Val')
 const entry = invalid('map[ref.Val]ref.Val')
 
-describe('a value of a JSON patch, alone, in a field of an object, and in a list there', () => {
+describe('a patch value at the top level, in an object field and in a nested list', () => {
   it.each([
     ['true', 'true', '{"a":true}', '{"a":[true]}'],
     ['9007199254740993', '"9007199254740993"', '{"a":9007199254740992}', '{"a":[9007199254740992]}'],
@@ -128,7 +128,7 @@ describe('a value of a JSON patch, alone, in a field of an object, and in a list
   })
 })
 
-describe('lists that were added up', () => {
+describe('concatenated lists', () => {
   it.each([
     ['[Object.a{z: 1}] + [Object.a{z: 2}]', '[{"z":1},{"z":2}]'],
     ["{'k': [Object.a{}] + [Object.a{}]}", '{"k":[{},{}]}'],
@@ -144,7 +144,7 @@ describe('lists that were added up', () => {
   ])('%s', (expression, expected) => expect(patched(expression)).toBe(expected))
 })
 
-describe('what makes the server panic', () => {
+describe('API server panics', () => {
   it.each([
     ['[Object{}]', 'panic'],
     ["{'k': [optional.of(Object{})]}", 'panic'],
@@ -189,13 +189,13 @@ describe('a field of an apply configuration', () => {
     expect([foreign.type, String(foreign), foreign.literal]).toEqual([type, plain, literal])
   })
 
-  it('is JSON where it holds nothing else', () => {
+  it('converts JSON-compatible values to plain JSON', () => {
     expect(held('[dyn(1), object.list]')).toEqual([1, [1, 2]])
     expect(held('9007199254740993')).toBe(9007199254740993n)
   })
 })
 
-it('survives objects deeper than any of sense', () => {
+it('handles very deeply nested objects', () => {
   let deep: unknown = 1
   for (let level = 0; level < 20_000; level += 1) deep = { a: [deep] }
   for (const expression of ['object', 'Object{a: object}', '[object] + [object]'])

@@ -51,15 +51,18 @@ const roots: Readonly<Record<string, string>> = {
 }
 
 describe('atomic fields', () => {
-  it.each(atomicInPodSpec)('%s of a Pod’s spec is one by the server’s schema', path => {
+  it.each(atomicInPodSpec)('PodSpec %s is atomic in the OpenAPI schema', path => {
     expect(isAtomicAt('io.k8s.api.core.v1.PodSpec', path)).toBe(true)
   })
 
-  it.each(Object.entries(roots))('those of %s are such by the server’s schema', (resource, root) => {
-    const paths = atomicInKind.get(resource) ?? []
-    expect(paths).not.toEqual([])
-    expect(paths.filter(path => !isAtomicAt(root, path))).toEqual([])
-  })
+  it.each(Object.entries(roots))(
+    'the listed paths of %s are atomic in the OpenAPI schema',
+    (resource, root) => {
+      const paths = atomicInKind.get(resource) ?? []
+      expect(paths).not.toEqual([])
+      expect(paths.filter(path => !isAtomicAt(root, path))).toEqual([])
+    },
+  )
 
   it.each([
     ['pods', 'spec.tolerations', 'spec.tolerations'],
@@ -70,11 +73,11 @@ describe('atomic fields', () => {
     ['pods', 'metadata.labels', null],
     ['deployments', 'spec.replicas', null],
     ['constructor', 'spec.x', null],
-  ])('%s %s lies in %s', (resource, path, expected) => {
+  ])('resolves %s %s to the atomic field %s', (resource, path, expected) => {
     expect(atomicAt(resource, path.split('.'), null)).toBe(expected)
   })
 
-  it('a Pod’s spec is where kinds have it', () => {
+  it('finds the Pod template path only for built-in workloads', () => {
     expect(podTemplatePath('cronjobs')).toEqual(['spec', 'jobTemplate', 'spec', 'template'])
     expect(podTemplatePath('jobs', 'batch.volcano.sh')).toBeUndefined()
   })

@@ -11,7 +11,7 @@ function manyHooks(count: number) {
   return known({ ...object, webhooks } as never)
 }
 
-it('of ten thousand webhooks the first are looked at, which is said, in seconds and with a list that ends', () => {
+it('caps the work and output for 10,000 webhooks and notes the limit', () => {
   const sources = sourcesOf('hook: {}')
   const begun = performance.now()
   const found = findings({
@@ -28,7 +28,7 @@ it('of ten thousand webhooks the first are looked at, which is said, in seconds 
 it.each([
   ['a megabyte of text', `object.x == "${'a'.repeat(1_000_000)}"`],
   ['a megabyte of brackets', '('.repeat(1_000_000)],
-])('%s is not looked at as an expression, which is said', (_what, expression) => {
+])('skips an expression with %s and adds a note', (_what, expression) => {
   const sources = sourcesOf('binding: {}')
   const [object] = objectsOf('policy: {}')
   const policy = { ...object, spec: { ...(object?.spec as object), validations: [{ expression }] } }

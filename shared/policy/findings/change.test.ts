@@ -19,7 +19,7 @@ const content = {
   ],
 } as unknown as KubeObject
 
-it('a diff shows the entry that changes, without server fields, others or long values', () => {
+it('shows the changed entry and omits server fields, other entries and long values', () => {
   const operation = setting(content, ['webhooks', 0, 'sideEffects'], 'None')
   const { before, after } = diffOf(object, content, [operation])
   expect(operation.op).toBe('replace')
@@ -34,17 +34,17 @@ it.each([
   ['replace', ['webhooks', 1, 'name'], 'x'],
   ['add', ['webhooks', 7, 'name'], 'x'],
   ['add', ['nowhere', 'a~b/c'], 1],
-] as const)('a setting %ss what is or is not there, without a throw', (op, path, value) => {
+] as const)('uses %s depending on whether the field exists', (op, path, value) => {
   const operation = setting(content, path, value)
   expect(operation.op).toBe(op)
   expect(() => diffOf(object, content, [operation])).not.toThrow()
 })
 
-it('a pointer escapes what a pointer is made of', () => {
+it('escapes ~ and / in JSON pointers', () => {
   expect(pointer('a~b/c', 0)).toBe('/a~0b~1c/0')
 })
 
-it('an entry that is removed is there before and gone after', () => {
+it('shows a removed entry only in `before`', () => {
   const { before, after } = diffOf(object, content, [{ op: 'remove', path: '/webhooks/1' }])
   expect(before).toContain('name: b')
   expect(after).not.toContain('name: b')
@@ -59,7 +59,7 @@ it.each([
     },
     ['kube-system', 'acme'],
   ],
-])('a namespace is excluded beside what a selector asks for (%j)', (namespaceSelector, expected) => {
+])('adds a namespace exclusion to the selector %j', (namespaceSelector, expected) => {
   const [operation] = excludingNamespaces(
     { webhooks: [{ namespaceSelector }] },
     ['webhooks', 0, 'namespaceSelector'],
@@ -69,7 +69,7 @@ it.each([
   expect(value.matchExpressions ?? value).toEqual(expected)
 })
 
-it('a missing binding is shown as one to create', () => {
+it('suggests creating a missing binding', () => {
   const [finding] = found('policy: {}').filter(({ id }) => id === 'policy-not-bound')
   expect(finding?.fix.diff).toMatchObject({
     before: '',
@@ -78,7 +78,7 @@ it('a missing binding is shown as one to create', () => {
   })
 })
 
-it('findings of one cluster have keys of their own, which stay', () => {
+it('gives findings unique, stable keys', () => {
   const yaml =
     'hook: {sideEffects: Some, timeoutSeconds: 99, name: x}\n---\nhook: {called: d, sideEffects: Some}\n---\npolicy: {}'
   const keys = found(yaml).map(({ key }) => key)
@@ -86,7 +86,7 @@ it('findings of one cluster have keys of their own, which stay', () => {
   expect(found(yaml).map(({ key }) => key)).toEqual(keys)
 })
 
-it('the worst come first', () => {
+it('sorts the most severe findings first', () => {
   const order = ['high', 'medium', 'low', 'info']
   const ranks = found('hook: {rules: []}\n---\nbinding: {policyName: x}\n---\nhook: {called: d}').map(
     ({ severity }) => order.indexOf(severity),
@@ -102,6 +102,6 @@ it.each([
   '{apiVersion: v1, kind: APIService, metadata: {name: a}, spec: {service: {name: x}}, status: {conditions: [null]}}',
   'mutatingPolicy: {mutations: [null, {patchType: JSONPatch, jsonPatch: 3}]}',
   'binding: {paramRef: [], matchResources: {resourceRules: [null]}, validationActions: {}}',
-])('objects of odd shapes do no harm (%s)', yaml => {
+])('does not throw on a malformed object (%s)', yaml => {
   expect(() => found(yaml)).not.toThrow()
 })

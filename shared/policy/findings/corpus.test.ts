@@ -69,8 +69,8 @@ function found(file: string) {
 
 const told = (file: string) => [...new Set(found(file).map(({ id }) => id))].sort()
 
-describe.skipIf(!isThere)('findings of manifests of public projects', () => {
-  it('are made without a throw, each with a name that is documented', () => {
+describe.skipIf(!isThere)('findings for manifests from public projects', () => {
+  it('reports only documented checks, each with objects and evidence', () => {
     for (const file of files)
       for (const { id, objects, evidence } of found(file)) {
         expect(findingIds, file).toContain(id)
@@ -112,7 +112,7 @@ describe.skipIf(!isThere)('findings of manifests of public projects', () => {
     ['knative/serving-webhooks.yaml', ['knative']],
     ['aws-load-balancer-controller/webhooks-v2.8.2-adc.yaml', ['aws-load-balancer-controller']],
     ['kubeflow/poddefaults-mutating-webhook.yaml', ['kubeflow']],
-  ])('%s is of %j', (file, expected) => {
+  ])('attributes %s to %j', (file, expected) => {
     const objects = objectsOf(file).filter(({ apiVersion }) =>
       String(apiVersion).startsWith('admissionregistration'),
     )

@@ -17,8 +17,8 @@ const examples = Object.entries(cases).flatMap(([id, value]) =>
   [value].flat().map(each => [id, each] as const),
 )
 
-describe('a check', () => {
-  it.each(examples)('%s finds its example', (id, { fires, around }) => {
+describe('checks', () => {
+  it.each(examples)('%s reports its failing example', (id, { fires, around }) => {
     const hit = found(fires, around).filter(each => each.id === id)
     expect(hit).not.toEqual([])
     for (const each of hit) {
@@ -27,7 +27,7 @@ describe('a check', () => {
     }
   })
 
-  it.each(examples)('%s does not find its counterexample', (id, { quiet, quietAround }) => {
+  it.each(examples)('%s ignores its passing example', (id, { quiet, quietAround }) => {
     expect(found(quiet, quietAround).map(each => each.id)).not.toContain(id)
   })
 
@@ -39,7 +39,7 @@ describe('a check', () => {
     ])
   })
 
-  it('has an example each', () => {
+  it('has an example for every check', () => {
     expect(Object.keys(cases).sort()).toEqual([...findingIds].sort())
   })
 })
@@ -47,7 +47,7 @@ describe('a check', () => {
 describe('a healthy configuration', () => {
   it.each([
     ['webhooks', `hook: {}\n---\nmutatingHook: {}`],
-    ['webhooks of pods', `hook: {${pods}, ${outside('acme', 'kube-system')}}`],
+    ['a Pod webhook', `hook: {${pods}, ${outside('acme', 'kube-system')}}`],
     [
       'an opt-in injector',
       `mutatingHook: {${pods}, objectSelector: {matchLabels: {inject: "yes"}}, ${outside('acme', 'kube-system')}}`,

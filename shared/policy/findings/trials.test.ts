@@ -42,44 +42,44 @@ const field = 'spec.validations[0].expression'
 
 it.each([
   [
-    'an answer is no failure, whatever it is',
+    'does not count a false result as a failure',
     validations('object.data.a == "1"'),
     [{ data: { a: '2' } }],
     [[field, 1, 0, '', 'UPDATE']],
   ],
   [
-    'an error is one, with the server’s words',
+    'counts an error as a failure, with the API server’s message',
     validations('object.data.a == "1"'),
     [{ data: {} }, { data: { a: '1' } }],
     [[field, 2, 1, 'expression \'object.data.a == "1"\' resulted in error: no such key: a', 'UPDATE']],
   ],
-  ['what does not compile is told of elsewhere', validations('object.data.a'), [{ data: {} }], []],
+  ['skips expressions that do not compile', validations('object.data.a'), [{ data: {} }], []],
   [
-    'what asks the authorizer is left out',
+    'skips expressions that use the authorizer',
     validations('authorizer.path("/x").check("get").allowed()'),
     [{}],
     [],
   ],
   [
-    'what a condition leaves out is not validated',
+    'skips validations if a match condition is false',
     `{matchConditions: [{name: c, expression: 'object.metadata.name == "y"'}], validations: [{expression: 'object.data.a == "1"'}]}`,
     [{}],
     [['spec.matchConditions[0].expression', 1, 0, '', 'UPDATE']],
   ],
   [
-    'what the rules do not take is not tried',
+    'skips objects that the rules do not match',
     `{matchConstraints: {resourceRules: [{operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: [pods]}]}, validations: [{expression: 'object.data.a == "1"'}]}`,
     [{}],
     [],
   ],
   [
-    'what a selector leaves out is not tried',
+    'skips objects that the selector excludes',
     `{matchConstraints: {objectSelector: {matchLabels: {a: b}}, resourceRules: [{operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: [configmaps]}]}, validations: [{expression: 'object.data.a == "1"'}]}`,
     [{}],
     [],
   ],
   [
-    'on a delete there is an old object alone',
+    'passes only oldObject for DELETE',
     `{matchConstraints: {resourceRules: [{operations: [DELETE], apiGroups: [''], apiVersions: ['v1'], resources: [configmaps]}]}, validations: [{expression: 'object == null && oldObject.metadata.name == "x"'}]}`,
     [{}],
     [[field, 1, 0, '', 'DELETE']],
@@ -88,11 +88,11 @@ it.each([
   expect(tried(spec, objects)).toEqual(expected)
 })
 
-it('what reads a namespace that is not known is left aside, and is no failure', () => {
+it('skips objects whose namespace is needed but unknown', () => {
   const spec = validations('namespaceObject.metadata.name == "shop"')
   expect(tried(spec, [{}])).toEqual([])
 })
 
-it('what was given up counts neither way', () => {
+it('does not count canceled evaluations', () => {
   expect(tried(validations('object.data.a == "1"'), [{}], true)).toEqual([])
 })

@@ -212,7 +212,7 @@ function withLogTail(error: unknown, dir: string): Error {
   const log = join(dir, 'cluster.log')
   const tail = existsSync(log)
     ? readFileSync(log, 'utf8').trimEnd().split('\n').slice(-8).join('\n')
-    : 'there is none'
+    : '(no log)'
   return new Error(
     `The test cluster did not start: ${error instanceof Error ? error.message : String(error)}\nend of the log:\n${tail}`,
     {
@@ -258,7 +258,7 @@ class RestartableService {
   }
 
   async start(): Promise<unknown> {
-    if (this.#service !== undefined) throw new Error('the cluster is up already')
+    if (this.#service !== undefined) throw new Error('the cluster is already running')
     this.#service = await startService(this.#binary, [
       ...this.#flags,
       ...(this.#startsOnKept ? ['-keep'] : []),

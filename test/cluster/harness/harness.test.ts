@@ -42,7 +42,7 @@ function read(path: string): Promise<{ text: string; status: number; error?: str
   })
 }
 
-it('runs kubectl as each user, and a failure is a result', async () => {
+it('runs kubectl as each user and returns failures without throwing', async () => {
   expect(lines((await cluster.kubectl(['get', 'nodes', '-o', 'name'])).stdout)).toEqual(['node/node-1'])
   const denied = await cluster.kubectl(['get', 'pods'], { user: 'viewer' })
   expect(denied.code).toBe(1)
@@ -59,7 +59,7 @@ it.each([
   ['get pods --no-such-flag', ''],
   ['get endpoints -n kube-system', ''],
   ['create --dry-run=server -o name -f -', '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"}}'],
-])('gives the result of a new kubectl process in a reused one: %s', async (command, input) => {
+])('a pooled kubectl process matches a fresh one: %s', async (command, input) => {
   const args = command.split(' ')
   const inNewProcess = await cluster.kubectl(args, { input, signal: new AbortController().signal })
   expect(inNewProcess.stdout + inNewProcess.stderr).not.toBe('')
@@ -72,7 +72,7 @@ it('rejects an unknown field in applied objects', async () => {
   ).rejects.toThrow('field not declared in schema')
 })
 
-it('records and answers webhooks that are called by URL and through a Service', async () => {
+it('records and responds to webhook calls by URL or Service', async () => {
   const through = cluster.webhook.serviceAddress === '' ? 'url' : 'service'
   const path = '/records/h'
   const clientConfig =
@@ -108,7 +108,7 @@ it('records and answers webhooks that are called by URL and through a Service', 
   expect(await cluster.webhook.requests()).toEqual([])
 })
 
-it('fills the cluster', async () => {
+it('seeds, loads and churns objects', async () => {
   await cluster.seed({ count: 200, namespaces: ['a', 'b'], prefix: 'p-' })
   await cluster.load({ kind: 'configmaps', count: 10, namespace: 'loaded' })
   await expect
@@ -119,7 +119,7 @@ it('fills the cluster', async () => {
   expect(counts.created).toBeGreaterThan(0)
 })
 
-it('makes faults in watches and other requests', async () => {
+it('injects faults into watches and other requests', async () => {
   const watch = '/api/v1/namespaces?watch=true'
   await proxy.addFault({ action: 'gone-event', afterEvents: 2, count: 1, match: { watch: true } })
   const gone = await read(watch)
@@ -142,7 +142,7 @@ it('makes faults in watches and other requests', async () => {
   await expect(proxy.addFault({ action: 'status', status: 200 })).rejects.toThrow('from 400 to 599')
 })
 
-it('keeps address, keys and objects over a restart and a crash', async () => {
+it('keeps its address, keys and objects across a restart and a crash', async () => {
   await cluster.kubectl(['create', 'configmap', 'kept'])
   for (const end of [() => cluster.takeDown(), () => cluster.crash()]) {
     await end()

@@ -58,10 +58,7 @@ spec:
   - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
 `
 
-test('what is created elsewhere appears by itself: policies, webhooks and new kinds, read by keyboard', async ({
-  page,
-  open,
-}) => {
+test('shows externally created policies, webhooks and CRDs without a refresh', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await expect(page.getByRole('row', { name: /127\.0\.0\.1/ })).toBeVisible()
   await page.keyboard.press('/')

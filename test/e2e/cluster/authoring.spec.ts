@@ -56,7 +56,7 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
   await expect(page.getByRole('option', { name: /minReadySeconds/ })).toBeVisible()
 })
 
-test('applies the fix of a finding from the review', async ({ page, cluster, openOverview }) => {
+test("applies a finding's fix from the review dialog", async ({ page, cluster, openOverview }) => {
   const kind = 'validatingadmissionpolicybinding'
   await cluster.apply(`
 apiVersion: admissionregistration.k8s.io/v1

@@ -69,10 +69,7 @@ const openView = (page: Page, name: string): Promise<void> =>
     .first()
     .click()
 
-test('measures of the server are told, and what a lost connection left says how old it is', async ({
-  page,
-  open,
-}) => {
+test('shows API server metrics, and the age of the data after a lost connection', async ({ page, open }) => {
   await open({ kubeconfig: proxy.kubeconfig })
   await openFindings(page)
   const list = page.getByRole('listbox', { name: 'Findings' })
@@ -98,10 +95,7 @@ test('measures of the server are told, and what a lost connection left says how 
   await expect(page.getByRole('main')).not.toContainText(outage)
 })
 
-test('one who may read nothing of admission is told that nothing is known, not that all is well', async ({
-  page,
-  open,
-}) => {
+test('reports an incomplete check to a user who cannot read admission objects', async ({ page, open }) => {
   await open({ kubeconfig: cluster.userKubeconfig('viewer') })
   await openFindings(page)
   const main = page.getByRole('main')
@@ -115,7 +109,7 @@ test('one who may read nothing of admission is told that nothing is known, not t
   await expectAccessible(page)
 })
 
-test('job 12: shows whether a webhook works, and how slow it is', async ({ page, open }) => {
+test('shows whether a webhook works and how slow it is', async ({ page, open }) => {
   const { caBundle } = await cluster.webhook.serviceFor('default', 'hook', '/')
   await cluster.webhook.answer('/slow', { allowed: true, delayMs: 1100 })
   const manifest = readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8')

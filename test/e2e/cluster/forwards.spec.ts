@@ -46,10 +46,7 @@ async function openDeployment(page: Page): Promise<void> {
   await page.keyboard.press('g')
 }
 
-test('by keyboard: a Deployment of the list is forwarded, its page answers, and it is stopped', async ({
-  page,
-  open,
-}) => {
+test('starts, uses and stops a Deployment port forward with the keyboard', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await openDeployment(page)
   await page.keyboard.press('Shift+F')
@@ -97,10 +94,7 @@ test('by keyboard: a Deployment of the list is forwarded, its page answers, and 
   await expect(fetch(address)).rejects.toThrow()
 })
 
-test('a port that is taken and an address that others reach are said in the dialog', async ({
-  page,
-  open,
-}) => {
+test('warns about a port in use and a non-loopback address', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await openDeployment(page)
   await page.keyboard.press('Shift+F')

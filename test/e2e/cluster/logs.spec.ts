@@ -76,7 +76,7 @@ async function openLogs(page: Page, query: string): Promise<void> {
   }, query)
 }
 
-test('a Deployment is followed: a pod joins, and a lost connection leaves no gap', async ({ page, open }) => {
+test("follows a Deployment's logs across a new pod and a lost connection", async ({ page, open }) => {
   await open({ kubeconfig: proxy.kubeconfig })
   await openLogs(page, 'kind=apps/v1/deployments&ns=default&name=web')
   await expect(lines(page).nth(3)).toContainText(/line \d+$/)
@@ -93,7 +93,7 @@ test('a Deployment is followed: a pod joins, and a lost connection leaves no gap
   await expectAccessible(page)
 })
 
-test('hostile lines are text, hidden characters are marked, and a line of 10 MB stops nothing', async ({
+test('renders hostile lines as text, marks hidden characters and handles a 10 MB line', async ({
   page,
   open,
 }) => {

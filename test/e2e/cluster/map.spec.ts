@@ -22,7 +22,7 @@ test('finds a release, shows its resources and links to it', async ({ page, open
   await expect(page).toHaveURL(new RegExp(`helm\\?namespace=${namespace}&name=${name}`))
 })
 
-test('a user with rights in one namespace gets its map', async ({ page, openOverview }) => {
+test('shows the map to a user limited to one namespace', async ({ page, openOverview }) => {
   await openOverview('team')
   await openInSidebar(page, 'Map')
   await expectMapPainted(page)

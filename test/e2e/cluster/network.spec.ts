@@ -16,7 +16,7 @@ async function choose(page: Page, label: string, text: string, kind: string): Pr
   await page.getByRole('option', { name: `${text} ${kind}`, exact: true }).click()
 }
 
-test('explains a connection, follows a new policy, and previews its deletion', async ({
+test('explains a connection, updates for a new policy, and previews its deletion', async ({
   page,
   cluster,
   openOverview,

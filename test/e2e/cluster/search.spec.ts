@@ -50,10 +50,7 @@ test.afterEach(async ({ cluster }) => {
   await cluster.kubectl(['delete', 'deployments', '-A', '-l', 'planted', '--cascade=foreground'])
 })
 
-test('job 1: the palette opens objects and Helm releases by name in two actions', async ({
-  page,
-  openOverview,
-}) => {
+test('the palette opens objects and Helm releases by name in two actions', async ({ page, openOverview }) => {
   await openOverview()
   await openObject(page, 'Certificate', realistic.certificate.name)
   await expect(page).toHaveURL(/\/certificates\/gateways\/public-tls/)
@@ -100,7 +97,7 @@ test('late results never move the selection, and Enter waits for a match', async
   }
 })
 
-test('job 2: Overview is green when healthy, and groups failures by their cause', async ({
+test('Overview is green when healthy, and groups failures by their cause', async ({
   page,
   openOverview,
   cluster,
@@ -117,7 +114,7 @@ test('job 2: Overview is green when healthy, and groups failures by their cause'
   await expect(page).toHaveURL(/\/deployments\/shop\/(mailer|reports)\/tree/)
 })
 
-test('a user with one namespace gets results, and is told what was not checked', async ({
+test('shows results and unchecked kinds to a user limited to one namespace', async ({
   page,
   openOverview,
 }) => {

@@ -38,10 +38,7 @@ data:
   "key": "<b>bold</b> javascript:alert(1)"
 `
 
-test('a context opens by keyboard, a list is live, and a cut shows as stale before it comes back', async ({
-  page,
-  open,
-}) => {
+test('marks a live list as stale during an outage, then recovers', async ({ page, open }) => {
   await open({ kubeconfig: proxy.kubeconfig })
   await expect(testCluster(page)).toBeVisible()
   await page.keyboard.press('/')
@@ -65,7 +62,7 @@ test('a context opens by keyboard, a list is live, and a cut shows as stale befo
   await expect(page.getByRole('contentinfo')).toContainText('live')
 })
 
-test('a login that ended is told once, with one way to try again', async ({ page, open }) => {
+test('shows a single sign-in notice and retry button when credentials expire', async ({ page, open }) => {
   await open({ kubeconfig: proxy.kubeconfig })
   await testCluster(page).dblclick()
   await openPods(page)
@@ -93,10 +90,7 @@ test('shows one outage banner in Webhooks', async ({ page, open }) => {
   await expect(page.getByTitle('Median API response time')).toBeHidden()
 })
 
-test('what is denied names verb, resource and scope, and the readable namespaces are offered', async ({
-  page,
-  open,
-}) => {
+test('shows the verb, resource and scope of forbidden requests', async ({ page, open }) => {
   await open({ kubeconfig: cluster.userKubeconfig('viewer') })
   await testCluster(page).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
@@ -127,7 +121,7 @@ test('what is denied names verb, resource and scope, and the readable namespaces
   await expectAccessible(page)
 })
 
-test('hostile content of the cluster is inert text', async ({ page, open }) => {
+test('renders hostile cluster content as plain text', async ({ page, open }) => {
   page.on('dialog', dialog => {
     throw new Error(`the page opened a dialog: ${dialog.message()}`)
   })
@@ -155,10 +149,7 @@ test('hostile content of the cluster is inert text', async ({ page, open }) => {
   }
 })
 
-test('an object that is changed and deleted elsewhere says so, and keeps what was seen', async ({
-  page,
-  open,
-}) => {
+test('shows the history of an object that is changed and deleted externally', async ({ page, open }) => {
   await cluster.apply(
     '{apiVersion: v1, kind: ConfigMap, metadata: {name: moving, namespace: default}, data: {step: "1"}}',
   )
@@ -215,7 +206,7 @@ test('menus omit what the user has no permission for', async ({ page, open }) =>
   await expect(page.getByRole('menuitem')).toHaveText(['No permission to change these objects'])
 })
 
-test('Create and Shell are hidden only where they are denied', async ({ page, open }) => {
+test('hides Create and Shell only where they are forbidden', async ({ page, open }) => {
   for (const command of [
     'create namespace own',
     'create deployment denied --image=none',
@@ -275,7 +266,7 @@ test('the Overview collapses forbidden kinds for a user with one namespace', asy
   await expectAccessible(page)
 })
 
-test('a clock that is an hour behind gives a notice and negative ages', async ({ page, open }) => {
+test('shows a notice and negative ages if the local clock is an hour behind', async ({ page, open }) => {
   const hour = 3_600_000
   const lateClock = `const now = Date.now; Date.now = () => now() - ${hour}`
   await page.addInitScript(lateClock)

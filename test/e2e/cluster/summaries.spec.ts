@@ -4,7 +4,7 @@ import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 
 const section = (page: Page, name: string) => page.getByRole('region', { name, exact: true })
 
-test("job 9: a CRD's versions, schema and conversion webhook in two actions", async ({
+test("shows a CRD's versions, schema and conversion webhook in two actions", async ({
   page,
   openOverview,
 }) => {
@@ -52,7 +52,7 @@ test('Argo CD and Flux objects link to the objects they manage', async ({ page, 
   await expect(section(page, 'GitRepository')).toContainText('main@sha1:')
 })
 
-test('the cause heads the Summary of a failing Pod and is not repeated', async ({
+test("shows a failing Pod's root cause once, at the top of Summary", async ({
   page,
   openOverview,
   cluster,

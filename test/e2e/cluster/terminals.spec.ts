@@ -59,10 +59,7 @@ async function line(page: Page, text: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('by keyboard: a shell follows its size, ends with its code and opens again; others stay beside it', async ({
-  page,
-  open,
-}) => {
+test('resizes, exits, reopens and switches between shells with the keyboard', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await openCluster(page)
   await goToPod(page, 'solo')
@@ -120,7 +117,7 @@ test('by keyboard: a shell follows its size, ends with its code and opens again;
   await expect(dockTabs(page)).toHaveCount(1)
 })
 
-test.describe('what a process puts out', () => {
+test.describe('terminal output', () => {
   let context: BrowserContext
   let page: Page
   let app: App
@@ -153,17 +150,17 @@ test.describe('what a process puts out', () => {
   })
 
   const questions: readonly (readonly [string, string])[] = [
-    ['for the title', '\\e]2;rm -rf\\a\\e[21t\\e[20t'],
-    ['for colours', '\\e]10;?\\a\\e]11;?\\a\\e]4;1;?\\a'],
-    ['for settings and modes', '\\eP$qm\\e\\\\\\e[?2026$p\\e[4$p'],
-    ['for the window', '\\e[14t\\e[18t\\e[19t'],
-    ['for the clipboard, or a wish to write it,', '\\e]52;c;ZXZpbA==\\a\\e]52;c;?\\a'],
-    ['for its version', '\\e[>c\\e[=c\\e[>q\\e[5n'],
+    ['title queries', '\\e]2;rm -rf\\a\\e[21t\\e[20t'],
+    ['color queries', '\\e]10;?\\a\\e]11;?\\a\\e]4;1;?\\a'],
+    ['setting and mode queries', '\\eP$qm\\e\\\\\\e[?2026$p\\e[4$p'],
+    ['window size queries', '\\e[14t\\e[18t\\e[19t'],
+    ['clipboard reads and writes', '\\e]52;c;ZXZpbA==\\a\\e]52;c;?\\a'],
+    ['version queries', '\\e[>c\\e[=c\\e[>q\\e[5n'],
   ]
   // The cursor position query does get a reply, since line editors need it. It serves as a sentinel: a reply
   // to any earlier query would arrive first.
   for (const [what, text] of questions)
-    test(`a question ${what} is not answered`, async () => {
+    test(`ignores ${what}`, async () => {
       await line(page, `printf '${text}\\e[6n'; read -s -d R a; echo "heard \${a}." | cat -v`)
       await expect(screen(page)).toContainText(/heard \^\[\[\d+;\d+\./)
       await expect(page).toHaveTitle(/Gatehouse/)
@@ -178,7 +175,7 @@ test.describe('what a process puts out', () => {
     await letters.click({ force: true, modifiers: [...modifiers] })
   }
 
-  test('a hyperlink shows where it leads, and only when it is asked for', async () => {
+  test("shows a hyperlink's target only on Ctrl+click", async () => {
     await line(
       page,
       `printf '\\e]8;;https://evil.example/x\\e\\\\bank\\e]8;;\\e\\\\ \\e]8;;javascript:alert(1)\\e\\\\script\\e]8;;\\e\\\\\\n'`,
@@ -194,7 +191,7 @@ test.describe('what a process puts out', () => {
     await expect(page.getByRole('dialog')).toHaveCount(0)
   })
 
-  test('text stands in the order in which it came, without characters that hide', async () => {
+  test('strips bidi overrides and zero-width characters', async () => {
     await line(
       page,
       `clear; printf 'x\\342\\200\\256gnp.exe pay\\342\\200\\213load a\\0b \\e[38;2;255;90;0mcolour\\e[0m\\n'`,
@@ -206,7 +203,7 @@ test.describe('what a process puts out', () => {
     expect(await colour.evaluate(element => getComputedStyle(element).color)).toMatch(/^rgb\(\d+, \d+, 0\)$/)
   })
 
-  test('a line of 10 MB and a flood are drawn, and the page goes on', { tag: '@soak' }, async () => {
+  test('stays responsive after a 10 MB line and an output flood', { tag: '@soak' }, async () => {
     await line(page, `clear; head -c 10000000 /dev/zero | tr '\\0' x; echo; echo "long $((40+2))"`)
     await expect(screen(page)).toContainText('long 42')
     await line(page, 'yes')
@@ -216,7 +213,7 @@ test.describe('what a process puts out', () => {
     await expect(screen(page)).toContainText('calm 42')
   })
 
-  test('a paste of several lines is shown and asked about, and none that is hidden goes along', async () => {
+  test('confirms a multiline paste and reveals its hidden characters', async () => {
     await page.evaluate(() =>
       navigator.clipboard.writeText('echo pasted-$((1+1))\necho \u001b]0;x\u0007two\n'),
     )
@@ -236,7 +233,7 @@ test.describe('what a process puts out', () => {
     await expect(screen(page)).toContainText('pasted-2')
   })
 
-  test('what was put out is found', async () => {
+  test('searches the output', async () => {
     await line(page, 'printf "needle\\nhay\\nneedle\\n"; clear; printf "needle\\nhay\\nneedle\\n"')
     await page.keyboard.press('ControlOrMeta+f')
     await page.keyboard.type('needle')
@@ -247,7 +244,7 @@ test.describe('what a process puts out', () => {
   })
 })
 
-test('a debug container is planned, looked at and confirmed; a protected context refuses it', async ({
+test('previews and creates a debug container, and blocks shells in a read-only context', async ({
   page,
   open,
 }) => {

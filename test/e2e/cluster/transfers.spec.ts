@@ -57,7 +57,7 @@ async function openPod(page: Page): Promise<void> {
   await page.keyboard.press('g')
 }
 
-test('by keyboard: a container is browsed, a folder of it is copied here, and a file of here into it', async ({
+test('browses a container, downloads a folder and uploads a file with the keyboard', async ({
   page,
   open,
 }) => {

@@ -84,10 +84,7 @@ async function applyYaml(page: Page, text: string): Promise<void> {
 const configMap = (name: string, data: string, namespace = 'default'): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: ${namespace}}\ndata: {${data}}\n`
 
-test('by keyboard: a text goes in the order of its needs, one is refused by a policy, and is done when tried again', async ({
-  page,
-  open,
-}) => {
+test('applies documents in dependency order and retries one that a policy denied', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await connect(page)
   await applyYaml(page, manifests)
@@ -121,7 +118,7 @@ test('by keyboard: a text goes in the order of its needs, one is refused by a po
   expect(stdout.trim().split('\n')).toEqual(['deployment.apps/web', 'lantern.example.com/first'])
 })
 
-test('one of 5,500 keys is changed without a wait, by a user who is told beforehand what they may not do', async ({
+test('edits one of 5,500 keys responsively, and reports missing permissions up front', async ({
   page,
   open,
 }) => {
@@ -177,7 +174,7 @@ test('one of 5,500 keys is changed without a wait, by a user who is told beforeh
   expect(JSON.parse(stdout).data).toEqual({ ...data, 'key-5499': 'changed' })
 })
 
-test('nothing can be sent to a protected context, and the review says so', async ({ page, open }) => {
+test('blocks writes to a read-only context and explains why in the review', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   const row = page.getByRole('row', { name: /127\.0\.0\.1/ })
   await row.click()
@@ -203,7 +200,7 @@ test('nothing can be sent to a protected context, and the review says so', async
   expect(stdout).not.toContain('never')
 })
 
-test('by keyboard: an object that changes every 100 ms is edited, its conflicts decided, written and undone', async ({
+test('edits, resolves conflicts, applies and undoes on an object that changes every 100 ms', async ({
   page,
   open,
 }) => {
@@ -263,7 +260,7 @@ test('by keyboard: an object that changes every 100 ms is edited, its conflicts 
   }
 })
 
-test('500 documents are cancelled on their way and resumed; undoing them with their namespace takes its name', {
+test('cancels and resumes 500 documents, and requires typed confirmation to undo their namespace', {
   tag: '@soak',
 }, async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
@@ -287,7 +284,7 @@ test('500 documents are cancelled on their way and resumed; undoing them with th
   await expect(send).toBeEnabled()
 })
 
-test('a Job gets another image by being deleted and created anew, and the keys are the view’s again', async ({
+test("changes a Job's image by deleting and recreating it, then restores focus to the view", async ({
   page,
   open,
 }) => {

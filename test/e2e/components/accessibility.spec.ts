@@ -17,7 +17,7 @@ const faults = [
   ['landmark-unique', '</nav>', '</nav><nav aria-label="Pages">Last</nav>'],
 ] as const
 
-test('the accessibility scan finds faults that are added to a screen that has passed', async ({ page }) => {
+test('detects violations added to a screen that previously passed', async ({ page }) => {
   await page.setContent(screen)
   await expectAccessibleInBothThemes(page)
   for (const [rule, before, after] of faults) {

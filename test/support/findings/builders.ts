@@ -25,7 +25,7 @@ function served(
   over: object = {},
 ): ResourceInfo {
   const [first] = few.resources
-  if (first === undefined) throw new Error('no kind to begin with')
+  if (first === undefined) throw new Error('the fixture has no served resources')
   return { ...first, group: groupName, version, resource, kind, subresources: [], preferred: true, ...over }
 }
 

@@ -96,7 +96,7 @@ describe('legacy matching', () => {
     ])
   })
 
-  test('needs every entry of all', () => {
+  test('requires every filter in `all` to match', () => {
     const all = [pods, { resources: { namespaces: ['lab'] } }]
     expect(evaluate([legacy({ match: { all } })])).toMatchObject([
       { field: 'spec.rules[0].match.all[1].resources.namespaces' },
@@ -138,7 +138,7 @@ describe('legacy matching', () => {
     [{ preconditions: { all: [{ key: 'a' }] } }, 'unknown'],
     [{ validate: undefined, mutate: { patchStrategicMerge: {} } }, 'unknown'],
     [{ validate: undefined, generate: { kind: 'ConfigMap' } }, 'allowed'],
-  ])('only matches %j', (rule, verdict) => {
+  ])('matches %j without evaluating it', (rule, verdict) => {
     expect(evaluate([legacy(rule)])).toMatchObject([{ outcome: 'notEvaluated', remedy: 'dryRun' }])
     expect(respond([legacy(rule)]).verdict).toBe(verdict)
   })
@@ -270,7 +270,7 @@ describe('exceptions', () => {
       'fail',
     ],
     ['may be disabled', [exception()], 'notEvaluated'],
-  ])('an exception that %s', (_, objects, outcome) => {
+  ])('handles an exception that %s', (_, objects, outcome) => {
     expect(evaluate([celPolicy(), ...objects])).toMatchObject([{ outcome }])
   })
 
@@ -302,7 +302,7 @@ describe('the engine', () => {
     ])
   })
 
-  test('writes denials and warnings like Kyverno', () => {
+  test('formats denials and warnings like Kyverno', () => {
     expect(respond([celPolicy()]).denial?.message).toBe('Policy team failed: Add a team label.')
     expect(respond([celPolicy({ validationActions: ['Warn'] })])).toEqual({
       verdict: 'allowed',
