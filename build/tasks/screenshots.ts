@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { chromium, type Page } from '@playwright/test'
 import { startApp } from '#test/e2e/app.ts'
 import { goTo } from '#test/e2e/navigation.ts'
-import { catalogPod } from '#test/e2e/stories.ts'
+import { catalogPod } from '#test/e2e/traceExamples.ts'
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { launchOptions } from '../chromium.ts'
@@ -65,7 +65,7 @@ const browser = await chromium.launch(launchOptions)
 const app = await startApp()
 try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme: 'light' })
-  await page.goto(app.address)
+  await page.goto(app.url)
   for (const { name, path, prepare } of screenshots) {
     await goTo(page, path)
     await page.waitForTimeout(2000)

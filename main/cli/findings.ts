@@ -5,12 +5,12 @@ import {
   type FindingObject,
   type FindingRow,
   type FindingSeverity,
-  foldFindings,
+  groupFindings,
   severities,
 } from '#shared/admission/findings/types.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
-import { findingsJson, findingsSarif, gapsOfFindings } from '#shared/policy/findings/files.ts'
+import { formatFindingsJson, formatFindingsSarif, getFindingsGaps } from '#shared/policy/findings/export.ts'
 import { ExitError } from './exit.ts'
 import { includedChecks } from './includedFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -58,7 +58,7 @@ async function printFindings(options: FindingsOptions, version: string): Promise
   const view = await withSource(options, version, source => loadFindings(source, options))
   console.log(formatFindings(view, options.output, version).trimEnd())
   const engineGaps = options.failOnEngines ? (view.engineGaps ?? []) : []
-  const gaps = [...gapsOfFindings(view).map(({ message }) => message), ...engineGaps]
+  const gaps = [...getFindingsGaps(view).map(({ message }) => message), ...engineGaps]
   for (const message of gaps) console.error(`incomplete: ${oneLine(message)}`)
   const relevant = view.findings.filter(item => options.failOnEngines || !isEngineFinding(item))
   if (reachesSeverity(relevant, options.failOn)) throw new ExitError(1)
@@ -96,7 +96,7 @@ function waitForFindings(
 }
 
 function isSettled({ loading, trials }: FindingsView): boolean {
-  return loading === 0 && trials.done === trials.wanted
+  return loading === 0 && trials.done === trials.total
 }
 
 function formatFindings(view: FindingsView, output: FindingsOptions['output'], version: string): string {
@@ -104,9 +104,9 @@ function formatFindings(view: FindingsView, output: FindingsOptions['output'], v
     case 'text':
       return findingsText(view)
     case 'json':
-      return findingsJson(view)
+      return formatFindingsJson(view)
     case 'sarif':
-      return findingsSarif(view, version)
+      return formatFindingsSarif(view, version)
     default:
       return assertNever(output)
   }
@@ -114,7 +114,7 @@ function formatFindings(view: FindingsView, output: FindingsOptions['output'], v
 
 function findingsText(view: FindingsView): string {
   const { findings, omitted, notes, engines } = view
-  const suffix = gapsOfFindings(view).length > 0 ? ' (incomplete)' : ''
+  const suffix = getFindingsGaps(view).length > 0 ? ' (incomplete)' : ''
   const emptyMessage =
     suffix === '' ? 'No findings.' : 'Check incomplete. The parts that were checked have no findings.'
   const counts = severities.flatMap(severity => {
@@ -125,7 +125,7 @@ function findingsText(view: FindingsView): string {
   return [
     findings.length === 0 ? emptyMessage : `${total}${suffix}: ${counts.join(', ')}`,
     ...(engines.length === 0 ? [] : [`Engines: ${engines.map(({ name }) => name).join(', ')}`]),
-    ...foldFindings(findings).flatMap(formatRow),
+    ...groupFindings(findings).flatMap(formatRow),
     ...(omitted > 0 ? ['', `… and ${omitted} more ${omitted === 1 ? 'finding' : 'findings'}.`] : []),
     ...(notes.length === 0 ? [] : ['', ...notes.map(note => `note: ${note}`)]),
   ]

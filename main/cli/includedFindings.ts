@@ -23,7 +23,7 @@ function createFinding(
   evidence: readonly string[],
   isCertain = true,
 ): Finding {
-  const { severity, title, why, fix } = optionalTexts[id]
+  const { severity, title, impact, fix } = optionalTexts[id]
   const { group, version } = parseApiVersion(apiVersion)
   const resource = { group, version, resource: api.findKind(group, kind)?.resource ?? '' }
   return {
@@ -33,7 +33,7 @@ function createFinding(
     title,
     objects: [{ kind, ref: { resource, namespace, name } }],
     evidence,
-    why,
+    why: impact,
     fix: { words: fix },
     docs: `docs/findings.md#${id}`,
   }

@@ -34,7 +34,7 @@ async function waitForFindings(context: string): Promise<FindingsView> {
   const state = engine.handlers['admission.findings']({ context, readsSecrets: true }, () => onChange())
   try {
     for (let view = state.take(); ; view = state.take()) {
-      if (view !== undefined && view.loading === 0 && view.trials.done === view.trials.wanted) return view
+      if (view !== undefined && view.loading === 0 && view.trials.done === view.trials.total) return view
       await new Promise<void>(resolve => {
         onChange = resolve
       })
@@ -165,7 +165,7 @@ describe('findings in a snapshot', () => {
     const [finding] = view.findings.filter(({ id }) => id === 'expression-fails')
     expect(finding?.evidence.join()).toContain('no such key: data')
     expect(finding?.objects.map(({ ref }) => ref.name)).toEqual(['p', 'bare'])
-    expect(view.trials).toEqual({ done: 1, wanted: 1 })
+    expect(view.trials).toEqual({ done: 1, total: 1 })
   })
 
   it('finds a failing expression in a namespace beyond the first page of objects', async () => {
@@ -217,7 +217,7 @@ describe('findings in the sample cluster', () => {
       expect(ids).toContain(id)
     expect(view.engines.map(({ id }) => id)).toContain('cert-manager')
     expect(view.webhooks.find(({ id }) => id.includes('image-signatures'))?.status).toBe('failing')
-    expect(view.measures.state).toBe('unreadable')
+    expect(view.metrics.state).toBe('unreadable')
     expect(await settledWatchCount()).toBe(before)
   })
 })

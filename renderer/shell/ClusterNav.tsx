@@ -154,7 +154,7 @@ function Resources(props: ResourcesProps) {
       {failures.length > 0 && (
         <details className={styles.note}>
           <summary>
-            <StatusIcon meaning="warning" /> {`${pluralize(failures.length, 'API')} unavailable`}
+            <StatusIcon tone="warning" /> {`${pluralize(failures.length, 'API')} unavailable`}
           </summary>
           {failures.map(({ groupVersion, error }) => (
             <p key={groupVersion}>{`Discovery failed for ${groupVersion}: ${error.message}`}</p>

@@ -5,10 +5,10 @@ import {
   announce,
   Icon,
   keyLabel,
-  type Meaning,
   type MenuEntry,
   PopupMenu,
   StatusIcon,
+  type Tone,
   Tooltip,
 } from '#renderer/components/ui/index.ts'
 import { type Address, addressOf, navigate } from '#renderer/routing/index.ts'
@@ -133,7 +133,7 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
         <button
           type="button"
           className={tileClass(session !== null, isCurrent, isDropTarget)}
-          data-context-colour={entry?.color ?? 0}
+          data-context-color={entry?.color ?? 0}
           aria-label={session?.phase === 'ready' && badge === null ? name : `${name}, ${state}`}
           aria-description={problems?.text}
           aria-current={isCurrent ? 'true' : undefined}
@@ -176,8 +176,8 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
 }
 
 interface TileBadgeProps {
-  readonly connection: Meaning | null
-  readonly problems: { readonly meaning: Meaning; readonly count: number } | null
+  readonly connection: Tone | null
+  readonly problems: { readonly tone: Tone; readonly count: number } | null
 }
 
 /** A connection problem replaces the problem count, which would be out of date. */
@@ -185,12 +185,12 @@ function TileBadge({ connection, problems }: TileBadgeProps) {
   if (connection !== null)
     return (
       <span className={styles.badge}>
-        <StatusIcon meaning={connection} />
+        <StatusIcon tone={connection} />
       </span>
     )
   if (problems === null) return null
   return (
-    <span className={styles.problems} data-meaning={problems.meaning} aria-hidden="true">
+    <span className={styles.problems} data-tone={problems.tone} aria-hidden="true">
       {problems.count}
     </span>
   )

@@ -6,7 +6,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 export function InvalidLinkScreen() {
   return (
     <EmptyState
-      meaning="warning"
+      tone="warning"
       title="This link is not valid"
       detail={
         <>
@@ -22,7 +22,7 @@ export function InvalidLinkScreen() {
 /** Shown while the engine is disconnected. */
 export function DisconnectedBanner({ since }: { readonly since: number }) {
   return (
-    <Banner meaning="bad">
+    <Banner tone="bad">
       <strong>Lost the connection to the Gatehouse backend</strong> <Age since={since} /> ago. Data may be out
       of date. Reconnecting automatically. If Gatehouse has stopped, run <code>gatehouse serve</code> and open
       the new link.
@@ -34,10 +34,10 @@ export function DisconnectedBanner({ since }: { readonly since: number }) {
 export function SettingsProblem() {
   const problem = useSettingsProblem()
   if (problem === null) return null
-  if (problem.reason !== 'WritesBlocked') return <Banner meaning="warning">{problem.message}</Banner>
+  if (problem.reason !== 'WritesBlocked') return <Banner tone="warning">{problem.message}</Banner>
   return (
     <Banner
-      meaning="bad"
+      tone="bad"
       actions={<Button onPress={() => navigate(addressOf.settings('storage'))}>Open Storage</Button>}
     >
       {problem.message} Until then, changes to settings and tabs are not saved.

@@ -33,7 +33,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
       return <RootErrorScreen message={message} onRetry={() => this.setState({ message: null })} />
     return (
       <EmptyState
-        meaning="bad"
+        tone="bad"
         title="Could not display this view"
         detail="An internal error occurred. See the log in Diagnostics. The cluster and other views are not affected."
         causes={[message]}
@@ -50,7 +50,7 @@ function RootErrorScreen({ message, onRetry }: { readonly message: string; reado
   }
   return (
     <EmptyState
-      meaning="bad"
+      tone="bad"
       title="Could not display this page"
       detail="An internal error occurred. See the log in Diagnostics. Your contexts are still connected."
       causes={[message]}

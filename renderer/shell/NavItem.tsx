@@ -90,7 +90,7 @@ function StatusBadge({ badge }: { readonly badge: FindingBadge | null }) {
   if (badge === null) return null
   return (
     <span className={styles.badge} title={badge.text}>
-      {badge.meaning !== undefined && <StatusIcon meaning={badge.meaning} />}
+      {badge.tone !== undefined && <StatusIcon tone={badge.tone} />}
       <span aria-hidden="true">{badge.count}</span>
       <span className="visually-hidden">{badge.text}</span>
     </span>

@@ -35,7 +35,7 @@ export function SearchStatus({ search, hasItems, isWaiting }: SearchStatusProps)
       {skipped.length > 0 && (
         <details>
           <summary>
-            <StatusIcon meaning="unknown" />{' '}
+            <StatusIcon tone="unknown" />{' '}
             {isLimitedAccess
               ? 'Not fully searched: your permissions do not cover all namespaces and kinds'
               : `Not fully searched: ${formatNameList([...new Set(names)], 3)}`}

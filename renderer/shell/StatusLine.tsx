@@ -93,7 +93,7 @@ function ContextStatus({ context, address }: { readonly context: ContextId; read
   const mergedCount = address.view === 'list' ? address.query.merged.length : 0
   return (
     <>
-      <span className={styles.context} data-context-colour={entry?.color ?? 0}>
+      <span className={styles.context} data-context-color={entry?.color ?? 0}>
         <span title={entry?.name}>{entry?.label ?? context}</span>
       </span>
       {mergedCount > 0 && (
@@ -143,7 +143,7 @@ function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }
           className={styles.warning}
           title="Gatehouse polls every 5 to 30 seconds because watches are forbidden, unsupported, or buffered by a proxy."
         >
-          <StatusIcon meaning="warning" />
+          <StatusIcon tone="warning" />
           polling
         </span>
       )
@@ -153,7 +153,7 @@ function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }
 function NotLiveLabel() {
   return (
     <span className={styles.warning}>
-      <StatusIcon meaning="warning" />
+      <StatusIcon tone="warning" />
       not live
     </span>
   )
@@ -178,7 +178,7 @@ function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
     case 'live':
       return (
         <span className={styles.good}>
-          <StatusIcon meaning="good" />
+          <StatusIcon tone="good" />
           live
         </span>
       )
@@ -186,7 +186,7 @@ function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
     case 'relisting':
       return (
         <span className={styles.warning}>
-          <StatusIcon meaning="warning" />
+          <StatusIcon tone="warning" />
           {liveness.state === 'stale' ? 'stale' : 'reloading'} · <Age since={liveness.since} />
         </span>
       )
@@ -197,7 +197,7 @@ function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
     case 'absent':
       return (
         <span className={styles.warning}>
-          <StatusIcon meaning="warning" /> unavailable{' '}
+          <StatusIcon tone="warning" /> unavailable{' '}
           {liveness.since !== undefined && (
             <>
               {' '}
@@ -209,7 +209,7 @@ function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
     case 'partial':
       return (
         <span className={styles.warning}>
-          <StatusIcon meaning="warning" /> some data not live
+          <StatusIcon tone="warning" /> some data not live
         </span>
       )
   }

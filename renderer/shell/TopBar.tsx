@@ -1,6 +1,6 @@
 import { memo, useState } from 'react'
 import { requestClose } from '#renderer/components/panels/closeRequest.ts'
-import { Button, Chip, Icon, KeyHint, keyLabel, type Meaning, Menu } from '#renderer/components/ui/index.ts'
+import { Button, Chip, Icon, KeyHint, keyLabel, Menu, type Tone } from '#renderer/components/ui/index.ts'
 import { ContextOptionsDialog } from '#renderer/features/contexts/index.ts'
 import { useContextEntry, useEngineConnection, useSession } from '#renderer/platform/live/index.ts'
 import { addressOf, goBack, navigate } from '#renderer/routing/index.ts'
@@ -56,7 +56,7 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
   return (
     <>
       <h1 className="visually-hidden">{name}</h1>
-      <span className={styles.dot} data-context-colour={entry?.color ?? 0} />
+      <span className={styles.dot} data-context-color={entry?.color ?? 0} />
       <ContextSwitcher context={context} onOpen={onOpen} />
       <Menu
         label={`Actions for context ${name}`}
@@ -94,7 +94,7 @@ function Connection({ context }: { readonly context: ContextId }) {
   const session = useSession(context)
   const isDisconnected = useEngineConnection().status === 'lost'
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
-  const { text, meaning } = isDisconnected
+  const { text, tone } = isDisconnected
     ? disconnectedLabel
     : isSnapshot
       ? getSnapshotLabel(session)
@@ -106,43 +106,43 @@ function Connection({ context }: { readonly context: ContextId }) {
           <Chip title={session.userName}>{session.userName}</Chip>
         </span>
       )}
-      <Chip meaning={meaning}>{text}</Chip>
+      <Chip tone={tone}>{text}</Chip>
     </>
   )
 }
 
 interface StatusLabel {
   readonly text: string
-  readonly meaning: Meaning | undefined
+  readonly tone: Tone | undefined
 }
 
-const disconnectedLabel: StatusLabel = { text: 'disconnected from Gatehouse', meaning: 'bad' }
+const disconnectedLabel: StatusLabel = { text: 'disconnected from Gatehouse', tone: 'bad' }
 
 /** Snapshots have a load status rather than a connection status. */
 function getSnapshotLabel(session: SessionState | null): StatusLabel {
   switch (session?.phase) {
     case 'ready':
-      return { text: 'snapshot, read-only', meaning: undefined }
+      return { text: 'snapshot, read-only', tone: undefined }
     case 'connecting':
-      return { text: 'loading', meaning: undefined }
+      return { text: 'loading', tone: undefined }
     case 'unreachable':
-      return { text: 'failed to load', meaning: 'bad' }
+      return { text: 'failed to load', tone: 'bad' }
     default:
-      return { text: 'not open', meaning: undefined }
+      return { text: 'not open', tone: undefined }
   }
 }
 
 function getConnectionLabel(session: SessionState | null): StatusLabel {
   switch (session?.phase) {
     case 'ready':
-      return { text: `connected · ${session.serverVersion ?? 'version unknown'}`, meaning: 'good' }
+      return { text: `connected · ${session.serverVersion ?? 'version unknown'}`, tone: 'good' }
     case 'connecting':
-      return { text: 'connecting', meaning: undefined }
+      return { text: 'connecting', tone: undefined }
     case 'loginNeeded':
-      return { text: 'sign-in required', meaning: 'warning' }
+      return { text: 'sign-in required', tone: 'warning' }
     case 'unreachable':
-      return { text: 'unreachable', meaning: 'bad' }
+      return { text: 'unreachable', tone: 'bad' }
     default:
-      return { text: 'not open', meaning: undefined }
+      return { text: 'not open', tone: undefined }
   }
 }

@@ -120,7 +120,7 @@ function ContextNotFound({ context }: { readonly context: ContextId }) {
   }
   return (
     <EmptyState
-      meaning="warning"
+      tone="warning"
       title="Context not found"
       detail={`Context ${context} is no longer in any kubeconfig. This tab reloads automatically if the context is added again.`}
       actions={

@@ -1,9 +1,9 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
 /** The highest severity among the findings, and its count. */
 export interface FindingBadge {
-  readonly meaning: Meaning | undefined
+  readonly tone: Tone | undefined
   readonly count: number
   /** For example, `3 high-severity findings`. */
   readonly text: string
@@ -18,6 +18,6 @@ export function getFindingBadge(
   const worst = severityOrder.find(severity => findings.some(finding => finding.severity === severity))
   if (worst === undefined || worst === 'info') return null
   const count = findings.filter(({ severity }) => severity === worst).length
-  const meaning = worst === 'high' ? 'bad' : worst === 'medium' ? 'warning' : undefined
-  return { meaning, count, text: pluralize(count, `${worst}-severity finding`) }
+  const tone = worst === 'high' ? 'bad' : worst === 'medium' ? 'warning' : undefined
+  return { tone, count, text: pluralize(count, `${worst}-severity finding`) }
 }

@@ -1,11 +1,11 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 
 /** The status shown on a context's tile. */
 export interface TileStatus {
   readonly state: string
   /** Null if there is no problem to flag. */
-  readonly badge: Meaning | null
+  readonly badge: Tone | null
 }
 
 /** @param session null when the context is not open */

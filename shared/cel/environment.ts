@@ -7,7 +7,7 @@ import { conversionLibrary } from './libraries/conversions.ts'
 import type { Library, Validator } from './libraries/define.ts'
 import { crossTypeOverloads, operatorLibrary } from './libraries/operators.ts'
 import { optionalLibrary } from './libraries/optionals.ts'
-import { textLibrary } from './libraries/texts.ts'
+import { standardStringLibrary } from './libraries/standardStrings.ts'
 import { timeLibrary } from './libraries/times.ts'
 import { type Activation, Cancelled, CostMeter, type Observed, type Step } from './run/frame.ts'
 import { type FunctionDefinition, FunctionTable } from './run/functions.ts'
@@ -84,7 +84,7 @@ const simpleTypes: ReadonlyMap<string, Type> = new Map<string, Type>([
 export const standardFunctions: readonly FunctionDefinition[] = [
   ...operatorLibrary,
   ...conversionLibrary,
-  ...textLibrary,
+  ...standardStringLibrary,
   ...timeLibrary,
 ]
 

@@ -8,45 +8,45 @@ export interface Address {
 
 /** Returns the error message of Go's `net/netip` if the text is invalid. */
 export function parseAddress(text: string): Address | string {
-  const mark = /[.:%]/.exec(text)?.[0]
-  if (mark === undefined) return fault(text, 'unable to parse IP')
-  if (mark === '%') return fault(text, 'missing IPv6 address')
-  if (mark === '.') {
-    const bytes = parseFour(text, text)
+  const separator = /[.:%]/.exec(text)?.[0]
+  if (separator === undefined) return parseError(text, 'unable to parse IP')
+  if (separator === '%') return parseError(text, 'missing IPv6 address')
+  if (separator === '.') {
+    const bytes = parseIpv4(text, text)
     return typeof bytes === 'string' ? bytes : { bytes, zone: '' }
   }
-  return parseSix(text)
+  return parseIpv6(text)
 }
 
-function fault(text: string, message: string, at = ''): string {
+function parseError(text: string, message: string, at = ''): string {
   return `ParseAddr(${quoteGo(text)}): ${message}${at === '' ? '' : ` (at ${quoteGo(at)})`}`
 }
 
 /** @param input The full address, used in error messages. */
-function parseFour(part: string, whole: string): readonly number[] | string {
+function parseIpv4(part: string, input: string): readonly number[] | string {
   const fields: number[] = []
   let digits = ''
-  for (let at = 0; at < part.length; at++) {
-    const character = part.charAt(at)
+  for (let index = 0; index < part.length; index++) {
+    const character = part.charAt(index)
     if (/[0-9]/.test(character)) {
-      if (digits === '0') return fault(whole, 'IPv4 field has octet with leading zero')
+      if (digits === '0') return parseError(input, 'IPv4 field has octet with leading zero')
       digits += character
-      if (Number(digits) > 255) return fault(whole, 'IPv4 field has value >255')
+      if (Number(digits) > 255) return parseError(input, 'IPv4 field has value >255')
     } else if (character === '.') {
-      if (at === 0 || at === part.length - 1 || digits === '')
-        return fault(whole, 'IPv4 field must have at least one digit', part.slice(at))
-      if (fields.length === 3) return fault(whole, 'IPv4 address too long')
+      if (index === 0 || index === part.length - 1 || digits === '')
+        return parseError(input, 'IPv4 field must have at least one digit', part.slice(index))
+      if (fields.length === 3) return parseError(input, 'IPv4 address too long')
       fields.push(Number(digits))
       digits = ''
-    } else return fault(whole, 'unexpected character', part.slice(at))
+    } else return parseError(input, 'unexpected character', part.slice(index))
   }
-  return fields.length < 3 ? fault(whole, 'IPv4 address too short') : [...fields, Number(digits)]
+  return fields.length < 3 ? parseError(input, 'IPv4 address too short') : [...fields, Number(digits)]
 }
 
-function parseSix(text: string): Address | string {
+function parseIpv6(text: string): Address | string {
   const percent = text.indexOf('%')
   const zone = percent < 0 ? '' : text.slice(percent + 1)
-  if (percent >= 0 && zone === '') return fault(text, 'zone must be a non-empty string')
+  if (percent >= 0 && zone === '') return parseError(text, 'zone must be a non-empty string')
   let rest = percent < 0 ? text : text.slice(0, percent)
   const bytes: number[] = []
   /** The byte position of `::`, or -1. */
@@ -56,18 +56,18 @@ function parseSix(text: string): Address | string {
     rest = rest.slice(2)
   }
   while (bytes.length < 16 && rest !== '') {
-    const read = readGroup(text, rest, bytes.length, gap)
-    if (typeof read === 'string') return read
-    bytes.push(...read.bytes)
-    rest = read.rest
-    if (!read.opensGap) continue
-    if (gap >= 0) return fault(text, 'multiple :: in address', `:${rest}`)
+    const group = readGroup(text, rest, bytes.length, gap)
+    if (typeof group === 'string') return group
+    bytes.push(...group.bytes)
+    rest = group.rest
+    if (!group.opensGap) continue
+    if (gap >= 0) return parseError(text, 'multiple :: in address', `:${rest}`)
     gap = bytes.length
   }
-  if (rest !== '') return fault(text, 'trailing garbage after address', rest)
+  if (rest !== '') return parseError(text, 'trailing garbage after address', rest)
   if (bytes.length === 16)
-    return gap >= 0 ? fault(text, 'the :: must expand to at least one field of zeros') : { bytes, zone }
-  if (gap < 0) return fault(text, 'address string too short')
+    return gap >= 0 ? parseError(text, 'the :: must expand to at least one field of zeros') : { bytes, zone }
+  if (gap < 0) return parseError(text, 'address string too short')
   const zeros = Array.from({ length: 16 - bytes.length }, () => 0)
   return { bytes: [...bytes.slice(0, gap), ...zeros, ...bytes.slice(gap)], zone }
 }
@@ -82,24 +82,24 @@ interface Group {
 /** Reads one hex group and its trailing colon, or an embedded IPv4 address. */
 function readGroup(text: string, rest: string, position: number, gap: number): Group | string {
   const digits = /^[0-9a-fA-F]*/.exec(rest)?.[0] ?? ''
-  if (digits.length > 4) return fault(text, 'each group must have 4 or less digits', rest)
-  if (digits === '') return fault(text, 'each colon-separated field must have at least one digit', rest)
+  if (digits.length > 4) return parseError(text, 'each group must have 4 or less digits', rest)
+  if (digits === '') return parseError(text, 'each colon-separated field must have at least one digit', rest)
   if (rest.charAt(digits.length) === '.') {
     if (gap < 0 && position !== 12)
-      return fault(text, 'embedded IPv4 address must replace the final 2 fields of the address', rest)
+      return parseError(text, 'embedded IPv4 address must replace the final 2 fields of the address', rest)
     if (position + 4 > 16)
-      return fault(text, 'too many hex fields to fit an embedded IPv4 at the end of the address', rest)
-    const four = parseFour(rest, text)
-    return typeof four === 'string' ? four : { bytes: four, rest: '', opensGap: false }
+      return parseError(text, 'too many hex fields to fit an embedded IPv4 at the end of the address', rest)
+    const ipv4 = parseIpv4(rest, text)
+    return typeof ipv4 === 'string' ? ipv4 : { bytes: ipv4, rest: '', opensGap: false }
   }
   const value = Number.parseInt(digits, 16)
   const bytes = [value >> 8, value & 0xff]
-  const behind = rest.slice(digits.length)
-  if (behind === '') return { bytes, rest: '', opensGap: false }
-  if (!behind.startsWith(':')) return fault(text, 'unexpected character, want colon', behind)
-  if (behind.length === 1) return fault(text, 'colon must be followed by more characters', behind)
-  const opensGap = behind.startsWith('::')
-  return { bytes, rest: behind.slice(opensGap ? 2 : 1), opensGap }
+  const remainder = rest.slice(digits.length)
+  if (remainder === '') return { bytes, rest: '', opensGap: false }
+  if (!remainder.startsWith(':')) return parseError(text, 'unexpected character, want colon', remainder)
+  if (remainder.length === 1) return parseError(text, 'colon must be followed by more characters', remainder)
+  const opensGap = remainder.startsWith('::')
+  return { bytes, rest: remainder.slice(opensGap ? 2 : 1), opensGap }
 }
 
 /** The canonical form: lower case, the longest run of zero groups as `::`. */
@@ -127,7 +127,7 @@ function longestZeros(groups: readonly number[]): { readonly start: number; read
 }
 
 /** Whether the address is an IPv4-mapped IPv6 address. */
-export const isFourInSix = ({ bytes }: Address): boolean =>
+export const isIpv4Mapped = ({ bytes }: Address): boolean =>
   bytes.length === 16 &&
   bytes.slice(0, 10).every(byte => byte === 0) &&
   bytes[10] === 255 &&
@@ -136,16 +136,16 @@ export const isFourInSix = ({ bytes }: Address): boolean =>
 /** Keeps the first `bits` bits and zeroes the rest. */
 export function maskAddress({ bytes }: Address, bits: number): Address {
   const masked = bytes.map((byte, index) => {
-    const kept = Math.min(8, Math.max(0, bits - 8 * index))
-    return byte & ((0xff << (8 - kept)) & 0xff)
+    const prefixBits = Math.min(8, Math.max(0, bits - 8 * index))
+    return byte & ((0xff << (8 - prefixBits)) & 0xff)
   })
   return { bytes: masked, zone: '' }
 }
 
-export const isSameAddress = (one: Address, other: Address): boolean =>
-  one.bytes.length === other.bytes.length &&
-  one.zone === other.zone &&
-  one.bytes.every((byte, index) => byte === other.bytes[index])
+export const isSameAddress = (a: Address, b: Address): boolean =>
+  a.bytes.length === b.bytes.length &&
+  a.zone === b.zone &&
+  a.bytes.every((byte, index) => byte === b.bytes[index])
 
 export interface Network {
   readonly address: Address
@@ -154,15 +154,16 @@ export interface Network {
 
 /** Returns an error message if the text is not a valid CIDR. */
 export function parseNetwork(text: string): Network | string {
-  const wrong = (message: string): string => `netip.ParsePrefix(${quoteGo(text)}): ${message}`
+  const prefixError = (message: string): string => `netip.ParsePrefix(${quoteGo(text)}): ${message}`
   const slash = text.lastIndexOf('/')
-  if (slash < 0) return wrong("no '/'")
+  if (slash < 0) return prefixError("no '/'")
   const address = parseAddress(text.slice(0, slash))
-  if (typeof address === 'string') return wrong(address)
-  if (address.zone !== '') return wrong('IPv6 zones cannot be present in a prefix')
-  const written = text.slice(slash + 1)
+  if (typeof address === 'string') return prefixError(address)
+  if (address.zone !== '') return prefixError('IPv6 zones cannot be present in a prefix')
+  const bitsText = text.slice(slash + 1)
   // Signs and leading zeros are not allowed.
-  if (!/^(?:[0-9]|[1-9][0-9]{0,17})$/.test(written)) return wrong(`bad bits after slash: ${quoteGo(written)}`)
-  const bits = Number(written)
-  return bits > address.bytes.length * 8 ? wrong('prefix length out of range') : { address, bits }
+  if (!/^(?:[0-9]|[1-9][0-9]{0,17})$/.test(bitsText))
+    return prefixError(`bad bits after slash: ${quoteGo(bitsText)}`)
+  const bits = Number(bitsText)
+  return bits > address.bytes.length * 8 ? prefixError('prefix length out of range') : { address, bits }
 }

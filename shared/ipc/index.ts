@@ -85,7 +85,6 @@ export type {
   PodLogLine,
 } from './logs.ts'
 export type * from './map.ts'
-export type { Meaning } from './meaning.ts'
 export type { Reply, Request } from './message.ts'
 export type * from './network.ts'
 export type { ObjectPhase, ObjectState, Revision } from './objects.ts'
@@ -144,6 +143,7 @@ export type {
   TerminalOutput,
   TerminalTarget,
 } from './terminals.ts'
+export type { Tone } from './tone.ts'
 export type { ContainerFile, ContainerFolder, Transfer } from './transfers.ts'
 export type {
   Allocatable,

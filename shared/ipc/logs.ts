@@ -63,7 +63,7 @@ export interface LogMark {
   readonly source: number | null
   /** Describes dropped lines, a connection gap, a restart or a new pod. */
   readonly text: string
-  readonly meaning: 'warning' | 'unknown' | 'good'
+  readonly tone: 'warning' | 'unknown' | 'good'
 }
 
 export type LogEntry = PodLogLine | LogMark

@@ -1,8 +1,8 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectRef, Resource } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
-import type { Meaning } from './meaning.ts'
 import { contextId, noParams, z } from './schemas.ts'
+import type { Tone } from './tone.ts'
 
 /** The load state of a kind that an overview card depends on. */
 export interface OverviewSource {
@@ -24,7 +24,7 @@ export interface OverviewSource {
 /** The number of objects in one state. */
 export interface Tally {
   readonly state: string
-  readonly meaning: Meaning | null
+  readonly tone: Tone | null
   readonly count: number
   /** The list filter that selects exactly these objects, or null if there is none. */
   readonly filter: string | null

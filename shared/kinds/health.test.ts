@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import {
-  conditionMeaning,
-  healthLabel,
-  healthMeaning,
-  healthOf,
-  rowHealthOf,
-  statusTextMeaning,
-} from './health.ts'
+import { conditionTone, healthLabel, healthOf, healthTone, rowHealthOf, statusTextTone } from './health.ts'
 import { kindInfo } from './info.ts'
 
 const groups: Record<string, string> = {
@@ -170,9 +163,9 @@ describe('health', () => {
       'Unknown',
       'unknown',
     ],
-  ])('evaluates %s', (_name, subject, state, meaning) => {
+  ])('evaluates %s', (_name, subject, state, tone) => {
     const health = healthOf(subject)
-    expect([healthLabel(health), healthMeaning(health.state)]).toEqual([state, meaning])
+    expect([healthLabel(health), healthTone(health.state)]).toEqual([state, tone])
   })
 })
 
@@ -193,8 +186,8 @@ it.each([
   ['autoscaling', 'HorizontalPodAutoscaler', 'ScalingActive', 'False', 'bad'],
   ['example.com', 'Widget', 'Progressing', 'False', null],
   ['example.com', 'Widget', 'Overheated', 'True', null],
-])('condition of %s %s: %s=%s is %s', (group, kind, type, value, meaning) => {
-  expect(conditionMeaning({ group, kind }, type, value)).toBe(meaning)
+])('condition of %s %s: %s=%s is %s', (group, kind, type, value, tone) => {
+  expect(conditionTone({ group, kind }, type, value)).toBe(tone)
 })
 
 it.each([
@@ -230,6 +223,6 @@ it.each([
   ['Unknown', 'unknown'],
   ['ClusterIP', null],
   ['constructor', null],
-])('classifies status %s of a kind without health rules as %s', (statusText, meaning) => {
-  expect(statusTextMeaning(statusText)).toBe(meaning)
+])('classifies status %s of a kind without health rules as %s', (statusText, tone) => {
+  expect(statusTextTone(statusText)).toBe(tone)
 })

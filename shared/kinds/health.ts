@@ -8,7 +8,7 @@ import { isBuiltInGroup, kindInfo } from './info.ts'
 import type { KindName } from './lookup.ts'
 import type { CellText, Health, HealthState, KindInfo } from './types.ts'
 
-type Meaning = 'good' | 'warning' | 'bad' | 'unknown'
+type Tone = 'good' | 'warning' | 'bad' | 'unknown'
 
 const terminating = health('progressing', 'Terminating')
 
@@ -47,7 +47,7 @@ export function rowHealthOf(
   return row.object && canHaveHealth(info) ? healthOf(row.object) : undefined
 }
 
-const meanings: Readonly<Record<HealthState, Meaning>> = {
+const tones: Readonly<Record<HealthState, Tone>> = {
   healthy: 'good',
   progressing: 'warning',
   suspended: 'warning',
@@ -56,8 +56,8 @@ const meanings: Readonly<Record<HealthState, Meaning>> = {
 }
 
 /** The color and shape of a state. Null is neutral. */
-export function healthMeaning(state: HealthState | null): Meaning | null {
-  return state === null ? null : meanings[state]
+export function healthTone(state: HealthState | null): Tone | null {
+  return state === null ? null : tones[state]
 }
 
 /** For example `2/3`, `CrashLoopBackOff` or `3/3, ProgressDeadlineExceeded`. Empty if there is nothing to report. */
@@ -71,7 +71,7 @@ export function healthText(health: Health | undefined): string {
 }
 
 /** Null (neutral) if it is unknown whether the condition should be True or False. */
-export function conditionMeaning(kind: KindName, type: string, status: string): Meaning | null {
+export function conditionTone(kind: KindName, type: string, status: string): Tone | null {
   if (status !== 'True' && status !== 'False') return 'unknown'
   const { positive = [], negative = [] } = kindInfo(kind).conditions ?? {}
   const polarity = negative.includes(type)
@@ -89,7 +89,7 @@ const failurePattern =
   /^(Lost|NotReady.*|Evicted|OOMKilled|Denied|False|Degraded|Unhealthy|Failed.*|Err[A-Z].*)$|(BackOff|Error)$/
 
 /** Flags problems in the status cells of kinds without health rules. Never `good`: the object was not checked. */
-export function statusTextMeaning(status: string): Meaning | null {
+export function statusTextTone(status: string): Tone | null {
   if (failurePattern.test(status)) return 'bad'
   return warningPattern.test(status) ? 'warning' : status === 'Unknown' ? 'unknown' : null
 }

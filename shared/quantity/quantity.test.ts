@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { type Amount, addAmounts, asInt64, compareScaled, parseAmount, printAmount } from './quantity.ts'
+import {
+  addQuantities,
+  asInt64,
+  compareScaled,
+  parseExactQuantity,
+  printQuantity,
+  type Quantity,
+} from './quantity.ts'
 
-function amount(text: string): Amount {
-  const parsed = parseAmount(text)
+function amount(text: string): Quantity {
+  const parsed = parseExactQuantity(text)
   if (typeof parsed === 'string') throw new Error(parsed)
   return parsed
 }
@@ -18,16 +25,16 @@ describe('quantities', () => {
     ['99999999999999999999Gi', '9223372036854775807'],
     ['-0', '0'],
   ])('%s is printed as %s', (text, printed) => {
-    expect(printAmount(amount(text))).toBe(printed)
+    expect(printQuantity(amount(text))).toBe(printed)
   })
 
   it.each(['', ' 1', '1.2.3', '1 Gi', '1K', '1e', '0x1', '1e99999999999999999999'])('%j is none', text => {
-    expect(parseAmount(text)).toBeTypeOf('string')
+    expect(parseExactQuantity(text)).toBeTypeOf('string')
   })
 
   it.each(['.', '+', 'Gi'])('%j is no error where the server takes it for zero', text => {
-    const parsed = parseAmount(text)
-    expect((parsed as Amount).unscaled).toBe(0n)
+    const parsed = parseExactQuantity(text)
+    expect((parsed as Quantity).unscaled).toBe(0n)
   })
 
   it('compares numbers of any size without writing them out', () => {
@@ -37,7 +44,7 @@ describe('quantities', () => {
   })
 
   it('refuses to add what is too far apart to be written out', () => {
-    expect(addAmounts(amount('1e999999999'), amount('1'))).toBeTypeOf('string')
+    expect(addQuantities(amount('1e999999999'), amount('1'))).toBeTypeOf('string')
   })
 
   it('has an integer only where 64 bits and no rounding are enough', () => {

@@ -4,7 +4,7 @@
 
 export type QuantityFormat = 'decimalExponent' | 'binarySI' | 'decimalSI'
 
-export interface Amount {
+export interface Quantity {
   /** The value is `unscaled` × 10^`exponent`. */
   readonly unscaled: bigint
   readonly exponent: number
@@ -15,9 +15,9 @@ export interface Amount {
   readonly text?: string
 }
 
-const pattern = '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'
+const documentedPattern = '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'
 /** Go's parser accepts slightly more than the pattern in its error message. */
-const written = /^([+-]?)(0*)([0-9]*)(?:\.([0-9]*))?([eEinumkKMGTP]*[-+]?[0-9]*)$/
+const quantityPattern = /^([+-]?)(0*)([0-9]*)(?:\.([0-9]*))?([eEinumkKMGTP]*[-+]?[0-9]*)$/
 
 const decimalSuffixes: ReadonlyMap<string, number> = new Map([
   ['n', -9],
@@ -58,39 +58,39 @@ function readSuffix(suffix: string): Suffix | null {
 }
 
 const isInt64 = (value: bigint): boolean => BigInt.asIntN(64, value) === value
-const mostInt64 = 2n ** 63n - 1n
+const maxInt64 = 2n ** 63n - 1n
 /** Arbitrary-precision values are rounded up to nano units. */
 const nano = -9
 
-export function parseAmount(text: string): Amount | string {
-  const found = text === '' ? null : written.exec(text)
-  if (found === null) return `quantities must match the regular expression '${pattern}'`
-  const [, sign = '', zeros = '', digits = '', fraction = '', suffixText = ''] = found
+export function parseExactQuantity(text: string): Quantity | string {
+  const match = text === '' ? null : quantityPattern.exec(text)
+  if (match === null) return `quantities must match the regular expression '${documentedPattern}'`
+  const [, sign = '', zeros = '', digits = '', fraction = '', suffixText = ''] = match
   const suffix = readSuffix(suffixText)
   if (suffix === null) return "unable to parse quantity's suffix"
   const whole = digits === '' ? '0' : digits
   const isNegative = sign === '-'
   return (
-    shortAmount(text, whole, fraction, isNegative, suffix) ??
-    longAmount(zeros + digits, fraction, isNegative, suffix)
+    parseInt64Quantity(text, whole, fraction, isNegative, suffix) ??
+    parseBigQuantity(zeros + digits, fraction, isNegative, suffix)
   )
 }
 
 /** The int64 fast path. Returns null if the value might not fit. */
-function shortAmount(
+function parseInt64Quantity(
   text: string,
   whole: string,
   fraction: string,
   isNegative: boolean,
   { format, power }: Suffix,
-): Amount | null {
+): Quantity | null {
   const isBinary = format === 'binarySI'
   if (isBinary && fraction !== '') return null
-  const room = isBinary
+  const spareDigits = isBinary
     ? 15 - whole.length - Math.trunc((power * 3) / 10) - 1
     : 18 - whole.length - fraction.length
   const exponent = isBinary ? 0 : power - fraction.length
-  if (room < 0 || exponent < nano) return null
+  if (spareDigits < 0 || exponent < nano) return null
   const shifted = whole + fraction
   const value = BigInt(shifted)
   const scaled = isBinary ? value << BigInt(power) : value
@@ -102,20 +102,20 @@ function shortAmount(
   return { unscaled, exponent, isBig: false, format, ...(isCanonical || text === '0' ? { text } : {}) }
 }
 
-function longAmount(
+function parseBigQuantity(
   whole: string,
   fraction: string,
   isNegative: boolean,
   { format, power }: Suffix,
-): Amount | string {
+): Quantity | string {
   if (whole + fraction === '') return 'unable to parse numeric part of quantity'
   const isBinary = format === 'binarySI'
   const number = BigInt(whole + fraction)
   const unrounded = isBinary ? number << BigInt(power) : number
   const exact = { unscaled: unrounded, exponent: (isBinary ? 0 : power) - fraction.length }
   const rounded = unrounded === 0n ? exact : roundUp(exact, nano)
-  const isTooMuch = isBinary && compareScaled(rounded, { unscaled: mostInt64, exponent: 0 }) > 0
-  const { unscaled, exponent } = isTooMuch ? { unscaled: mostInt64, exponent: 0 } : rounded
+  const isOverflow = isBinary && compareScaled(rounded, { unscaled: maxInt64, exponent: 0 }) > 0
+  const { unscaled, exponent } = isOverflow ? { unscaled: maxInt64, exponent: 0 } : rounded
   const isSmall = unscaled > 0n && compareScaled({ unscaled, exponent }, { unscaled: 1n, exponent: 0 }) < 0
   return {
     unscaled: isNegative ? -unscaled : unscaled,
@@ -131,15 +131,15 @@ interface Scaled {
 }
 
 /** Limits digit expansion, so that extreme exponents do not exhaust memory. */
-const mostDigits = 5000
+const maxDigits = 5000
 
 /** Rescales to another exponent, rounding away from zero. */
 function roundUp({ unscaled, exponent }: Scaled, to: number): Scaled {
   if (exponent >= to)
-    return exponent - to > mostDigits
+    return exponent - to > maxDigits
       ? { unscaled, exponent }
       : { unscaled: unscaled * 10n ** BigInt(exponent - to), exponent: to }
-  if (to - exponent > mostDigits) return { unscaled: unscaled === 0n ? 0n : 1n, exponent: to }
+  if (to - exponent > maxDigits) return { unscaled: unscaled === 0n ? 0n : 1n, exponent: to }
   const divisor = 10n ** BigInt(to - exponent)
   const remainder = unscaled % divisor
   const step = remainder === 0n ? 0n : unscaled < 0n ? -1n : 1n
@@ -147,7 +147,7 @@ function roundUp({ unscaled, exponent }: Scaled, to: number): Scaled {
 }
 
 /** Rounds away from zero to a multiple of 10^`to`. */
-export function roundedUp({ unscaled, exponent, isBig, format }: Amount, to: number): Amount {
+export function roundQuantityUp({ unscaled, exponent, isBig, format }: Quantity, to: number): Quantity {
   return { ...roundUp({ unscaled, exponent }, to), isBig, format }
 }
 
@@ -158,18 +158,18 @@ function magnitude({ unscaled, exponent }: Scaled): number {
   return (unscaled < 0n ? -unscaled : unscaled).toString().length + exponent
 }
 
-export function compareScaled(one: Scaled, other: Scaled): number {
-  const [sign, otherSign] = [signOf(one.unscaled), signOf(other.unscaled)]
+export function compareScaled(a: Scaled, b: Scaled): number {
+  const [sign, otherSign] = [signOf(a.unscaled), signOf(b.unscaled)]
   if (sign !== otherSign || sign === 0) return Math.sign(sign - otherSign)
-  const [size, otherSize] = [magnitude(one), magnitude(other)]
+  const [size, otherSize] = [magnitude(a), magnitude(b)]
   if (size !== otherSize) return size > otherSize ? sign : -sign
-  const lowest = Math.min(one.exponent, other.exponent)
-  const written = ({ unscaled, exponent }: Scaled): bigint => unscaled * 10n ** BigInt(exponent - lowest)
-  return signOf(written(one) - written(other))
+  const lowest = Math.min(a.exponent, b.exponent)
+  const rescale = ({ unscaled, exponent }: Scaled): bigint => unscaled * 10n ** BigInt(exponent - lowest)
+  return signOf(rescale(a) - rescale(b))
 }
 
 /** Returns null for fractional, out-of-range and arbitrary-precision values. */
-export function asInt64({ unscaled, exponent, isBig }: Amount): bigint | null {
+export function asInt64({ unscaled, exponent, isBig }: Quantity): bigint | null {
   if (isBig || exponent < 0) return null
   if (unscaled === 0n) return 0n
   if (exponent > 18) return null
@@ -177,44 +177,44 @@ export function asInt64({ unscaled, exponent, isBig }: Amount): bigint | null {
   return isInt64(value) ? value : null
 }
 
-export function asFloat({ unscaled, exponent }: Amount): number {
+export function asFloat({ unscaled, exponent }: Quantity): number {
   const base = Number(unscaled)
   if (exponent === 0) return base
   return base * (exponent < -323 ? 0 : exponent > 308 ? Number.POSITIVE_INFINITY : Number(`1e${exponent}`))
 }
 
 /** The sum has the format of `a`, unless `a` is zero. */
-export function addAmounts(one: Amount, other: Amount): Amount | string {
-  const format = one.unscaled === 0n ? other.format : one.format
-  if (!one.isBig && !other.isBig) {
-    const sum = addShort(one, other)
+export function addQuantities(a: Quantity, b: Quantity): Quantity | string {
+  const format = a.unscaled === 0n ? b.format : a.format
+  if (!a.isBig && !b.isBig) {
+    const sum = addInt64(a, b)
     if (sum !== null) return { ...sum, isBig: false, format }
   }
-  const lowest = Math.min(one.exponent, other.exponent)
-  if (Math.max(one.exponent, other.exponent) - lowest > mostDigits) return 'quantities are too far apart'
-  const unscaled = roundUp(one, lowest).unscaled + roundUp(other, lowest).unscaled
+  const lowest = Math.min(a.exponent, b.exponent)
+  if (Math.max(a.exponent, b.exponent) - lowest > maxDigits) return 'quantities are too far apart'
+  const unscaled = roundUp(a, lowest).unscaled + roundUp(b, lowest).unscaled
   return { unscaled, exponent: lowest, isBig: true, format }
 }
 
 /** Returns null on overflow. */
-function addShort(one: Scaled, other: Scaled): Scaled | null {
-  if (other.unscaled === 0n) return { unscaled: one.unscaled, exponent: one.exponent }
-  if (one.unscaled === 0n) return { unscaled: other.unscaled, exponent: other.exponent }
-  const lowest = Math.min(one.exponent, other.exponent)
-  if (Math.max(one.exponent, other.exponent) - lowest > 19) return null
-  const parts = [one, other].map(part => roundUp(part, lowest).unscaled)
+function addInt64(a: Scaled, b: Scaled): Scaled | null {
+  if (b.unscaled === 0n) return { unscaled: a.unscaled, exponent: a.exponent }
+  if (a.unscaled === 0n) return { unscaled: b.unscaled, exponent: b.exponent }
+  const lowest = Math.min(a.exponent, b.exponent)
+  if (Math.max(a.exponent, b.exponent) - lowest > 19) return null
+  const parts = [a, b].map(part => roundUp(part, lowest).unscaled)
   const unscaled = parts.reduce((sum, part) => sum + part, 0n)
   return [...parts, unscaled].every(isInt64) ? { unscaled, exponent: lowest } : null
 }
 
-export const negated = (amount: Amount): Amount => ({
-  unscaled: -amount.unscaled,
-  exponent: amount.exponent,
-  isBig: amount.isBig,
-  format: amount.format,
+export const negateQuantity = (quantity: Quantity): Quantity => ({
+  unscaled: -quantity.unscaled,
+  exponent: quantity.exponent,
+  isBig: quantity.isBig,
+  format: quantity.format,
 })
 
-export const integerAmount = (value: bigint): Amount => ({
+export const integerQuantity = (value: bigint): Quantity => ({
   unscaled: value,
   exponent: 0,
   isBig: false,
@@ -222,31 +222,31 @@ export const integerAmount = (value: bigint): Amount => ({
 })
 
 /** Formats in canonical form, with the largest suffix that needs no fraction. */
-export function printAmount(amount: Amount): string {
-  if (amount.text !== undefined) return amount.text
-  if (amount.unscaled === 0n) return '0'
-  return (amount.format === 'binarySI' ? printBinary(amount) : null) ?? printDecimal(amount)
+export function printQuantity(quantity: Quantity): string {
+  if (quantity.text !== undefined) return quantity.text
+  if (quantity.unscaled === 0n) return '0'
+  return (quantity.format === 'binarySI' ? printBinary(quantity) : null) ?? printDecimal(quantity)
 }
 
-function printDecimal(amount: Amount): string {
-  let { number, times } = withoutFactors(amount.unscaled, 10n)
-  let exponent = amount.exponent + times
+function printDecimal(quantity: Quantity): string {
+  let { number, times } = withoutFactors(quantity.unscaled, 10n)
+  let exponent = quantity.exponent + times
   while (exponent % 3 !== 0) {
     number *= 10n
     exponent -= 1
   }
-  if (amount.format === 'decimalExponent') return exponent === 0 ? `${number}` : `${number}e${exponent}`
+  if (quantity.format === 'decimalExponent') return exponent === 0 ? `${number}` : `${number}e${exponent}`
   const suffix = [...decimalSuffixes].find(([, power]) => power === exponent)?.[0] ?? ''
   return `${number}${suffix}`
 }
 
 /** Returns null for fractions and values below 1024, which are printed in decimal. */
-function printBinary(amount: Amount): string | null {
+function printBinary(quantity: Quantity): string | null {
   const limit = { unscaled: 1024n, exponent: 0 }
   const isSmall =
-    compareScaled(amount, { unscaled: -1024n, exponent: 0 }) > 0 && compareScaled(amount, limit) < 0
-  const whole = roundUp(amount, 0)
-  if (isSmall || whole.exponent !== 0 || compareScaled(whole, amount) !== 0) return null
+    compareScaled(quantity, { unscaled: -1024n, exponent: 0 }) > 0 && compareScaled(quantity, limit) < 0
+  const whole = roundUp(quantity, 0)
+  if (isSmall || whole.exponent !== 0 || compareScaled(whole, quantity) !== 0) return null
   const { number, times } = withoutFactors(whole.unscaled, 1024n)
   const suffix = [...binarySuffixes].find(([, power]) => power === times * 10)?.[0] ?? ''
   return `${number}${suffix}`

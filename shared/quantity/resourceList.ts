@@ -1,18 +1,18 @@
 import { type JsonObject, objectOf, ownValue } from '#shared/kube/index.ts'
 import {
-  type Amount,
-  addAmounts,
+  addQuantities,
   compareScaled as compareAmounts,
-  integerAmount,
-  negated,
-  parseAmount,
+  integerQuantity,
+  negateQuantity,
+  parseExactQuantity,
+  type Quantity,
 } from './quantity.ts'
 
-export type ResourceList = ReadonlyMap<string, Amount>
+export type ResourceList = ReadonlyMap<string, Quantity>
 
 /** Reads a ResourceList field, skipping invalid quantities. */
 export function resourceListAt(object: JsonObject, name: string): ResourceList {
-  const resources = new Map<string, Amount>()
+  const resources = new Map<string, Quantity>()
   for (const [resource, value] of Object.entries(objectOf(ownValue(object, name)))) {
     const quantity = toQuantity(value)
     if (quantity !== null) resources.set(resource, quantity)
@@ -21,21 +21,21 @@ export function resourceListAt(object: JsonObject, name: string): ResourceList {
 }
 
 /** Accepts strings and numbers. Returns null if invalid. */
-export function toQuantity(value: unknown): Amount | null {
+export function toQuantity(value: unknown): Quantity | null {
   if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'bigint') return null
-  const quantity = parseAmount(String(value))
+  const quantity = parseExactQuantity(String(value))
   return typeof quantity === 'string' ? null : quantity
 }
 
-export const countQuantity = (value: number): Amount => ({
-  ...integerAmount(BigInt(value)),
+export const countQuantity = (value: number): Quantity => ({
+  ...integerQuantity(BigInt(value)),
   format: 'decimalSI',
 })
 const zero = countQuantity(0)
 
 /** Falls back to the larger operand if the magnitudes are too far apart to add. */
-function addOrMax(a: Amount, b: Amount): Amount {
-  const sum = addAmounts(a, b)
+function addOrMax(a: Quantity, b: Quantity): Quantity {
+  const sum = addQuantities(a, b)
   if (typeof sum !== 'string') return sum
   return compareAmounts(a, b) > 0 ? a : b
 }
@@ -60,10 +60,10 @@ export function maxLists(a: ResourceList, b: ResourceList): ResourceList {
 
 /** Subtracts `b` from `a` per resource, clamping at zero. */
 export function subtractLists(a: ResourceList, b: ResourceList): ResourceList {
-  const remainder = new Map<string, Amount>()
+  const remainder = new Map<string, Quantity>()
   for (const [name, quantity] of a) {
     const existing = b.get(name)
-    const difference = existing === undefined ? quantity : addOrMax(quantity, negated(existing))
+    const difference = existing === undefined ? quantity : addOrMax(quantity, negateQuantity(existing))
     remainder.set(name, difference.unscaled > 0n ? difference : zero)
   }
   return remainder
@@ -85,7 +85,7 @@ export function resourceListsEqual(a: ResourceList, b: ResourceList): boolean {
 }
 
 /** Returns the value in thousandths, rounded away from zero like `Quantity.MilliValue`. */
-export function milliValue({ unscaled, exponent }: Amount): number {
+export function milliValue({ unscaled, exponent }: Quantity): number {
   const shift = exponent + 3
   if (shift >= 0) return Number(unscaled) * 10 ** shift
   const divisor = 10n ** BigInt(Math.min(-shift, 400))
@@ -94,7 +94,7 @@ export function milliValue({ unscaled, exponent }: Amount): number {
 }
 
 /** Rounds away from zero to a whole number, as is done for storage. */
-export function roundUpToInteger(quantity: Amount): Amount {
+export function roundUpToInteger(quantity: Quantity): Quantity {
   if (quantity.exponent >= 0) return quantity
   const divisor = 10n ** BigInt(Math.min(-quantity.exponent, 400))
   const remainder = quantity.unscaled % divisor

@@ -13,7 +13,7 @@ import {
   stringOf,
   stringsOf,
 } from '#shared/kube/index.ts'
-import type { AuthorizationAnswer, AuthorizationLookup, AuthorizationQuestion, Subject } from './request.ts'
+import type { AuthorizationLookup, AuthorizationQuery, AuthorizationResult, Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 
 const rbacKind = (kind: string): LookupKind => ({ group: 'rbac.authorization.k8s.io', version: 'v1', kind })
@@ -24,7 +24,7 @@ export const roles = rbacKind('Role')
 
 export interface RbacDecision {
   /** Undefined if a role or binding that might allow the request is unavailable. */
-  readonly result: AuthorizationAnswer | undefined
+  readonly result: AuthorizationResult | undefined
   /** The binding that allows the request. */
   readonly decidedBy?: { readonly kind: string; readonly name: string; readonly field: string }
   /** Errors from reading roles or bindings. */
@@ -43,7 +43,7 @@ export function authorizerFromRbac(source: ObjectSource): AuthorizationLookup {
  * never denies, so no match means no opinion. Bindings are checked in name order because the API server's
  * order is unknown. Source: kubernetes, plugin/pkg/auth/authorizer/rbac.
  */
-export function decideByRbac(source: ObjectSource, request: AuthorizationQuestion): RbacDecision {
+export function decideByRbac(source: ObjectSource, request: AuthorizationQuery): RbacDecision {
   if (request.subject.groups.includes('system:masters')) {
     return {
       result: { decision: 'allow', reason: '' },
@@ -62,13 +62,13 @@ export function decideByRbac(source: ObjectSource, request: AuthorizationQuestio
 /** Searches for a rule that allows a request, collecting any errors. */
 class RuleSearch {
   readonly #source: ObjectSource
-  readonly #request: AuthorizationQuestion
+  readonly #request: AuthorizationQuery
   readonly #gaps: AppErrorBody[] = []
   readonly #errors = new Set<string>()
   #unknownReason = ''
   #allowed: RbacDecision | null = null
 
-  constructor(source: ObjectSource, request: AuthorizationQuestion) {
+  constructor(source: ObjectSource, request: AuthorizationQuery) {
     this.#source = source
     this.#request = request
   }
@@ -195,12 +195,12 @@ function matchesUser(subject: Fields, user: Subject, namespace: string): boolean
 }
 
 /** The authorizer ignores `aggregationRule`; a controller expands it into `rules`. */
-function rulesAllow(role: KubeObject, request: AuthorizationQuestion): boolean {
+function rulesAllow(role: KubeObject, request: AuthorizationQuery): boolean {
   return listOf(role.rules).some(rule => isMapping(rule) && ruleAllows(rule, request))
 }
 
 /** Source: pkg/apis/rbac/v1/evaluation_helpers.go. */
-export function ruleAllows(rule: Fields | RoleRule, request: AuthorizationQuestion): boolean {
+export function ruleAllows(rule: Fields | RoleRule, request: AuthorizationQuery): boolean {
   const verbs = stringsOf(rule.verbs)
   if (!verbs.includes('*') && !verbs.includes(request.verb)) return false
   if (request.kind === 'path')

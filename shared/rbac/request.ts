@@ -6,7 +6,7 @@ export interface Subject {
   readonly extra?: ReadonlyMap<string, readonly string[]>
 }
 
-export type AuthorizationQuestion =
+export type AuthorizationQuery =
   | { readonly kind: 'path'; readonly subject: Subject; readonly verb: string; readonly path: string }
   | {
       readonly kind: 'resource'
@@ -27,7 +27,7 @@ export interface ResourceAttributes {
   readonly labelSelector: string
 }
 
-export interface AuthorizationAnswer {
+export interface AuthorizationResult {
   readonly decision: 'allow' | 'deny' | 'noOpinion'
   readonly reason: string
   /** Set if the authorizer failed. */
@@ -35,4 +35,4 @@ export interface AuthorizationAnswer {
 }
 
 /** Synchronous. Returns undefined if the decision is not available yet. */
-export type AuthorizationLookup = (question: AuthorizationQuestion) => AuthorizationAnswer | undefined
+export type AuthorizationLookup = (question: AuthorizationQuery) => AuthorizationResult | undefined

@@ -3,7 +3,7 @@ import {
   serviceAccountUsername,
   withImplicitGroups,
 } from '#shared/kube/index.ts'
-import type { AuthorizationQuestion, Subject } from './request.ts'
+import type { AuthorizationQuery, Subject } from './request.ts'
 
 /** A subject of a binding. Only a ServiceAccount has a namespace. */
 export interface RbacSubject {
@@ -33,7 +33,7 @@ export function accessRequest(verb: string, resource: string, namespace = '', na
 export function toAuthorizationRequest(
   subject: Subject,
   { verb, path, ...resource }: AccessRequest,
-): AuthorizationQuestion {
+): AuthorizationQuery {
   return path === ''
     ? { kind: 'resource', subject, verb, resource: { ...resource, fieldSelector: '', labelSelector: '' } }
     : { kind: 'path', subject, verb, path }

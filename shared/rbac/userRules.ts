@@ -18,7 +18,7 @@ import {
   roleBindings,
   roles,
 } from './authorize.ts'
-import type { AuthorizationAnswer, AuthorizationLookup, AuthorizationQuestion, Subject } from './request.ts'
+import type { AuthorizationLookup, AuthorizationQuery, AuthorizationResult, Subject } from './request.ts'
 import { type RoleRule, readRoleRules } from './roleRule.ts'
 
 /** A user's rules in a namespace, or cluster-wide if the namespace is empty. */
@@ -84,8 +84,8 @@ export function referencedRules(
 /** Uses an access review if available, falling back to local RBAC. Returns undefined if unknown. */
 export const authorizeRequest = (
   source: ObjectSource & { readonly authorize: AuthorizationLookup },
-  request: AuthorizationQuestion,
-): AuthorizationAnswer | undefined => source.authorize(request) ?? decideByRbac(source, request).result
+  request: AuthorizationQuery,
+): AuthorizationResult | undefined => source.authorize(request) ?? decideByRbac(source, request).result
 
 /**
  * Lists the granted permissions that `owned` does not cover, in the API server's format. Source:

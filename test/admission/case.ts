@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { WebhookAnswer } from '../cluster/harness/index.ts'
+import type { ScriptedResponse } from '../cluster/harness/index.ts'
 
 /** An admission test case: requests and the API server's expected behavior. */
 export interface AdmissionCase {
@@ -20,7 +20,7 @@ export interface Variant {
   readonly setup: readonly KubeObject[]
   readonly wait?: readonly { readonly path: string; readonly code: number }[]
   /** Keyed by the last segment of the webhook's path. */
-  readonly webhookAnswers?: Readonly<Record<string, WebhookAnswer>>
+  readonly webhookAnswers?: Readonly<Record<string, ScriptedResponse>>
   readonly requests: readonly CaseRequest[]
 }
 

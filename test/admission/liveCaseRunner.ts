@@ -45,7 +45,7 @@ export class LiveCaseRunner {
   async #setUp(variants: readonly Variant[]): Promise<void> {
     await inParallel(variants, 8, async ({ id, setup, webhookAnswers = {}, wait = [] }) => {
       for (const [hook, response] of Object.entries(webhookAnswers))
-        await this.#cluster.webhook.answer(`/${id}/${hook}`, response)
+        await this.#cluster.webhook.setResponse(`/${id}/${hook}`, response)
       for (const object of setup) if (!isPolicy(object)) await this.#writer.put(object)
       for (const { path, code } of wait)
         await until(

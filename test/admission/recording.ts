@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
-import type { WebhookAnswer } from '../cluster/harness/index.ts'
+import type { ScriptedResponse } from '../cluster/harness/index.ts'
 import type { CaseRequest } from './case.ts'
 import type { Observed } from './expectation.ts'
 
@@ -26,7 +26,7 @@ export interface RecordedRequest {
   /** Objects in addition to those in the base state. */
   readonly objects: readonly KubeObject[]
   readonly documents: Readonly<Record<string, unknown>>
-  readonly answers: Readonly<Record<string, WebhookAnswer>>
+  readonly answers: Readonly<Record<string, ScriptedResponse>>
   readonly seen: Observed
   /** Milliseconds since the epoch. */
   readonly at: number

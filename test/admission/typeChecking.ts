@@ -1,5 +1,10 @@
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
-import { declareSchema, PolicyCompiler, providerOf, readSchema } from '#shared/cel/kubernetes/index.ts'
+import {
+  createTypeProvider,
+  declareSchema,
+  PolicyCompiler,
+  readSchema,
+} from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 
 /** Adds `status.typeChecking` to a ValidatingAdmissionPolicy. Returns other objects unchanged. */
@@ -14,7 +19,7 @@ export function withTypeCheckStatus(object: unknown, cluster: ClusterState): unk
       const resolve = (reference: string): unknown => schema.schemas[reference.split('/').at(-1) ?? '']
       const declared = declareSchema(readSchema(schema.schemas[schema.root], resolve), schema.root, true)
       if (declared === null) return []
-      const typed = { provider: providerOf(declared.structs, true), object: declared.type }
+      const typed = { provider: createTypeProvider(declared.structs, true), object: declared.type }
       const compiler = new PolicyCompiler({ minor: cluster.minor, hasParams: false, typed })
       return compiler.compile('validation', expression).issues.map(({ message }) => message)
     })

@@ -1,12 +1,12 @@
 /** Unusual and invalid webhook responses. Each is sent to the API server and compared with the prediction. */
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { WebhookAnswer } from '../cluster/harness/index.ts'
+import type { ScriptedResponse } from '../cluster/harness/index.ts'
 import { type AdmissionCase, hookCaBundle, hookUrl, type Variant } from './case.ts'
 
-const set = (path: string, value: unknown): WebhookAnswer => ({ patch: [{ op: 'add', path, value }] })
+const set = (path: string, value: unknown): ScriptedResponse => ({ patch: [{ op: 'add', path, value }] })
 const label = { op: 'add', path: '/metadata/labels', value: { added: 'yes' } }
 
-const responses: Record<string, WebhookAnswer> = {
+const responses: Record<string, ScriptedResponse> = {
   'valid-patch': { patch: [label] },
   'text-patch': { patchRaw: 'nonsense' },
   'null-patch': { patchRaw: 'null' },

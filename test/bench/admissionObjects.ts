@@ -1,6 +1,6 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import { TestCa } from '../support/session/certificates.ts'
-import type { Placed } from './objects.ts'
+import type { SeedObject } from './objects.ts'
 
 const group = 'admissionregistration.k8s.io'
 const targets = [
@@ -11,7 +11,7 @@ const targets = [
   ['batch', 'jobs'],
 ]
 
-function seedObject(kind: string, resource: string, name: string, fields: object): Placed {
+function seedObject(kind: string, resource: string, name: string, fields: object): SeedObject {
   const metadata = { name, uid: `${kind}-${name}`, creationTimestamp: '2026-01-01T00:00:00Z' }
   return {
     resource: { group, resource },
@@ -27,7 +27,7 @@ function rulesFor(index: number): readonly object[] {
 }
 
 /** 200 webhooks, of which 10 call a missing Service, and 300 different policies with bindings. */
-export function admissionObjects(): readonly Placed[] {
+export function admissionObjects(): readonly SeedObject[] {
   const caBundle = Buffer.from(new TestCa('bench').pair.cert).toString('base64')
   const configurations = Array.from({ length: 40 }, (_, n) => {
     const kind = `${n % 2 === 0 ? 'Validating' : 'Mutating'}WebhookConfiguration`

@@ -1,16 +1,16 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import { objectOf, type Placed, podBelow } from './objects.ts'
+import { createObject, ownedPodRef, type SeedObject } from './objects.ts'
 
-const { namespace } = podBelow
+const { namespace } = ownedPodRef
 const replicas = 12
 const perApplication = replicas + 8
 const since = '2026-01-01T00:00:00Z'
 
 /** About `count` objects in one namespace, twenty for each Helm release. Every twentieth release has a crashing Pod. */
-export function applicationObjects(count: number): readonly Placed[] {
+export function applicationObjects(count: number): readonly SeedObject[] {
   if (count === 0) return []
   const objects = [
-    objectOf('v1', 'Namespace', '', namespace, null),
+    createObject('v1', 'Namespace', '', namespace, null),
     ...Array.from({ length: count / perApplication }, (_, index) =>
       application(index === 0 ? 'everything' : `service-${index}`, index % 20 === 0),
     ).flat(),
@@ -34,7 +34,7 @@ function application(name: string, isFailing: boolean): readonly KubeObject[] {
     owner: KubeObject | null,
     fields: object,
   ): KubeObject => {
-    const { metadata } = objectOf(apiVersion, kind, namespace, name + suffix, owner)
+    const { metadata } = createObject(apiVersion, kind, namespace, name + suffix, owner)
     const annotations = { 'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace }
     return { apiVersion, kind, metadata: { ...metadata, labels, annotations }, ...fields }
   }

@@ -32,7 +32,7 @@ export function benchAudit(): Promise<void> {
     await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: clusterItems() }))
     const app = await startMeasured({})
     try {
-      const client = await connectClient(app.address)
+      const client = await connectClient(app.url)
       const { context } = await client.call('snapshots.add', { paths: [file] })
       await client.call('contexts.open', { context })
       await client

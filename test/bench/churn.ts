@@ -1,7 +1,7 @@
 import type { Browser, Page } from '@playwright/test'
 import { launchBrowser, openPage, pageHeap, pause, pressKeys, showPods } from './browser.ts'
 import { report, reportSpread } from './figures.ts'
-import { type Folder, startCrowd, startMeasured, withFolder } from './product.ts'
+import { type Folder, startFakeCluster, startMeasured, withFolder } from './product.ts'
 
 const changesPerSecond = 1000
 const sizes = [1000, 10_000] as const
@@ -21,12 +21,12 @@ async function measureSizes(folder: Folder, seconds: number): Promise<void> {
 }
 
 async function measure(browser: Browser, folder: Folder, count: number, seconds: number): Promise<void> {
-  const cluster = await startCrowd(count, changesPerSecond)
+  const cluster = await startFakeCluster(count, changesPerSecond)
   const kubeconfig = await folder.kubeconfig(`churn-${count}`, [{ name: 'crowd', server: cluster.server }])
   const app = await startMeasured({ kubeconfig })
   const page = await openPage(browser)
   try {
-    await showPods(page, app.address, kubeconfig, count)
+    await showPods(page, app.url, kubeconfig, count)
     await page.getByRole('grid', { name: 'Pods' }).focus()
     await pause(2000)
     await page.evaluate(() => {
@@ -45,7 +45,7 @@ async function measure(browser: Browser, folder: Folder, count: number, seconds:
     report(`${id}.main.tasks-over-20`, loop.tasks, 'tasks', '0')
     report(`${id}.main.longest-task`, loop.longestTask, 'ms')
     report(`${id}.main.delays-over-20`, loop.delays, 'delays')
-    report(`${id}.main.processor`, loop.processor * 100, '%', '60')
+    report(`${id}.main.processor`, loop.cpu * 100, '%', '60')
     report(`${id}.renderer.heap`, (await pageHeap(page)) / 1024 / 1024, 'MiB')
   } finally {
     await page.context().close()

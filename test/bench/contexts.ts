@@ -27,39 +27,39 @@ async function listContexts(folder: Folder): Promise<void> {
   const address = listener.address()
   const port = typeof address === 'object' && address !== null ? address.port : 0
   const plugin = join(folder.path, 'plugin')
-  const mark = join(folder.path, 'plugin-ran')
-  await writeFile(plugin, `#!/bin/sh\necho run >> ${mark}\nexit 1\n`)
+  const markerFile = join(folder.path, 'plugin-ran')
+  await writeFile(plugin, `#!/bin/sh\necho run >> ${markerFile}\nexit 1\n`)
   await chmod(plugin, 0o755)
   const medians: number[] = []
   for (const files of [2, 20]) {
     const kubeconfig = await writeFiles(folder, files, port, plugin)
-    const listed: number[] = []
-    const started: number[] = []
+    const listTimes: number[] = []
+    const startupTimes: number[] = []
     for (let run = 0; run < runs; run++) {
-      const began = performance.now()
+      const start = performance.now()
       const app = await startApp({ kubeconfig })
-      const client = await connectClient(app.address)
-      const opened = performance.now()
+      const client = await connectClient(app.url)
+      const connectedAt = performance.now()
       await client
         .open('contexts.list', {})
         .until(
           ({ contexts }) =>
             contexts.filter(({ origin }) => origin === 'kubeconfig').length === files * perFile,
         )
-      listed.push(performance.now() - opened)
-      started.push(performance.now() - began)
+      listTimes.push(performance.now() - connectedAt)
+      startupTimes.push(performance.now() - start)
       client.close()
       await app.stop()
     }
-    reportSpread(`contexts.${files * perFile}.listed`, listed, files === 20 ? '200' : 'report')
-    reportSpread(`contexts.${files * perFile}.start-to-listed`, started)
-    medians.push(percentile(started, 0.5))
+    reportSpread(`contexts.${files * perFile}.listed`, listTimes, files === 20 ? '200' : 'report')
+    reportSpread(`contexts.${files * perFile}.start-to-listed`, startupTimes)
+    medians.push(percentile(startupTimes, 0.5))
   }
   // Kubeconfigs are read during startup, so report the added startup cost of 450 contexts.
   report('contexts.500.reading', Math.max(0, (medians[1] ?? 0) - (medians[0] ?? 0)), 'ms', '200')
   report('contexts.unopened.connections', connections, 'connections', '0')
-  const marks = await readFile(mark, 'utf8').catch(() => '')
-  report('contexts.unopened.plugin-runs', marks.split('\n').length - 1, 'runs', '0')
+  const pluginRuns = await readFile(markerFile, 'utf8').catch(() => '')
+  report('contexts.unopened.plugin-runs', pluginRuns.split('\n').length - 1, 'runs', '0')
   listener.close()
 }
 

@@ -17,7 +17,7 @@ const exitProbe = `import fs from 'node:fs'
   const read = name => fs.readFileSync('/proc/self/' + name)
   if (isMainThread) process.on('exit', () => fs.writeSync(2, '\\0' + read('stat') + '\\0' + read('status')))`
 
-export async function costOfCommand(args: readonly string[], home: string): Promise<Cost> {
+export async function measureCommand(args: readonly string[], home: string): Promise<Cost> {
   const probe = `--import=data:text/javascript,${encodeURIComponent(exitProbe)}`
   const child = spawn(process.execPath, [probe, builtCli, ...args], { env: isolatedEnv(home), cwd: home })
   // opa is paused before it is killed, which leaves time to read its peak.
@@ -30,24 +30,24 @@ export async function costOfCommand(args: readonly string[], home: string): Prom
       .filter(status => /^Name:\s+opa$/m.test(status))
     childrenPeakMb = Math.max(
       childrenPeakMb,
-      statuses.reduce((sum, status) => sum + (peakMbOf(status) || 0), 0),
+      statuses.reduce((sum, status) => sum + (parsePeakMb(status) || 0), 0),
     )
   }, 2)
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
   clearInterval(timer)
   const [messages = '', stat = '', status = ''] = stderr.split('\0')
   return {
-    cpuSeconds: cpuSecondsOf(stat),
-    peakMb: peakMbOf(status) + childrenPeakMb,
+    cpuSeconds: parseCpuSeconds(stat),
+    peakMb: parsePeakMb(status) + childrenPeakMb,
     output: stdout + messages,
   }
 }
 
 /** Returns a running process's cumulative cost. */
-export function costSoFar(pid: number, output: string): Cost {
+export function measureProcess(pid: number, output: string): Cost {
   return {
-    cpuSeconds: cpuSecondsOf(readProc(`${pid}/stat`)),
-    peakMb: peakMbOf(readProc(`${pid}/status`)),
+    cpuSeconds: parseCpuSeconds(readProc(`${pid}/stat`)),
+    peakMb: parsePeakMb(readProc(`${pid}/status`)),
     output,
   }
 }
@@ -60,12 +60,12 @@ function readProc(path: string): string {
   }
 }
 
-function peakMbOf(status: string): number {
+function parsePeakMb(status: string): number {
   return Number(/^VmHWM:\s*(\d+)/m.exec(status)?.[1]) * 1024e-6
 }
 
 /** User and system time of the process and of its finished children, which Linux counts in 1/100 s. */
-function cpuSecondsOf(stat: string): number {
+function parseCpuSeconds(stat: string): number {
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
   return [11, 12, 13, 14].reduce((sum, index) => sum + Number(fields[index]), 0) / 100
 }

@@ -14,7 +14,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { admissionObjects } from './admissionObjects.ts'
 import { applicationObjects } from './applications.ts'
 import { startBench } from './changingCluster.ts'
-import { definitionsIn, ownedObjects, podBelow, podMetrics } from './objects.ts'
+import { createDiscoveryGroups, ownedObjects, ownedPodRef, podMetrics } from './objects.ts'
 
 const { values } = parseArgs({
   options: {
@@ -34,17 +34,20 @@ const { values } = parseArgs({
   },
 })
 const pods = { group: '', resource: 'pods' }
-let stored: SnapshotStore | null = null
+let activeStore: SnapshotStore | null = null
 const bench = await startBench({
   pods: Number(values.pods),
   changesPerSecond: Number(values.churn),
   prepare: store => {
-    stored = store
-    const placed = [...ownedObjects(Number(values.owned)), ...applicationObjects(Number(values.applications))]
-    if (values.admission === '1') placed.push(...admissionObjects())
-    for (const { resource, object } of placed) store.load(resource, object)
-    const measured = values.metrics === '1' ? store.collection(pods).list() : []
-    for (const { resource, object } of podMetrics(measured)) store.load(resource, object)
+    activeStore = store
+    const seedObjects = [
+      ...ownedObjects(Number(values.owned)),
+      ...applicationObjects(Number(values.applications)),
+    ]
+    if (values.admission === '1') seedObjects.push(...admissionObjects())
+    for (const { resource, object } of seedObjects) store.load(resource, object)
+    const podsWithMetrics = values.metrics === '1' ? store.collection(pods).list() : []
+    for (const { resource, object } of podMetrics(podsWithMetrics)) store.load(resource, object)
     if (values.definition !== '')
       store.load(
         { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' },
@@ -54,25 +57,25 @@ const bench = await startBench({
 })
 const sockets = new Set<Socket>()
 const kinds = Number(values.kinds)
-const front: Server = kinds > 0 ? withKinds() : forwarder()
-front.listen(0, '127.0.0.1', () => {
-  const address = front.address()
+const proxy: Server = kinds > 0 ? createDiscoveryProxy() : createTcpProxy()
+proxy.listen(0, '127.0.0.1', () => {
+  const address = proxy.address()
   if (typeof address !== 'object' || address === null) throw new Error('the forwarder has no port')
   console.log(JSON.stringify({ server: `http://127.0.0.1:${address.port}` }))
 })
 
 // Each stdin line sets the phase of `ownedPodRef`.
 createInterface({ input: process.stdin }).on('line', phase => {
-  const pod = stored?.get(podBelow.resource, podBelow.namespace, podBelow.name)
-  if (pod) stored?.put(podBelow.resource, { ...pod, status: { phase } })
+  const pod = activeStore?.get(ownedPodRef.resource, ownedPodRef.namespace, ownedPodRef.name)
+  if (pod) activeStore?.put(ownedPodRef.resource, { ...pod, status: { phase } })
 })
 process.stdin.on('end', () => {
   for (const socket of sockets) socket.destroy()
-  front.close()
+  proxy.close()
   void bench.stop().then(() => process.exit(0))
 })
 
-function forwarder(): Server {
+function createTcpProxy(): Server {
   return createForwarder(client => {
     const server = connect(bench.socketPath)
     for (const [from, to] of [
@@ -90,8 +93,8 @@ function forwarder(): Server {
 }
 
 /** Proxies the server, adding extra kinds to discovery. */
-function withKinds(): Server {
-  const server = createServer((asked, answer) => passOn(asked, answer))
+function createDiscoveryProxy(): Server {
+  const server = createServer((incoming, outgoing) => forwardRequest(incoming, outgoing))
   server.on('connection', socket => {
     sockets.add(socket)
     socket.on('close', () => sockets.delete(socket))
@@ -99,25 +102,25 @@ function withKinds(): Server {
   return server
 }
 
-function passOn(asked: IncomingMessage, answer: ServerResponse): void {
-  const { url: path = '/', method, headers } = asked
-  const passed = request({ socketPath: bench.socketPath, path, method, headers }, response => {
+function forwardRequest(incoming: IncomingMessage, outgoing: ServerResponse): void {
+  const { url: path = '/', method, headers } = incoming
+  const upstream = request({ socketPath: bench.socketPath, path, method, headers }, response => {
     const isDiscovery = path.split('?')[0] === '/apis' && response.statusCode === 200
     if (!isDiscovery) {
-      answer.writeHead(response.statusCode ?? 500, response.headers)
-      response.pipe(answer)
+      outgoing.writeHead(response.statusCode ?? 500, response.headers)
+      response.pipe(outgoing)
       return
     }
-    const parts: Buffer[] = []
-    response.on('data', (part: Buffer) => parts.push(part))
+    const chunks: Buffer[] = []
+    response.on('data', (chunk: Buffer) => chunks.push(chunk))
     response.on('end', () => {
-      const list = JSON.parse(Buffer.concat(parts).toString()) as { items?: unknown[]; groups?: unknown[] }
-      list.items?.push(...definitionsIn(kinds))
+      const list = JSON.parse(Buffer.concat(chunks).toString()) as { items?: unknown[]; groups?: unknown[] }
+      list.items?.push(...createDiscoveryGroups(kinds))
       const { 'content-length': _length, ...rest } = response.headers
-      answer.writeHead(200, rest)
-      answer.end(JSON.stringify(list))
+      outgoing.writeHead(200, rest)
+      outgoing.end(JSON.stringify(list))
     })
   })
-  passed.on('error', () => answer.destroy())
-  asked.pipe(passed)
+  upstream.on('error', () => outgoing.destroy())
+  incoming.pipe(upstream)
 }

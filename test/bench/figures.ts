@@ -15,7 +15,7 @@ export function report(id: string, value: number, unit: string, must = 'report')
   console.log(`figure ${id} ${rounded} ${unit} must ${must}`)
 }
 
-export function reported(): readonly Figure[] {
+export function getFigures(): readonly Figure[] {
   return figures
 }
 
@@ -28,9 +28,11 @@ export function reportMedians(): void {
 }
 
 /** Returns the nearest-rank percentile. `fraction` ranges from 0 to 1. */
-export function percentile(values: readonly number[], share: number): number {
+export function percentile(values: readonly number[], fraction: number): number {
   const sorted = [...values].sort((a, b) => a - b)
-  return sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(share * sorted.length) - 1))] ?? Number.NaN
+  return (
+    sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(fraction * sorted.length) - 1))] ?? Number.NaN
+  )
 }
 
 /** Reports p50, p95 and p99 of repeated measurements in milliseconds; `must` bounds one of them. */

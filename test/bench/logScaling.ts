@@ -3,7 +3,7 @@ import { compileSearch } from '#shared/logs/filter.ts'
 import { detectLevel } from '#shared/logs/levels.ts'
 import { report } from './figures.ts'
 
-type Work = (size: number) => unknown
+type Workload = (size: number) => unknown
 
 const esc = '\u001b'
 const sequences = [
@@ -18,7 +18,7 @@ const sequences = [
 export async function benchLogScaling(): Promise<void> {
   const row = `${'x'.repeat(1000)}\u0007`
   const search = compileSearch({ text: '(a+)+$', isPattern: true, isCaseSensitive: true })
-  const cases: Readonly<Record<string, readonly Work[]>> = {
+  const cases: Readonly<Record<string, readonly Workload[]>> = {
     ansi: sequences.map(sequence => size => parseAnsiLine(sequence.repeat(size))),
     erase: ['1', '2', '0', ''].map(
       mode => size => parseAnsiLine(`x\b${row.repeat(size / 1000)}${`${esc}[${mode}K`.repeat(size)}`),
@@ -28,20 +28,20 @@ export async function benchLogScaling(): Promise<void> {
     ),
     search: [size => search?.(`${'a'.repeat(size)}!`)],
   }
-  for (const [name, works] of Object.entries(cases))
-    report(`logs.growth.${name}`, Math.max(...works.map(growthOf)), 'times', '9')
+  for (const [name, workloads] of Object.entries(cases))
+    report(`logs.growth.${name}`, Math.max(...workloads.map(measureGrowth)), 'times', '9')
 }
 
-function growthOf(work: Work): number {
+function measureGrowth(workload: Workload): number {
   let size = 1024
-  while (bestMillis(work, size) < 6 && size < 2 ** 18) size *= 2
-  return bestMillis(work, 4 * size) / Math.max(1, bestMillis(work, size))
+  while (bestTimeMs(workload, size) < 6 && size < 2 ** 18) size *= 2
+  return bestTimeMs(workload, 4 * size) / Math.max(1, bestTimeMs(workload, size))
 }
 
-function bestMillis(work: Work, size: number): number {
+function bestTimeMs(workload: Workload, size: number): number {
   const times = Array.from({ length: 5 }, () => {
     const start = process.cpuUsage()
-    work(size)
+    workload(size)
     const { user, system } = process.cpuUsage(start)
     return (user + system) / 1000
   })

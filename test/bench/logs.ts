@@ -17,7 +17,7 @@ const rate = 50_000
 const seconds = 20
 const megabyte = 2 ** 20
 /** A log session's buffer size. */
-const held = 500_000
+const maxBufferedLines = 500_000
 
 /** Measures scrolling a log that grows by 50,000 lines per second, then filtering 500,000 lines. */
 export async function benchLogs(): Promise<void> {
@@ -25,7 +25,7 @@ export async function benchLogs(): Promise<void> {
   try {
     const app = await startMeasured({ kubeconfig: cluster.kubeconfig })
     try {
-      const client = await connectClient(app.address)
+      const client = await connectClient(app.url)
       const list = await client
         .open('contexts.list', {})
         .until(({ contexts }) => contexts.some(({ origin }) => origin === 'kubeconfig'))
@@ -35,10 +35,10 @@ export async function benchLogs(): Promise<void> {
       await createPod(cluster, 'flood', {
         containers: [{ name: 'app', command: counterCommand(rate * seconds, rate, 60) }],
       })
-      const following = openLog(client, context, objectTarget('pods', 'flood'), {}, tailView(100))
-      await measureFlood(app, following, idle.live)
-      await measureFilters(app, following)
-      following.stream.close()
+      const session = openLog(client, context, objectTarget('pods', 'flood'), {}, tailView(100))
+      await measureFlood(app, session, idle.live)
+      await measureFilters(app, session)
+      session.stream.close()
       client.close()
     } finally {
       await app.stop()
@@ -51,31 +51,31 @@ export async function benchLogs(): Promise<void> {
 async function measureFlood(app: MeasuredApp, { stream }: LogSubscription, idle: number): Promise<void> {
   await stream.until(frame => frame.buffered > 0)
   await app.watchLoop()
-  const began = performance.now()
-  const first = stream.value?.sources[0]?.lines ?? 0
-  const scrolled: number[] = []
-  const isOver = (frame: PodLogFrame | null): boolean => (frame?.sources[0]?.lines ?? 0) >= rate * seconds
-  for (let step = 0; !isOver(stream.value); step++) {
+  const start = performance.now()
+  const initialLines = stream.value?.sources[0]?.lines ?? 0
+  const scrollTimes: number[] = []
+  const isDone = (frame: PodLogFrame | null): boolean => (frame?.sources[0]?.lines ?? 0) >= rate * seconds
+  for (let step = 0; !isDone(stream.value); step++) {
     const count = 60 + (step % 30)
-    const asked = performance.now()
+    const requestedAt = performance.now()
     stream.update({ view: tailView(count) })
-    await stream.until(frame => frame.entries.length === count || isOver(frame))
-    scrolled.push(performance.now() - asked)
+    await stream.until(frame => frame.entries.length === count || isDone(frame))
+    scrollTimes.push(performance.now() - requestedAt)
     await pause(100)
   }
-  const took = (performance.now() - began) / 1000
+  const elapsedSeconds = (performance.now() - start) / 1000
   const loop = await app.loop()
   const memory = await app.memory()
   const frame = stream.value
   const lost = rate * seconds - (frame?.buffered ?? 0) - (frame?.dropped ?? 0)
-  report('logs.flood.rate', (rate * seconds - first) / took, 'lines/s')
+  report('logs.flood.rate', (rate * seconds - initialLines) / elapsedSeconds, 'lines/s')
   report('logs.flood.unaccounted', lost, 'lines', '0')
   report('logs.flood.store', (frame?.bytes ?? 0) / megabyte, 'MiB', '64')
   report('logs.flood.living', (memory.live - idle) / megabyte, 'MiB', '100')
-  reportSpread('logs.flood.scroll', scrolled, '50', 'p95')
+  reportSpread('logs.flood.scroll', scrollTimes, '50', 'p95')
   report('logs.flood.longest', loop.longestTask, 'ms', '20')
   report('logs.flood.tasks', loop.tasks, 'over 20 ms', '0')
-  report('logs.flood.processor', loop.processor * 100, '% of a core')
+  report('logs.flood.processor', loop.cpu * 100, '% of a core')
 }
 
 async function measureFilters(app: MeasuredApp, { stream }: LogSubscription): Promise<void> {
@@ -93,11 +93,15 @@ async function measureFilters(app: MeasuredApp, { stream }: LogSubscription): Pr
     stream.update({ view: tailView(100) })
     await stream.until(({ total, entries }) => total >= lines && entries.length === 100)
     await app.watchLoop()
-    const began = performance.now()
+    const start = performance.now()
     stream.update({ view: tailView(100, filter) })
     // Every filter matches fewer than 100 lines, which distinguishes its frame from the previous one.
     await stream.until(({ entries, pending }) => entries.length < 100 && pending === undefined, 120_000)
-    report(`logs.filter.${name}`, (performance.now() - began) * (held / lines), 'ms for 500,000 lines')
+    report(
+      `logs.filter.${name}`,
+      (performance.now() - start) * (maxBufferedLines / lines),
+      'ms for 500,000 lines',
+    )
     report(`logs.filter.${name}.longest`, (await app.loop()).longestTask, 'ms', '20')
   }
 }

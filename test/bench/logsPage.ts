@@ -7,8 +7,8 @@ import { startMeasured } from './product.ts'
 
 const rate = 50_000
 const seconds = 40
-const pressed = 15
-const keyEvery = 100
+const inputSeconds = 15
+const keyIntervalMs = 100
 
 /** Measures input latency in a log growing by 50,000 lines per second, tailing and scrolled back. */
 export async function benchLogsPage(): Promise<void> {
@@ -20,7 +20,7 @@ export async function benchLogsPage(): Promise<void> {
       containers: [{ name: 'app', command: counterCommand(rate * seconds, rate, 60) }],
     })
     const page = await openPage(browser)
-    await page.goto(app.address)
+    await page.goto(app.url)
     await openContext(page, cluster.kubeconfig, 'test-cluster')
     await measure(page)
   } finally {
@@ -45,7 +45,7 @@ async function measure(page: Page): Promise<void> {
   })
   await pressKeys(page)
   const { keys, longTasks } = await page.evaluate(() => window.bench)
-  report('logs.page.rate', await rateShown(page), 'lines/s')
+  report('logs.page.rate', await readLineRate(page), 'lines/s')
   report('logs.page.input-p50', percentile(keys, 0.5), 'ms')
   report('logs.page.input-p95', percentile(keys, 0.95), 'ms', '50')
   report('logs.page.long-tasks', longTasks.length, 'tasks', '0')
@@ -56,15 +56,15 @@ async function measure(page: Page): Promise<void> {
 /** Cycles through following, scrolling up, jumping to the end and pausing. */
 async function pressKeys(page: Page): Promise<void> {
   const keys = ['Shift', 'Shift', 'Shift', 'k', 'k', 'k', 'PageUp', 'j', 'G', 'Space', 'Space', 'Shift']
-  const end = Date.now() + pressed * 1000
+  const end = Date.now() + inputSeconds * 1000
   for (let index = 0; Date.now() < end; index++) {
     await page.keyboard.press(keys[index % keys.length] ?? 'k')
-    await pause(keyEvery)
+    await pause(keyIntervalMs)
   }
 }
 
 /** Reads the line rate from the status bar, to confirm that the lines arrived. */
-async function rateShown(page: Page): Promise<number> {
+async function readLineRate(page: Page): Promise<number> {
   const text = await page.getByRole('group', { name: 'Log status' }).textContent()
   return Number((/([\d,]+) lines?\/s/.exec(text ?? '')?.[1] ?? '0').replaceAll(',', ''))
 }

@@ -3,23 +3,23 @@ import { writeFile } from 'node:fs/promises'
 import { type Client, connectClient } from '../client/index.ts'
 import { isLive, mapOptions, tableViewParams } from '../live/runningApp.ts'
 import { pause } from './browser.ts'
-import { largeDefinition } from './corpus.ts'
+import { largeCrdPath } from './corpus.ts'
 import { report, reportSpread } from './figures.ts'
 import { timeChanges } from './map.ts'
-import { ownerOfAll } from './objects.ts'
+import { rootDeploymentRef } from './objects.ts'
 import {
-  type Crowd,
-  type CrowdOptions,
+  type FakeCluster,
+  type FakeClusterOptions,
   type Folder,
   type MeasuredApp,
-  startCrowd,
+  startFakeCluster,
   startMeasured,
   withFolder,
 } from './product.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
-const definitions = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
-const longest = 20
+const crds = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
+const maxTaskMs = 20
 
 /** Measures how long the main process blocks its event loop under the heaviest workloads. */
 export function benchMain(): Promise<void> {
@@ -32,15 +32,15 @@ export function benchMain(): Promise<void> {
   })
 }
 
-interface Subject {
-  readonly crowd: Crowd
+interface BenchSession {
+  readonly cluster: FakeCluster
   readonly app: MeasuredApp
   readonly client: Client
   readonly context: string
 }
 
 async function measureList(folder: Folder): Promise<void> {
-  await onCrowd(folder, 50_000, {}, async ({ app, client, context }) => {
+  await withFakeCluster(folder, 50_000, {}, async ({ app, client, context }) => {
     await timed('list-50000', app, () =>
       client
         .open('tables.view', tableViewParams(context, pods, { count: 120 }))
@@ -51,9 +51,9 @@ async function measureList(folder: Folder): Promise<void> {
 
 async function measureLarge(folder: Folder): Promise<void> {
   const count = 100_000
-  await onCrowd(folder, count, {}, async ({ app, client, context }) => {
-    const asked = tableViewParams(context, pods, { count: 120 })
-    const view = client.open('tables.view', asked)
+  await withFakeCluster(folder, count, {}, async ({ app, client, context }) => {
+    const params = tableViewParams(context, pods, { count: 120 })
+    const view = client.open('tables.view', params)
     const first = await view.until(frame => isLive(frame) && frame.total === count, 120_000)
     await timed('sort-100000', app, async () => {
       view.update({ sort: { column: 'Restarts', descending: true } })
@@ -71,45 +71,48 @@ async function measureLarge(folder: Folder): Promise<void> {
     await timed('overview-100000', app, () =>
       overview.until(({ workloads }) => workloads.some(({ total }) => total === count), 120_000),
     )
-    const { window: _window, ...whole } = asked
+    const { window: _window, ...copyParams } = params
     for (const format of ['names', 'csv'] as const)
       await timed(`copy-100000-${format}`, app, () =>
-        client.call('tables.copy', { ...whole, format, keys: [] }),
+        client.call('tables.copy', { ...copyParams, format, keys: [] }),
       )
   })
 }
 
 async function measureKinds(folder: Folder): Promise<void> {
   const count = 2000
-  const crowd = await startCrowd(10, 0, { kinds: count })
+  const cluster = await startFakeCluster(10, 0, { kinds: count })
   try {
-    await onServer(folder, crowd, async ({ app, client, context }) => {
+    await withApp(folder, cluster, async ({ app, client, context }) => {
       await timed('discovery-2000', app, async () => {
         await client.call('contexts.open', { context })
         await client
           .open('resources.discovery', { context })
-          .until(found => found.resources.length > count, 30_000)
+          .until(discovery => discovery.resources.length > count, 30_000)
       })
     })
   } finally {
-    await crowd.stop()
+    await cluster.stop()
   }
 }
 
 async function measureContexts(folder: Folder): Promise<void> {
-  const one = [{ name: 'first', server: 'https://127.0.0.1:1' }]
-  const file = await folder.kubeconfig('reloaded', one)
-  const many = await folder.kubeconfig(
+  const initialContexts = [{ name: 'first', server: 'https://127.0.0.1:1' }]
+  const file = await folder.kubeconfig('reloaded', initialContexts)
+  const largeFile = await folder.kubeconfig(
     'many',
-    Array.from({ length: 500 }, (_, at) => ({ name: `context-${at}`, server: `https://127.0.0.1:1/${at}` })),
+    Array.from({ length: 500 }, (_, index) => ({
+      name: `context-${index}`,
+      server: `https://127.0.0.1:1/${index}`,
+    })),
   )
   const app = await startMeasured({ kubeconfig: file })
-  const client = await connectClient(app.address)
+  const client = await connectClient(app.url)
   try {
     const list = client.open('contexts.list', {})
     await list.until(({ contexts }) => contexts.length > 0)
     const { readFile } = await import('node:fs/promises')
-    const text = await readFile(many)
+    const text = await readFile(largeFile)
     await timed('kubeconfig-500', app, async () => {
       await writeFile(file, text)
       await list.until(({ contexts }) => contexts.length > 499, 30_000)
@@ -121,63 +124,63 @@ async function measureContexts(folder: Folder): Promise<void> {
 }
 
 async function measureObjects(folder: Folder): Promise<void> {
-  const definition = largeDefinition()
-  const options = { owned: 2000, ...(existsSync(definition) && { definition }) }
-  await onCrowd(folder, 10, options, async ({ app, client, context, crowd }) => {
+  const crdPath = largeCrdPath()
+  const options = { owned: 2000, ...(existsSync(crdPath) && { definition: crdPath }) }
+  await withFakeCluster(folder, 10, options, async ({ app, client, context, cluster }) => {
     if (options.definition !== undefined)
       await timed('definition', app, async () => {
-        const ref = { resource: definitions, namespace: '', name: 'applicationsets.argoproj.io' }
-        const opened = client.open('objects.watch', { context, ref })
-        await opened.until(({ object }) => object !== null, 30_000)
+        const ref = { resource: crds, namespace: '', name: 'applicationsets.argoproj.io' }
+        const watch = client.open('objects.watch', { context, ref })
+        await watch.until(({ object }) => object !== null, 30_000)
       })
     await timed('tree-2000', app, async () => {
-      const began = performance.now()
+      const start = performance.now()
       const map = client.open('graph.map', {
         context,
-        scope: { type: 'object', ref: ownerOfAll },
+        scope: { type: 'object', ref: rootDeploymentRef },
         options: mapOptions,
       })
       await map.until(({ complete, objects }) => complete && objects >= 2000, 30_000)
-      report('tree.2000.complete', performance.now() - began, 'ms', '1000')
-      reportSpread('tree.2000.change', await timeChanges(crowd, map), '16')
+      report('tree.2000.complete', performance.now() - start, 'ms', '1000')
+      reportSpread('tree.2000.change', await timeChanges(cluster, map), '16')
     })
   })
 }
 
-export async function onCrowd(
+export async function withFakeCluster(
   folder: Folder,
   count: number,
-  options: CrowdOptions,
-  run: (subject: Subject) => Promise<void>,
+  options: FakeClusterOptions,
+  run: (session: BenchSession) => Promise<void>,
 ): Promise<void> {
-  const crowd = await startCrowd(count, 0, options)
+  const cluster = await startFakeCluster(count, 0, options)
   try {
-    await onServer(folder, crowd, async subject => {
-      const { client, context } = subject
+    await withApp(folder, cluster, async session => {
+      const { client, context } = session
       await client.call('contexts.open', { context })
       await client
         .open('contexts.sessions', {})
-        .until(all => all.some(one => one.context === context && one.phase === 'ready'))
-      await run(subject)
+        .until(all => all.some(state => state.context === context && state.phase === 'ready'))
+      await run(session)
     })
   } finally {
-    await crowd.stop()
+    await cluster.stop()
   }
 }
 
-async function onServer(
+async function withApp(
   folder: Folder,
-  crowd: Crowd,
-  run: (subject: Subject) => Promise<void>,
+  cluster: FakeCluster,
+  run: (session: BenchSession) => Promise<void>,
 ): Promise<void> {
-  const kubeconfig = await folder.kubeconfig('main', [{ name: 'crowd', server: crowd.server }])
+  const kubeconfig = await folder.kubeconfig('main', [{ name: 'crowd', server: cluster.server }])
   const app = await startMeasured({ kubeconfig })
-  const client = await connectClient(app.address)
+  const client = await connectClient(app.url)
   try {
     const list = await client.open('contexts.list', {}).until(({ contexts }) => contexts.length > 1)
     const entry = list.contexts.find(({ name }) => name === 'crowd')
     if (entry === undefined) throw new Error('the context is not listed')
-    await run({ app, client, context: entry.id, crowd })
+    await run({ app, client, context: entry.id, cluster })
   } finally {
     client.close()
     await app.stop()
@@ -188,11 +191,11 @@ async function onServer(
 async function timed(name: string, app: MeasuredApp, run: () => Promise<unknown>): Promise<void> {
   await pause(300)
   await app.watchLoop()
-  const began = performance.now()
+  const start = performance.now()
   await run()
-  const taken = performance.now() - began
+  const elapsedMs = performance.now() - start
   const loop = await app.loop()
-  report(`main.${name}.longest-task`, loop.longestTask, 'ms', String(longest))
+  report(`main.${name}.longest-task`, loop.longestTask, 'ms', String(maxTaskMs))
   report(`main.${name}.tasks-over-20`, loop.tasks, 'tasks', '0')
-  report(`main.${name}.time`, taken, 'ms')
+  report(`main.${name}.time`, elapsedMs, 'ms')
 }

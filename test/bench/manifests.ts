@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { manifestLimits } from '#shared/manifest/limits.ts'
-import { costOfCommand } from './cost.ts'
+import { measureCommand } from './cost.ts'
 import { report } from './figures.ts'
 import { configMap } from './oversizedInputs.ts'
 import { withFolder } from './product.ts'
@@ -23,7 +23,7 @@ export function benchManifests(): Promise<void> {
       await writeFile(file, make())
       for (const [command, args] of Object.entries(commands)) {
         const id = `manifests.under-${limit}.${command}`
-        const { cpuSeconds, peakMb, output } = await costOfCommand([...args, file], home)
+        const { cpuSeconds, peakMb, output } = await measureCommand([...args, file], home)
         if (/input is too large|larger than the limit/.test(output)) throw new Error(`${id} was rejected`)
         report(`${id}.memory`, peakMb, 'MB', '1200')
         report(`${id}.cpu`, cpuSeconds, 's')

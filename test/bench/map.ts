@@ -3,7 +3,7 @@ import type { ResourceMap } from '#shared/ipc/index.ts'
 import { mapOptions, startGatehouse } from '../live/runningApp.ts'
 import { kindLink, lastInput, launchBrowser, openContext, openPage, pageHeap, pause } from './browser.ts'
 import { report, reportSpread } from './figures.ts'
-import { type Crowd, startCrowd, startMeasured, withFolder } from './product.ts'
+import { type FakeCluster, startFakeCluster, startMeasured, withFolder } from './product.ts'
 
 const phases = Array.from({ length: 20 }, (_, index) => (index % 2 === 0 ? 'Failed' : 'Running'))
 const megabyte = 1_000_000
@@ -15,13 +15,13 @@ export function benchMap(): Promise<void> {
       [2000, 1000],
       [20_000, 3000],
     ] as const) {
-      const crowd = await startCrowd(0, 0, { applications: count })
+      const cluster = await startFakeCluster(0, 0, { applications: count })
       try {
-        const kubeconfig = await folder.kubeconfig('map', [{ name: 'crowd', server: crowd.server }])
-        await measureWindow(kubeconfig, crowd, count, maxPaintMs)
-        await measureEngine(kubeconfig, crowd, count)
+        const kubeconfig = await folder.kubeconfig('map', [{ name: 'crowd', server: cluster.server }])
+        await measureWindow(kubeconfig, cluster, count, maxPaintMs)
+        await measureEngine(kubeconfig, cluster, count)
       } finally {
-        await crowd.stop()
+        await cluster.stop()
       }
     }
   })
@@ -29,25 +29,25 @@ export function benchMap(): Promise<void> {
 
 /** Milliseconds from each change of one Pod on the API server until the client has the new map. */
 export async function timeChanges(
-  crowd: Crowd,
-  map: { until(claim: (value: ResourceMap) => boolean, timeout: number): Promise<unknown> },
+  cluster: FakeCluster,
+  map: { until(predicate: (value: ResourceMap) => boolean, timeout: number): Promise<unknown> },
 ): Promise<readonly number[]> {
   const hasFailedPod = ({ groups }: ResourceMap): boolean =>
     groups.some(({ nodes }) => nodes.some(({ health }) => health.reason === 'Failed'))
   const times: number[] = []
   for (const phase of phases) {
     await pause(300)
-    const began = performance.now()
-    crowd.changeOne(phase)
+    const start = performance.now()
+    cluster.setPodPhase(phase)
     await map.until(value => hasFailedPod(value) === (phase === 'Failed'), 10_000)
-    times.push(performance.now() - began)
+    times.push(performance.now() - start)
   }
   return times
 }
 
 async function measureWindow(
   kubeconfig: string,
-  crowd: Crowd,
+  cluster: FakeCluster,
   count: number,
   maxPaintMs: number,
 ): Promise<void> {
@@ -55,7 +55,7 @@ async function measureWindow(
   const browser = await launchBrowser()
   try {
     const page = await openPage(browser)
-    await page.goto(app.address)
+    await page.goto(app.url)
     await openContext(page, kubeconfig, 'crowd')
     const heap = async (): Promise<number> => (await app.memory()).live + (await pageHeap(page))
     const before = await heap()
@@ -66,7 +66,7 @@ async function measureWindow(
     await kindLink(page, 'Map').click()
     report(`map.${count}.first-paint`, (await painted) - (await lastInput(page)), 'ms', String(maxPaintMs))
     await pause(5000)
-    reportSpread(`map.${count}.update.browser`, await timeRendering(page, crowd), '16')
+    reportSpread(`map.${count}.update.browser`, await timeRendering(page, cluster), '16')
     report(`map.${count}.longest-task`, (await app.loop()).longestTask, 'ms', '20')
     report(`map.${count}.memory`, ((await heap()) - before) / megabyte, 'MB', '150')
   } finally {
@@ -75,7 +75,7 @@ async function measureWindow(
   }
 }
 
-async function measureEngine(kubeconfig: string, crowd: Crowd, count: number): Promise<void> {
+async function measureEngine(kubeconfig: string, cluster: FakeCluster, count: number): Promise<void> {
   const product = await startGatehouse({ kubeconfig })
   try {
     const { id: context } = await product.openContext()
@@ -83,14 +83,14 @@ async function measureEngine(kubeconfig: string, crowd: Crowd, count: number): P
     const map = product.client.open('graph.map', { context, scope, options: mapOptions })
     await map.until(({ complete, objects }) => complete && objects >= count * 0.95, 60_000)
     await pause(3000)
-    reportSpread(`map.${count}.update.engine`, await timeChanges(crowd, map), '16')
+    reportSpread(`map.${count}.update.engine`, await timeChanges(cluster, map), '16')
   } finally {
     await product.stop()
   }
 }
 
 /** CPU time of the page's main thread for each change of one drawn Pod, which adds or removes a node. */
-async function timeRendering(page: Page, crowd: Crowd): Promise<readonly number[]> {
+async function timeRendering(page: Page, cluster: FakeCluster): Promise<readonly number[]> {
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
   const busyMs = async (): Promise<number> =>
@@ -100,7 +100,7 @@ async function timeRendering(page: Page, crowd: Crowd): Promise<readonly number[
   const times: number[] = []
   for (const phase of phases) {
     const before = await busyMs()
-    crowd.changeOne(phase)
+    cluster.setPodPhase(phase)
     await pause(300)
     times.push((await busyMs()) - before)
     const isDrawn = (await page.locator('[data-map-complete]').textContent())?.includes('Failed')

@@ -13,16 +13,18 @@ interface Page {
 const [server = ''] = process.argv.slice(2)
 setFlagsFromString('--expose-gc')
 const collect = runInNewContext('gc') as () => void
-const began = performance.now()
-const held: unknown[] = []
-let next = ''
+const start = performance.now()
+const pods: unknown[] = []
+let continueToken = ''
 do {
-  const answer = await fetch(`${server}/api/v1/pods?limit=500&continue=${encodeURIComponent(next)}`)
-  const page = (await answer.json()) as Page
-  held.push(...page.items)
-  next = page.metadata.continue ?? ''
-} while (next !== '')
-const milliseconds = performance.now() - began
+  const response = await fetch(
+    `${server}/api/v1/pods?limit=500&continue=${encodeURIComponent(continueToken)}`,
+  )
+  const page = (await response.json()) as Page
+  pods.push(...page.items)
+  continueToken = page.metadata.continue ?? ''
+} while (continueToken !== '')
+const milliseconds = performance.now() - start
 collect()
 const { rss, heapUsed, external } = process.memoryUsage()
-console.log(JSON.stringify({ count: held.length, rss, live: heapUsed + external, milliseconds }))
+console.log(JSON.stringify({ count: pods.length, rss, live: heapUsed + external, milliseconds }))

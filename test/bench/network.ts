@@ -67,7 +67,7 @@ async function measure(workloads: number): Promise<void> {
   await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects(workloads) }))
   const app = await startMeasured({})
   try {
-    const client = await connectClient(app.address)
+    const client = await connectClient(app.url)
     const { context } = await client.call('snapshots.add', { paths: [file] })
     await client.call('contexts.open', { context })
     await client.open('resources.discovery', { context }).until(({ readAt }) => readAt > 0, 60_000)

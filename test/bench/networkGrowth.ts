@@ -1,7 +1,7 @@
 /** The CPU time of `gatehouse network` for 300 and 3,000 workloads, each of which accepts one other. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { costOfCommand } from './cost.ts'
+import { measureCommand } from './cost.ts'
 import { percentile, report } from './figures.ts'
 import { withFolder } from './product.ts'
 
@@ -53,7 +53,7 @@ function application(index: number): readonly object[] {
 
 async function cpuSecondsFor(workloads: number, home: string): Promise<number> {
   const args = ['network', '--snapshot', `${workloads}.json`, '--assume-complete']
-  const { cpuSeconds, output } = await costOfCommand(args, home)
+  const { cpuSeconds, output } = await measureCommand(args, home)
   // Each workload reaches external addresses, and nine of ten reach the next workload.
   const connections = output.match(/ -> /g)?.length
   if (connections !== (workloads * 19) / 10) throw new Error(`found ${connections} connections`)

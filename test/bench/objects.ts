@@ -1,20 +1,20 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 
-export interface Placed {
+export interface SeedObject {
   readonly resource: { readonly group: string; readonly resource: string }
   readonly object: KubeObject
 }
 
 /** The Deployment at the root of `ownedObjects`. */
-export const ownerOfAll = {
+export const rootDeploymentRef = {
   resource: { group: 'apps', version: 'v1', resource: 'deployments' },
   namespace: 'large',
   name: 'everything',
 } as const
-const podsOfSet = 49
+const podsPerReplicaSet = 49
 
 /** One of that Deployment's pods. */
-export const podBelow = {
+export const ownedPodRef = {
   resource: { group: '', version: 'v1', resource: 'pods' },
   namespace: 'large',
   name: 'everything-2',
@@ -23,10 +23,10 @@ export const podBelow = {
 const metricsGroup = 'metrics.k8s.io'
 
 /** Generates PodMetrics, plus a CRD that serves them in place of metrics-server. */
-export function podMetrics(pods: readonly KubeObject[]): readonly Placed[] {
+export function podMetrics(pods: readonly KubeObject[]): readonly SeedObject[] {
   if (pods.length === 0) return []
-  const definition = {
-    ...objectOf('apiextensions.k8s.io/v1', 'CustomResourceDefinition', '', `pods.${metricsGroup}`, null),
+  const crd = {
+    ...createObject('apiextensions.k8s.io/v1', 'CustomResourceDefinition', '', `pods.${metricsGroup}`, null),
     spec: {
       group: metricsGroup,
       names: { plural: 'pods', kind: 'PodMetrics', singular: 'podmetrics', listKind: 'PodMetricsList' },
@@ -37,12 +37,12 @@ export function podMetrics(pods: readonly KubeObject[]): readonly Placed[] {
   return [
     {
       resource: { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' },
-      object: definition,
+      object: crd,
     },
     ...pods.map(({ metadata: { namespace = '', name } }, index) => ({
       resource: { group: metricsGroup, resource: 'pods' },
       object: {
-        ...objectOf(`${metricsGroup}/v1beta1`, 'PodMetrics', namespace, name, null),
+        ...createObject(`${metricsGroup}/v1beta1`, 'PodMetrics', namespace, name, null),
         containers: [{ name: 'web', usage: { cpu: `${5 + (index % 200)}m`, memory: `${20_000 + index}Ki` } }],
       },
     })),
@@ -50,33 +50,33 @@ export function podMetrics(pods: readonly KubeObject[]): readonly Placed[] {
 }
 
 /** Generates a Deployment, ReplicaSets and pods, `count` objects in total. */
-export function ownedObjects(count: number): readonly Placed[] {
+export function ownedObjects(count: number): readonly SeedObject[] {
   if (count === 0) return []
-  const placed: Placed[] = [
+  const objects: SeedObject[] = [
     {
       resource: { group: '', resource: 'namespaces' },
-      object: objectOf('v1', 'Namespace', '', 'large', null),
+      object: createObject('v1', 'Namespace', '', 'large', null),
     },
   ]
-  const deployment = objectOf('apps/v1', 'Deployment', 'large', ownerOfAll.name, null)
-  placed.push({ resource: { group: 'apps', resource: 'deployments' }, object: deployment })
-  let set = deployment
+  const deployment = createObject('apps/v1', 'Deployment', 'large', rootDeploymentRef.name, null)
+  objects.push({ resource: { group: 'apps', resource: 'deployments' }, object: deployment })
+  let replicaSet = deployment
   for (let index = 1; index < count; index++) {
-    const isSet = (index - 1) % (podsOfSet + 1) === 0
-    const owner = isSet ? deployment : set
-    const object = isSet
-      ? objectOf('apps/v1', 'ReplicaSet', 'large', `everything-${index}`, owner)
-      : objectOf('v1', 'Pod', 'large', `everything-${index}`, owner)
-    if (isSet) set = object
-    placed.push({
-      resource: isSet ? { group: 'apps', resource: 'replicasets' } : { group: '', resource: 'pods' },
+    const isReplicaSet = (index - 1) % (podsPerReplicaSet + 1) === 0
+    const owner = isReplicaSet ? deployment : replicaSet
+    const object = isReplicaSet
+      ? createObject('apps/v1', 'ReplicaSet', 'large', `everything-${index}`, owner)
+      : createObject('v1', 'Pod', 'large', `everything-${index}`, owner)
+    if (isReplicaSet) replicaSet = object
+    objects.push({
+      resource: isReplicaSet ? { group: 'apps', resource: 'replicasets' } : { group: '', resource: 'pods' },
       object,
     })
   }
-  return placed
+  return objects
 }
 
-export function objectOf(
+export function createObject(
   apiVersion: string,
   kind: string,
   namespace: string,
@@ -102,12 +102,15 @@ export function objectOf(
       ...(reference === null ? {} : { ownerReferences: [reference] }),
     },
     spec: {},
-    status: kind === 'Pod' ? { phase: 'Running' } : { replicas: podsOfSet, readyReplicas: podsOfSet },
+    status:
+      kind === 'Pod'
+        ? { phase: 'Running' }
+        : { replicas: podsPerReplicaSet, readyReplicas: podsPerReplicaSet },
   } as KubeObject
 }
 
 /** Generates `apidiscovery.k8s.io/v2` groups with `count` kinds in total. */
-export function definitionsIn(count: number): readonly unknown[] {
+export function createDiscoveryGroups(count: number): readonly unknown[] {
   const perGroup = 20
   return Array.from({ length: Math.ceil(count / perGroup) }, (_, group) => ({
     metadata: { name: `group${group}.example.com` },
@@ -115,17 +118,17 @@ export function definitionsIn(count: number): readonly unknown[] {
       {
         version: 'v1',
         freshness: 'Current',
-        resources: Array.from({ length: Math.min(perGroup, count - group * perGroup) }, (_none, at) => ({
-          resource: `things${at}`,
-          responseKind: { group: `group${group}.example.com`, version: 'v1', kind: `Thing${at}` },
+        resources: Array.from({ length: Math.min(perGroup, count - group * perGroup) }, (_item, index) => ({
+          resource: `things${index}`,
+          responseKind: { group: `group${group}.example.com`, version: 'v1', kind: `Thing${index}` },
           scope: 'Namespaced',
-          singularResource: `thing${at}`,
+          singularResource: `thing${index}`,
           verbs: ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'],
-          shortNames: [`t${group}x${at}`],
+          shortNames: [`t${group}x${index}`],
           subresources: [
             {
               subresource: 'status',
-              responseKind: { group: `group${group}.example.com`, version: 'v1', kind: `Thing${at}` },
+              responseKind: { group: `group${group}.example.com`, version: 'v1', kind: `Thing${index}` },
               verbs: ['get', 'patch', 'update'],
             },
           ],

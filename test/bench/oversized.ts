@@ -5,13 +5,13 @@ import { join } from 'node:path'
 import { findOpa } from '#main/platform/opa/program.ts'
 import { connectClient } from '../client/index.ts'
 import { startApp } from '../e2e/app.ts'
-import { type Cost, costOfCommand, costSoFar } from './cost.ts'
+import { type Cost, measureCommand, measureProcess } from './cost.ts'
 import { report } from './figures.ts'
 import { archives } from './oversizedArchives.ts'
 import { configMap, manifests, regoRules, releases, snapshots } from './oversizedInputs.ts'
 import { withFolder } from './product.ts'
 
-function reportRefusal(id: string, { cpuSeconds, peakMb, output }: Cost, message: RegExp): void {
+function reportRejection(id: string, { cpuSeconds, peakMb, output }: Cost, message: RegExp): void {
   if (!message.test(output)) throw new Error(`${id} was not refused with ${message}: ${output.slice(-1000)}`)
   report(`oversized.${id}.cpu`, cpuSeconds, 's', '3')
   report(`oversized.${id}.memory`, peakMb, 'MB', '400')
@@ -23,21 +23,21 @@ async function benchFiles(home: string): Promise<void> {
   const file = join(home, 'input.yaml')
   for (const [name, [make, message]] of Object.entries(manifests)) {
     await writeFile(file, await make())
-    reportRefusal(`manifest.${name}`, await costOfCommand(['trace', '-f', file], home), message)
-    reportRefusal(`snapshot.${name}`, await costOfCommand([...getSnapshot, file], home), message)
+    reportRejection(`manifest.${name}`, await measureCommand(['trace', '-f', file], home), message)
+    reportRejection(`snapshot.${name}`, await measureCommand([...getSnapshot, file], home), message)
   }
   for (const [name, [make, message]] of Object.entries(snapshots)) {
     await writeFile(file, await make())
-    reportRefusal(`snapshot.${name}`, await costOfCommand([...getSnapshot, file], home), message)
+    reportRejection(`snapshot.${name}`, await measureCommand([...getSnapshot, file], home), message)
   }
   for (const [name, [write, message]] of Object.entries(archives)) {
     await write(file)
-    reportRefusal(`snapshot.${name}`, await costOfCommand([...getSnapshot, file], home), message)
+    reportRejection(`snapshot.${name}`, await measureCommand([...getSnapshot, file], home), message)
   }
   await writeFile(file, Buffer.alloc(100e6, '#\n'))
-  reportRefusal(
+  reportRejection(
     'kubeconfig',
-    await costOfCommand(['get', 'cm', '--kubeconfig', file], home),
+    await measureCommand(['get', 'cm', '--kubeconfig', file], home),
     /too large for a kubeconfig/,
   )
 }
@@ -57,11 +57,11 @@ function writeFolders(root: string, filesPerFolder: number): void {
 async function benchFolders(home: string): Promise<void> {
   const root = join(home, 'many')
   writeFolders(root, 2000)
-  reportRefusal('manifest.files', await costOfCommand(['trace', '-R', '-f', root], home), /2,?000 files/)
-  reportRefusal('snapshot.files', await costOfCommand([...getSnapshot, root], home), /500,000 files/)
+  reportRejection('manifest.files', await measureCommand(['trace', '-R', '-f', root], home), /2,?000 files/)
+  reportRejection('snapshot.files', await measureCommand([...getSnapshot, root], home), /500,000 files/)
   await rm(root, { recursive: true })
   writeFolders(root, 10)
-  reportRefusal('snapshot.folders', await costOfCommand([...getSnapshot, root], home), /500,000 files/)
+  reportRejection('snapshot.folders', await measureCommand([...getSnapshot, root], home), /500,000 files/)
   await rm(root, { recursive: true })
 }
 
@@ -73,13 +73,13 @@ async function benchReleases(home: string): Promise<void> {
     await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata, data: { release } }))
     const app = await startApp()
     try {
-      const client = await connectClient(app.address)
+      const client = await connectClient(app.url)
       const { context } = await client.call('snapshots.add', { paths: [file] })
       await client.call('contexts.open', { context })
       const { revisions } = await client
         .open('helm.releases', { context })
         .until(state => state.revisions[0]?.isLoaded === true, 60_000)
-      reportRefusal(`helm.${name}`, costSoFar(app.pid, revisions[0]?.error?.message ?? ''), message)
+      reportRejection(`helm.${name}`, measureProcess(app.pid, revisions[0]?.error?.message ?? ''), message)
       client.close()
     } finally {
       await app.stop()
@@ -115,7 +115,7 @@ async function benchRego(home: string): Promise<void> {
   for (const [name, [make, message]] of Object.entries(regoRules)) {
     for (const [file, object] of Object.entries(gatorSuite(String(make()))))
       await writeFile(join(home, file), JSON.stringify(object))
-    reportRefusal(`rego.${name}`, await costOfCommand(['test', 'suite.yaml'], home), message)
+    reportRejection(`rego.${name}`, await measureCommand(['test', 'suite.yaml'], home), message)
   }
 }
 

@@ -19,11 +19,11 @@ async function tarBlock(): Promise<Buffer> {
 
 /** Like `tarBlock`, with a pax header before each file, which doubles the size. */
 async function paxBlock(): Promise<Buffer> {
-  const packing = pack()
+  const archive = pack()
   for (let index = 0; index < 1000; index++)
-    packing.entry({ name: `${index}.yaml`, pax: { mtime: '1767225600.5' } }, configMap)
-  packing.finalize()
-  return (await buffer(packing as AsyncIterable<Buffer>)).subarray(0, -1024)
+    archive.entry({ name: `${index}.yaml`, pax: { mtime: '1767225600.5' } }, configMap)
+  archive.finalize()
+  return (await buffer(archive as AsyncIterable<Buffer>)).subarray(0, -1024)
 }
 
 /** A zip64 file whose entries all point to one ConfigMap, and declare `size` bytes if that is given. */
@@ -46,15 +46,15 @@ function repeatedZip(count: number, size = configMap.length): Buffer {
 }
 
 async function tarHeader(size: number, name = 'a.log'): Promise<Buffer> {
-  const packing = pack()
-  packing.entry({ name, size })
-  for await (const chunk of packing) return chunk as Buffer
+  const archive = pack()
+  archive.entry({ name, size })
+  for await (const chunk of archive) return chunk as Buffer
   throw new Error('tar-stream wrote no header.')
 }
 
-const written = (make: () => Buffer | Promise<Buffer>) => async (file: string) =>
+const fileWriter = (make: () => Buffer | Promise<Buffer>) => async (file: string) =>
   writeFile(file, await make())
-const sparse = (make: () => Buffer | Promise<Buffer>) => async (file: string) => {
+const sparseFileWriter = (make: () => Buffer | Promise<Buffer>) => async (file: string) => {
   await writeFile(file, await make())
   await truncate(file, 20 * gigabyte)
 }
@@ -68,17 +68,20 @@ const bytes = /more than 16 GB/
 export const archives: Readonly<
   Record<string, readonly [write: (file: string) => Promise<void>, message: RegExp]>
 > = {
-  'tar-files': [written(async () => repeat(await tarBlock(), 501)), files],
-  'tgz-files': [written(() => tgz(501)), files],
-  'pax-tgz-files': [written(async () => repeat(gzipSync(await paxBlock()), 501)), files],
-  'zip-files': [written(() => repeatedZip(500_001)), files],
-  'tgz-in-zip-files': [written(async () => createZip(copies(101, 'tgz', await tgz(5)))), files],
-  'unnamed-tgz-in-tar-files': [written(async () => createTar({ inner: await tgz(501) })), files],
-  'zip-in-tar-files': [written(() => createTar(copies(11, 'zip', repeatedZip(50_000)))), files],
-  'tgz-declared-bytes': [written(async () => gzipSync(await tarHeader(17 * gigabyte))), bytes],
-  'tar-declared-bytes': [sparse(() => tarHeader(17 * gigabyte, 'a.yaml')), bytes],
-  'tgz-stored-bytes': [sparse(() => tgz(1)), bytes],
-  'zip-declared-bytes': [written(() => repeatedZip(17, gigabyte)), bytes],
-  'zip64-declared-bytes': [written(() => repeatedZip(1, 17 * gigabyte)), bytes],
-  'sparse-file': [sparse(() => Buffer.from(configMap.padEnd(5000, '\n'))), /without a readable object/],
+  'tar-files': [fileWriter(async () => repeat(await tarBlock(), 501)), files],
+  'tgz-files': [fileWriter(() => tgz(501)), files],
+  'pax-tgz-files': [fileWriter(async () => repeat(gzipSync(await paxBlock()), 501)), files],
+  'zip-files': [fileWriter(() => repeatedZip(500_001)), files],
+  'tgz-in-zip-files': [fileWriter(async () => createZip(copies(101, 'tgz', await tgz(5)))), files],
+  'unnamed-tgz-in-tar-files': [fileWriter(async () => createTar({ inner: await tgz(501) })), files],
+  'zip-in-tar-files': [fileWriter(() => createTar(copies(11, 'zip', repeatedZip(50_000)))), files],
+  'tgz-declared-bytes': [fileWriter(async () => gzipSync(await tarHeader(17 * gigabyte))), bytes],
+  'tar-declared-bytes': [sparseFileWriter(() => tarHeader(17 * gigabyte, 'a.yaml')), bytes],
+  'tgz-stored-bytes': [sparseFileWriter(() => tgz(1)), bytes],
+  'zip-declared-bytes': [fileWriter(() => repeatedZip(17, gigabyte)), bytes],
+  'zip64-declared-bytes': [fileWriter(() => repeatedZip(1, 17 * gigabyte)), bytes],
+  'sparse-file': [
+    sparseFileWriter(() => Buffer.from(configMap.padEnd(5000, '\n'))),
+    /without a readable object/,
+  ],
 }

@@ -4,7 +4,7 @@ import { connectClient } from '../client/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { isLive, startGatehouse, tableViewParams } from '../live/runningApp.ts'
 import { kindLink, lastInput, launchBrowser, openContext, openPage, waitForRows } from './browser.ts'
-import { costOfCommand } from './cost.ts'
+import { measureCommand } from './cost.ts'
 import { percentile, report } from './figures.ts'
 import { startMeasured } from './product.ts'
 import { readWire } from './wire.ts'
@@ -13,7 +13,7 @@ const pods = { group: '', version: 'v1', resource: 'pods' }
 const runs = 5
 const namespaces = ['shop', 'till', 'bank']
 
-interface Complete {
+interface ListTimings {
   readonly first: number
   readonly all: number
 }
@@ -41,16 +41,16 @@ async function measure(
   browser: Browser,
   count: number,
   maxRatio: number,
-): Promise<Complete> {
+): Promise<ListTimings> {
   const id = `pods.${count}`
   const round = async () => ({
     wire: await readWire(cluster.tokenKubeconfig),
     kubectl: await timeCommand(count, async args => ({ output: (await cluster.kubectl(args)).stdout })),
     cli: await timeCommand(count, args =>
-      costOfCommand([...args, '--kubeconfig', cluster.kubeconfig], dirname(cluster.kubeconfig)),
+      measureCommand([...args, '--kubeconfig', cluster.kubeconfig], dirname(cluster.kubeconfig)),
     ),
-    protocol: await overProtocol(cluster.kubeconfig, count),
-    painted: await inBrowser(browser, cluster.kubeconfig, count),
+    protocol: await measureProtocol(cluster.kubeconfig, count),
+    painted: await measureBrowser(browser, cluster.kubeconfig, count),
   })
   // The clients take turns, so that a slow minute affects all of them.
   const rounds: Awaited<ReturnType<typeof round>>[] = []
@@ -58,11 +58,11 @@ async function measure(
   const median = (
     name: string,
     unit: string,
-    must: number | null,
-    read: (each: (typeof rounds)[number]) => number,
+    limit: number | null,
+    read: (result: (typeof rounds)[number]) => number,
   ): number => {
     const value = percentile(rounds.map(read), 0.5)
-    report(`${id}.${name}`, value, unit, String(must ?? 'report'))
+    report(`${id}.${name}`, value, unit, String(limit ?? 'report'))
     return value
   }
   median('wire.first', 'ms', null, ({ wire }) => wire.first)
@@ -87,30 +87,30 @@ async function timeCommand<Result extends { readonly output: string }>(
   count: number,
   run: (args: readonly string[]) => Promise<Result>,
 ): Promise<Omit<Result, 'output'> & { readonly all: number }> {
-  const began = performance.now()
+  const start = performance.now()
   const { output, ...result } = await run(['get', 'pods', '-A', '--no-headers'])
-  const all = performance.now() - began
+  const all = performance.now() - start
   const printed = output.trim().split('\n').length
   if (printed !== count) throw new Error(`the command printed ${printed} of ${count} Pods`)
   return { ...result, all }
 }
 
-async function overProtocol(
+async function measureProtocol(
   kubeconfig: string,
   count: number,
-): Promise<Complete & { readonly bytes: number; readonly largest: number }> {
+): Promise<ListTimings & { readonly bytes: number; readonly largest: number }> {
   const product = await startGatehouse({ kubeconfig })
   try {
     const { id } = await product.openContext()
     const { traffic } = product.client
     const before = traffic.bytes
-    const began = performance.now()
+    const start = performance.now()
     // The same initial window that the UI requests.
     const view = product.client.open('tables.view', tableViewParams(id, pods, { count: 120 }))
     await view.until(({ keys }) => keys.length > 0, 60_000)
-    const first = performance.now() - began
+    const first = performance.now() - start
     await view.until(frame => isLive(frame) && frame.total === count, 120_000)
-    const all = performance.now() - began
+    const all = performance.now() - start
     return { first, all, bytes: traffic.bytes - before, largest: traffic.largestFrame }
   } finally {
     await product.stop()
@@ -118,11 +118,11 @@ async function overProtocol(
 }
 
 /** Measures from the click on Pods in the sidebar. */
-async function inBrowser(browser: Browser, kubeconfig: string, count: number): Promise<Complete> {
+async function measureBrowser(browser: Browser, kubeconfig: string, count: number): Promise<ListTimings> {
   const app = await startMeasured({ kubeconfig })
   const page = await openPage(browser)
   try {
-    await page.goto(app.address)
+    await page.goto(app.url)
     await openContext(page, kubeconfig, await currentContext(kubeconfig))
     const firstRows = waitForRows(page, 'Pods', null)
     const allRows = waitForRows(page, 'Pods', count)
@@ -138,7 +138,7 @@ async function inBrowser(browser: Browser, kubeconfig: string, count: number): P
 
 async function currentContext(kubeconfig: string): Promise<string> {
   const app = await startMeasured({ kubeconfig })
-  const client = await connectClient(app.address)
+  const client = await connectClient(app.url)
   const { contexts } = await client.open('contexts.list', {}).until(list => list.contexts.length > 0)
   client.close()
   await app.stop()

@@ -16,7 +16,7 @@ export async function benchPolicies(): Promise<void> {
   const app = await startApp({ kubeconfig: cluster.kubeconfig })
   try {
     const page = await openPage(browser)
-    await page.goto(app.address)
+    await page.goto(app.url)
     await openContext(page, cluster.kubeconfig, name)
     // The controller manager type-checks the new policies for a while.
     await pause(15_000)

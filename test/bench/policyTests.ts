@@ -42,23 +42,24 @@ export async function benchPolicyTests(): Promise<void> {
       const args = paths(join(folder, archive))
       const start = performance.now()
       const { code, stderr } = await runCli(['test', ...args], { home: folder })
-      const own = performance.now() - start
+      const gatehouseMs = performance.now() - start
       // Four of Kyverno's expectations fail; see docs/policy-tests.md.
       if (code !== 0 && (code !== 1 || stderr !== ''))
         throw new Error(`gatehouse test failed (${code}): ${stderr}`)
-      report(`policyTests.${id}`, own / 1000, 's', '30')
+      report(`policyTests.${id}`, gatehouseMs / 1000, 's', '30')
       const runner = builtOracleProgram(program)
       if (runner === null) continue
       const before = performance.now()
       // gator takes one path at a time.
       const runs = program === 'gator' ? args.map(path => [path]) : [args]
       const statuses = runs.map(
-        each => spawnSync(runner, [command, ...each], { env: { HOME: folder }, stdio: 'ignore' }).status,
+        runArgs =>
+          spawnSync(runner, [command, ...runArgs], { env: { HOME: folder }, stdio: 'ignore' }).status,
       )
-      const theirs = performance.now() - before
+      const upstreamMs = performance.now() - before
       if (statuses.some(status => status !== 0)) console.log(`${program} exited with ${statuses.join(', ')}.`)
-      report(`policyTests.${id}.${program}`, theirs / 1000, 's')
-      report(`policyTests.${id}.ratio`, own / theirs, 'x')
+      report(`policyTests.${id}.${program}`, upstreamMs / 1000, 's')
+      report(`policyTests.${id}.ratio`, gatehouseMs / upstreamMs, 'x')
     }
   } finally {
     rmSync(folder, { recursive: true, force: true })

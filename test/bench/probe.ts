@@ -8,14 +8,14 @@ import { runInNewContext } from 'node:vm'
 import { isMainThread } from 'node:worker_threads'
 
 /** The response to `memory`, in bytes. */
-export interface MemoryAnswer {
+export interface MemoryStats {
   readonly rss: number
   /** Heap and buffers in use after garbage collection. */
   readonly live: number
 }
 
 /** The response to `loop`, covering the time since `watch`. */
-export interface LoopAnswer {
+export interface LoopStats {
   /** Event loop turns that used more than 20 ms of CPU time. */
   readonly tasks: number
   /** Turns delayed by more than 20 ms of wall time, including by other processes. */
@@ -23,29 +23,29 @@ export interface LoopAnswer {
   readonly longestTask: number
   readonly longestDelay: number
   /** Process CPU usage as a fraction of one core. */
-  readonly processor: number
+  readonly cpu: number
 }
 
-const long = 20
-const every = 5
+const longTaskMs = 20
+const intervalMs = 5
 
-class LoopWatch {
+class LoopMonitor {
   readonly #wallAtStart = performance.now()
   readonly #usageAtStart = process.cpuUsage()
   #wall = performance.now()
-  #thread = threadMilliseconds()
-  #answer = { tasks: 0, delays: 0, longestTask: 0, longestDelay: 0 }
-  readonly #timer = setInterval(() => this.#turn(), every).unref()
+  #thread = threadCpuMs()
+  #stats = { tasks: 0, delays: 0, longestTask: 0, longestDelay: 0 }
+  readonly #timer = setInterval(() => this.#sample(), intervalMs).unref()
 
-  #turn(): void {
+  #sample(): void {
     const wall = performance.now()
-    const thread = threadMilliseconds()
-    const delay = wall - this.#wall - every
+    const thread = threadCpuMs()
+    const delay = wall - this.#wall - intervalMs
     const task = thread - this.#thread
-    const { tasks, delays, longestTask, longestDelay } = this.#answer
-    this.#answer = {
-      tasks: tasks + (task > long ? 1 : 0),
-      delays: delays + (delay > long ? 1 : 0),
+    const { tasks, delays, longestTask, longestDelay } = this.#stats
+    this.#stats = {
+      tasks: tasks + (task > longTaskMs ? 1 : 0),
+      delays: delays + (delay > longTaskMs ? 1 : 0),
       longestTask: Math.max(longestTask, task),
       longestDelay: Math.max(longestDelay, delay),
     }
@@ -53,21 +53,21 @@ class LoopWatch {
     this.#thread = thread
   }
 
-  end(): LoopAnswer {
+  end(): LoopStats {
     clearInterval(this.#timer)
     const { user, system } = process.cpuUsage(this.#usageAtStart)
-    return { ...this.#answer, processor: (user + system) / 1000 / (performance.now() - this.#wallAtStart) }
+    return { ...this.#stats, cpu: (user + system) / 1000 / (performance.now() - this.#wallAtStart) }
   }
 }
 
-function threadMilliseconds(): number {
+function threadCpuMs(): number {
   const { user, system } = process.threadCpuUsage()
   return (user + system) / 1000
 }
 
-let watch: LoopWatch | null = null
+let monitor: LoopMonitor | null = null
 
-function memory(): MemoryAnswer {
+function memory(): MemoryStats {
   setFlagsFromString('--expose-gc')
   const collect = runInNewContext('gc') as () => void
   collect()
@@ -75,17 +75,19 @@ function memory(): MemoryAnswer {
   return { rss, live: heapUsed + external }
 }
 
-function answer(question: string): unknown {
-  if (question === 'memory') return memory()
-  const ended = watch?.end() ?? null
-  watch = question === 'watch' ? new LoopWatch() : null
-  return ended
+function handleCommand(command: string): unknown {
+  if (command === 'memory') return memory()
+  const stats = monitor?.end() ?? null
+  monitor = command === 'watch' ? new LoopMonitor() : null
+  return stats
 }
 
 const socketPath = process.env.GATEHOUSE_BENCH_PROBE
 if (isMainThread && socketPath !== undefined) {
   createServer(socket => {
-    socket.on('data', question => socket.write(`${JSON.stringify(answer(question.toString().trim()))}\n`))
+    socket.on('data', command =>
+      socket.write(`${JSON.stringify(handleCommand(command.toString().trim()))}\n`),
+    )
     // The benchmark can exit before the engine does.
     socket.on('error', () => socket.destroy())
   })

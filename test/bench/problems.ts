@@ -1,6 +1,6 @@
 import { pause } from './browser.ts'
 import { report } from './figures.ts'
-import { onCrowd } from './main.ts'
+import { withFakeCluster } from './main.ts'
 import { withFolder } from './product.ts'
 
 const idleMinutes = Number(process.env.GATEHOUSE_IDLE_MINUTES ?? 3)
@@ -8,15 +8,15 @@ const idleMinutes = Number(process.env.GATEHOUSE_IDLE_MINUTES ?? 3)
 /** The problem list of 20,000 objects, 200 webhooks and 300 policies. */
 export function benchProblems(): Promise<void> {
   return withFolder(folder =>
-    onCrowd(folder, 0, { applications: 20_000, admission: 1 }, async ({ app, client, context }) => {
+    withFakeCluster(folder, 0, { applications: 20_000, admission: 1 }, async ({ app, client, context }) => {
       await pause(1000)
       const before = await app.memory()
       await app.watchLoop()
-      const began = performance.now()
+      const start = performance.now()
       const { problems } = await client
         .open('graph.problems', { context, isBackground: false })
         .until(({ complete }) => complete, 60_000)
-      report('problems.complete', performance.now() - began, 'ms', '3000')
+      report('problems.complete', performance.now() - start, 'ms', '3000')
       report('problems.longest-task', (await app.loop()).longestTask, 'ms', '20')
       if (!problems[1]?.blocksRequests || problems[2]?.code !== 'crash')
         throw new Error('The problem list is missing the seeded failures.')
@@ -32,7 +32,7 @@ export function benchProblems(): Promise<void> {
       await app.watchLoop()
       const counts = [requests()]
       for (let step = 0; step < idleMinutes * 6; step++) counts.push(await pause(10_000).then(requests))
-      const busiestMinute = Math.max(...counts.slice(6).map((count, at) => count - (counts[at] ?? 0)))
+      const busiestMinute = Math.max(...counts.slice(6).map((count, index) => count - (counts[index] ?? 0)))
       report('problems.idle-requests', busiestMinute, 'requests/min', '12')
       report('problems.idle.longest-task', (await app.loop()).longestTask, 'ms', '20')
     }),

@@ -8,7 +8,7 @@ export async function residentBytes(pid: number): Promise<number | null> {
 }
 
 /** Returns a process's total CPU time in seconds, or null if /proc is unavailable. */
-export async function processorSeconds(pid: number): Promise<number | null> {
+export async function readCpuSeconds(pid: number): Promise<number | null> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '')
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
   if (fields.length < 13) return null

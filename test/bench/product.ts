@@ -6,16 +6,16 @@ import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import { startService } from '../cluster/harness/command.ts'
 import { type App, type AppOptions, startApp } from '../e2e/app.ts'
-import type { LoopAnswer, MemoryAnswer } from './probe.ts'
+import type { LoopStats, MemoryStats } from './probe.ts'
 
 /** The built app with the benchmark probe loaded into its engine. */
 export interface MeasuredApp extends App {
   /** Returns memory usage after garbage collection. */
-  memory(): Promise<MemoryAnswer>
+  memory(): Promise<MemoryStats>
   /** Starts monitoring the event loop. */
   watchLoop(): Promise<void>
   /** Returns event loop statistics since `watchLoop`. */
-  loop(): Promise<LoopAnswer>
+  loop(): Promise<LoopStats>
 }
 
 const probe = join(import.meta.dirname, 'probe.ts')
@@ -33,9 +33,9 @@ export async function startMeasured(options: AppOptions): Promise<MeasuredApp> {
   })
   return {
     ...app,
-    memory: async () => (await ask(socketPath, 'memory')) as MemoryAnswer,
-    watchLoop: async () => void (await ask(socketPath, 'watch')),
-    loop: async () => (await ask(socketPath, 'loop')) as LoopAnswer,
+    memory: async () => (await queryProbe(socketPath, 'memory')) as MemoryStats,
+    watchLoop: async () => void (await queryProbe(socketPath, 'watch')),
+    loop: async () => (await queryProbe(socketPath, 'loop')) as LoopStats,
     stop: async () => {
       await app.stop()
       await rm(folder, { recursive: true, force: true })
@@ -43,9 +43,9 @@ export async function startMeasured(options: AppOptions): Promise<MeasuredApp> {
   }
 }
 
-function ask(socketPath: string, question: string): Promise<unknown> {
+function queryProbe(socketPath: string, command: string): Promise<unknown> {
   return new Promise((resolve, reject) => {
-    const socket = connect(socketPath, () => socket.write(question))
+    const socket = connect(socketPath, () => socket.write(command))
     socket.once('error', reject)
     createInterface({ input: socket }).once('line', line => {
       socket.destroy()
@@ -54,15 +54,15 @@ function ask(socketPath: string, question: string): Promise<unknown> {
   })
 }
 
-export interface Crowd {
+export interface FakeCluster {
   /** The server URL for kubeconfigs. */
   readonly server: string
   /** Sets the phase of `ownedPodRef`. */
-  changeOne(phase: string): void
+  setPodPhase(phase: string): void
   stop(): Promise<void>
 }
 
-export interface CrowdOptions {
+export interface FakeClusterOptions {
   /** The number of additional objects owned by one Deployment. */
   readonly owned?: number
   /** The number of application objects to create in one namespace. */
@@ -78,7 +78,11 @@ export interface CrowdOptions {
 }
 
 /** Starts an in-memory API server with `pods` pods and `churn` changes per second. */
-export async function startCrowd(pods: number, churn = 0, options: CrowdOptions = {}): Promise<Crowd> {
+export async function startFakeCluster(
+  pods: number,
+  churn = 0,
+  options: FakeClusterOptions = {},
+): Promise<FakeCluster> {
   const service = await startService(process.execPath, [
     '--disable-warning=ExperimentalWarning',
     join(import.meta.dirname, 'crowd.ts'),
@@ -88,12 +92,12 @@ export async function startCrowd(pods: number, churn = 0, options: CrowdOptions 
   ])
   return {
     server: (service.ready as { server: string }).server,
-    changeOne: phase => service.send(phase),
+    setPodPhase: phase => service.send(phase),
     stop: () => service.stop(),
   }
 }
 
-export interface WrittenContext {
+export interface ContextSpec {
   readonly name: string
   readonly server: string
   /** The exec plugin command. Omit for no credentials. */
@@ -103,13 +107,13 @@ export interface WrittenContext {
 export interface Folder {
   readonly path: string
   /** Writes a kubeconfig and returns its path. */
-  kubeconfig(name: string, contexts: readonly WrittenContext[]): Promise<string>
+  kubeconfig(name: string, contexts: readonly ContextSpec[]): Promise<string>
 }
 
 /** Runs `run` with a temporary folder, then deletes the folder. */
 export async function withFolder(run: (folder: Folder) => Promise<void>): Promise<void> {
   const path = await mkdtemp(join(tmpdir(), 'gatehouse-bench-'))
-  const kubeconfig = async (name: string, contexts: readonly WrittenContext[]): Promise<string> => {
+  const kubeconfig = async (name: string, contexts: readonly ContextSpec[]): Promise<string> => {
     const file = join(path, name)
     await writeFile(file, kubeconfigText(contexts))
     return file
@@ -122,7 +126,7 @@ export async function withFolder(run: (folder: Folder) => Promise<void>): Promis
 }
 
 /** Uses block style, like kubectl and the cloud provider CLIs. */
-function kubeconfigText(contexts: readonly WrittenContext[]): string {
+function kubeconfigText(contexts: readonly ContextSpec[]): string {
   const lines = ['apiVersion: v1', 'kind: Config', `current-context: ${contexts[0]?.name ?? ''}`, 'clusters:']
   for (const { name, server } of contexts)
     lines.push('- cluster:', `    server: ${server}`, `  name: ${name}`)

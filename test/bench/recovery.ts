@@ -4,9 +4,9 @@ import { pause } from './browser.ts'
 import { report } from './figures.ts'
 
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
-const back = '5000'
+const maxRecoveryMs = '5000'
 /** Long enough for the connection to be considered unresponsive. */
-const asleep = 12_000
+const suspendMs = 12_000
 
 /** Measures how quickly a watch reports and recovers from faults injected by a proxy. */
 export async function benchRecovery(): Promise<void> {
@@ -30,30 +30,30 @@ async function measure(cluster: Cluster, proxy: FaultProxy): Promise<void> {
     const { id } = await product.openContext()
     const view = product.client.open('tables.view', tableViewParams(id, configMaps))
     await view.until(isLive)
-    let made = 0
+    let createdCount = 0
     const change = async (): Promise<void> => {
-      const name = `made-${++made}`
+      const name = `made-${++createdCount}`
       const { code, stderr } = await cluster.kubectl(['create', 'configmap', name, '-n', 'recovery'])
       if (code !== 0) throw new Error(stderr)
     }
     const total = view.value?.total ?? 0
     /** Waits until the view is live and includes every object created so far. */
-    const mended = async (since: number): Promise<number> => {
-      await view.until(frame => isLive(frame) && frame.total === total + made, 60_000)
+    const timeRecovery = async (since: number): Promise<number> => {
+      await view.until(frame => isLive(frame) && frame.total === total + createdCount, 60_000)
       return performance.now() - since
     }
     let since = performance.now()
     await proxy.cut()
     await change()
-    report('recovery.cut.live-again', await mended(since), 'ms', back)
+    report('recovery.cut.live-again', await timeRecovery(since), 'ms', maxRecoveryMs)
 
     const path = '^/api/v1/configmaps'
-    const refused = await proxy.addFault({ action: 'status', status: 503, match: { path } })
+    const unavailable = await proxy.addFault({ action: 'status', status: 503, match: { path } })
     await proxy.cut()
     since = performance.now()
     await view.until(frame => frame.sources[0]?.status.phase === 'stale', 30_000)
     report('recovery.cut.shown-as-stale', performance.now() - since, 'ms', '2000')
-    await proxy.clearFaults(refused)
+    await proxy.clearFaults(unavailable)
     await view.until(isLive, 60_000)
 
     await pause(1000)
@@ -65,7 +65,7 @@ async function measure(cluster: Cluster, proxy: FaultProxy): Promise<void> {
       count: 1,
     })
     await change()
-    report('recovery.expired.live-again', await mended(since), 'ms', back)
+    report('recovery.expired.live-again', await timeRecovery(since), 'ms', maxRecoveryMs)
     await proxy.clearFaults(gone)
 
     await pause(1000)
@@ -76,16 +76,16 @@ async function measure(cluster: Cluster, proxy: FaultProxy): Promise<void> {
     await change()
     await proxy.resume()
     since = performance.now()
-    report('recovery.silence.live-again', await mended(since), 'ms', back)
+    report('recovery.silence.live-again', await timeRecovery(since), 'ms', maxRecoveryMs)
 
     await pause(1000)
     process.kill(product.app.pid, 'SIGSTOP')
-    await pause(asleep)
+    await pause(suspendMs)
     await proxy.cut()
     await change()
     process.kill(product.app.pid, 'SIGCONT')
     since = performance.now()
-    report('recovery.sleep.live-again', await mended(since), 'ms', back)
+    report('recovery.sleep.live-again', await timeRecovery(since), 'ms', maxRecoveryMs)
   } finally {
     await product.stop()
   }

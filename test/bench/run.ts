@@ -15,9 +15,8 @@ import { benchAudit } from './audit.ts'
 import { benchBundle } from './bundle.ts'
 import { benchChurn } from './churn.ts'
 import { benchContexts } from './contexts.ts'
-import { benchDump } from './dump.ts'
 import { benchEdit } from './edit.ts'
-import { type Figure, reported, reportMedians } from './figures.ts'
+import { type Figure, getFigures, reportMedians } from './figures.ts'
 import { benchHeap } from './heap.ts'
 import { benchIdle } from './idle.ts'
 import { benchLogScaling } from './logScaling.ts'
@@ -27,6 +26,7 @@ import { benchMain } from './main.ts'
 import { benchManifests } from './manifests.ts'
 import { benchMap } from './map.ts'
 import { benchMemory } from './memory.ts'
+import { benchNaiveUi } from './naiveUi.ts'
 import { benchNetwork } from './network.ts'
 import { benchNetworkGrowth } from './networkGrowth.ts'
 import { benchOversized } from './oversized.ts'
@@ -38,11 +38,11 @@ import { benchRecovery } from './recovery.ts'
 import { benchScenarios } from './scenarios.ts'
 import { benchScroll } from './scroll.ts'
 import { benchSearch } from './search.ts'
+import { benchSnapshot } from './snapshot.ts'
 import { benchStart } from './start.ts'
 import { benchSwitching } from './switching.ts'
 import { benchTrace } from './trace.ts'
 import { benchTraceBatch } from './traceBatch.ts'
-import { benchUsual } from './usual.ts'
 import { benchViolations } from './violations.ts'
 import { benchWatches } from './watches.ts'
 import { benchYaml } from './yaml.ts'
@@ -71,13 +71,13 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   switch: benchSwitching,
   scroll: benchScroll,
   churn: () => benchChurn(),
-  usual: benchUsual,
+  usual: benchNaiveUi,
   heap: benchHeap,
   memory: benchMemory,
   pods: benchPods,
   recovery: benchRecovery,
   watches: benchWatches,
-  dump: benchDump,
+  dump: benchSnapshot,
   manifests: benchManifests,
   oversized: benchOversized,
   logs: benchLogs,
@@ -94,8 +94,8 @@ const { values } = parseArgs({
     gate: { type: 'boolean', default: false },
   },
 })
-const wanted = values.only === '' ? Object.keys(benches) : values.only.split(',')
-const unknown = wanted.filter(name => !Object.hasOwn(benches, name))
+const selected = values.only === '' ? Object.keys(benches) : values.only.split(',')
+const unknown = selected.filter(name => !Object.hasOwn(benches, name))
 if (unknown.length > 0) {
   console.error(`There is no benchmark ${unknown.join(', ')}; there are ${Object.keys(benches).join(', ')}.`)
   process.exit(2)
@@ -108,8 +108,8 @@ if (!Number.isInteger(runs) || runs < 1) {
 const failures: string[] = []
 const load = loadavg()[0] ?? 0
 console.log(`${availableParallelism()} cores; load before the first benchmark ${load.toFixed(1)}`)
-for (const name of Array.from({ length: runs }, () => wanted).flat()) {
-  const began = performance.now()
+for (const name of Array.from({ length: runs }, () => selected).flat()) {
+  const start = performance.now()
   try {
     await benches[name]?.()
   } catch (error) {
@@ -119,21 +119,21 @@ for (const name of Array.from({ length: runs }, () => wanted).flat()) {
       console.error(`${name} FAILED:`, error)
     }
   }
-  console.log(`${name} took ${((performance.now() - began) / 1000).toFixed(0)} s`)
+  console.log(`${name} took ${((performance.now() - start) / 1000).toFixed(0)} s`)
 }
 if (runs > 1) {
   console.log(`Medians of ${runs} runs:`)
   reportMedians()
 }
-const missed = reported().filter(isMissed)
+const missed = getFigures().filter(isMissed)
 for (const { id, value, unit, must } of missed) console.log(`misses: ${id} is ${value} ${unit}, must ${must}`)
 console.log(
-  `${reported().length} figures, ${missed.length} beyond their bound; ${failures.length} benchmarks failed`,
+  `${getFigures().length} figures, ${missed.length} beyond their bound; ${failures.length} benchmarks failed`,
 )
 if (values.json)
-  console.log(JSON.stringify({ load, figures: reported(), missed: missed.map(({ id }) => id) }))
-const gated = values.gate ? missed.filter(({ unit }) => unit !== 'ms' && unit !== '%') : []
-process.exit(failures.length + gated.length === 0 ? 0 : 1)
+  console.log(JSON.stringify({ load, figures: getFigures(), missed: missed.map(({ id }) => id) }))
+const blocking = values.gate ? missed.filter(({ unit }) => unit !== 'ms' && unit !== '%') : []
+process.exit(failures.length + blocking.length === 0 ? 0 : 1)
 
 function isMissed({ value, must }: Figure): boolean {
   // Negated so that NaN counts as a miss.

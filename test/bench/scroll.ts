@@ -2,7 +2,7 @@ import type { Browser, Page } from '@playwright/test'
 import { measureGrid, renderBaselineGrid } from './baselineGrid.ts'
 import { launchBrowser, openPage, pause, showPods } from './browser.ts'
 import { percentile, report } from './figures.ts'
-import { type Folder, startCrowd, startMeasured, withFolder } from './product.ts'
+import { type Folder, startFakeCluster, startMeasured, withFolder } from './product.ts'
 
 const lists = [
   { count: 10_000, metrics: 0 },
@@ -11,15 +11,15 @@ const lists = [
 ] as const
 const pages = 120
 /** One frame at 60 fps, allowing for timer rounding. */
-const frame = 17
+const frameBudgetMs = 17
 /** The allowed paging cost relative to the baseline grid, which has no usage bars or sparklines. */
-const ratio = 3
+const maxBaselineRatio = 3
 
-interface Paged {
+interface PagingStats {
   readonly frames: readonly number[]
   readonly longTasks: number
   /** Main-thread CPU time per key press, in milliseconds. */
-  readonly thread: number
+  readonly cpuMs: number
 }
 
 /** Measures frame times while paging through a long list, and the time to jump to its end. */
@@ -29,14 +29,14 @@ export function benchScroll(): Promise<void> {
 
 async function measureSizes(folder: Folder): Promise<void> {
   const browser = await launchBrowser()
-  const found: number[] = []
+  const costs: number[] = []
   try {
-    for (const list of lists) found.push(await measure(browser, folder, list))
+    for (const list of lists) costs.push(await measure(browser, folder, list))
   } finally {
     await browser.close()
   }
   // Ten times the rows; 1 is no growth.
-  report('scroll.growth', (found[2] ?? 0) / (found[0] ?? 1), 'times')
+  report('scroll.growth', (costs[2] ?? 0) / (costs[0] ?? 1), 'times')
 }
 
 async function measure(
@@ -45,42 +45,42 @@ async function measure(
   { count, metrics }: (typeof lists)[number],
 ): Promise<number> {
   const id = metrics === 1 ? `scroll.${count}.metrics` : `scroll.${count}`
-  const crowd = await startCrowd(count, 0, { metrics })
-  const kubeconfig = await folder.kubeconfig(id, [{ name: 'crowd', server: crowd.server }])
+  const cluster = await startFakeCluster(count, 0, { metrics })
+  const kubeconfig = await folder.kubeconfig(id, [{ name: 'crowd', server: cluster.server }])
   const app = await startMeasured({ kubeconfig })
   const page = await openPage(browser)
   try {
-    await showPods(page, app.address, kubeconfig, count)
+    await showPods(page, app.url, kubeconfig, count)
     const grid = page.getByRole('grid', { name: 'Pods' })
     if (metrics === 1) await grid.getByText(/\dMi/).first().waitFor()
     await grid.focus()
     await pause(1000)
-    const { frames, longTasks, thread } = await pageThrough(page)
+    const { frames, longTasks, cpuMs } = await pageThrough(page)
     report(`${id}.frame.p50`, percentile(frames, 0.5), 'ms')
-    report(`${id}.frame.p95`, percentile(frames, 0.95), 'ms', String(frame))
+    report(`${id}.frame.p95`, percentile(frames, 0.95), 'ms', String(frameBudgetMs))
     report(`${id}.frame.p99`, percentile(frames, 0.99), 'ms')
     report(`${id}.long-tasks`, longTasks, 'tasks', '0')
-    report(`${id}.thread-a-page`, thread, 'ms')
+    report(`${id}.thread-a-page`, cpuMs, 'ms')
     report(`${id}.end`, await jumpToEnd(page, count), 'ms')
-    const bare = await measureBare(browser, page)
-    report(`${id}.bare.frame.p95`, percentile(bare.frames, 0.95), 'ms')
-    report(`${id}.bare.thread-a-page`, bare.thread, 'ms')
+    const baseline = await measureBaseline(browser, page)
+    report(`${id}.bare.frame.p95`, percentile(baseline.frames, 0.95), 'ms')
+    report(`${id}.bare.thread-a-page`, baseline.cpuMs, 'ms')
     report(
       `${id}.page-ratio-to-bare`,
-      thread / bare.thread,
+      cpuMs / baseline.cpuMs,
       'times',
-      metrics === 1 ? 'report' : String(ratio),
+      metrics === 1 ? 'report' : String(maxBaselineRatio),
     )
-    return thread
+    return cpuMs
   } finally {
     await page.context().close()
     await app.stop()
-    await crowd.stop()
+    await cluster.stop()
   }
 }
 
-async function measureBare(browser: Browser, like: Page): Promise<Paged> {
-  const shape = await measureGrid(like)
+async function measureBaseline(browser: Browser, reference: Page): Promise<PagingStats> {
+  const shape = await measureGrid(reference)
   const page = await openPage(browser)
   try {
     await page.goto('about:blank')
@@ -92,7 +92,7 @@ async function measureBare(browser: Browser, like: Page): Promise<Paged> {
   }
 }
 
-export async function pageThrough(page: Page): Promise<Paged> {
+export async function pageThrough(page: Page): Promise<PagingStats> {
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
   await page.evaluate(() => {
@@ -100,24 +100,24 @@ export async function pageThrough(page: Page): Promise<Paged> {
     window.bench.framesOn = true
     dispatchEvent(new Event('bench-frames'))
   })
-  const busy = async (): Promise<number> => {
+  const busyMs = async (): Promise<number> => {
     const { metrics } = await session.send('Performance.getMetrics')
     return (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN) * 1000
   }
-  const before = await busy()
+  const before = await busyMs()
   for (let index = 0; index < pages; index++) {
     await page.keyboard.press('PageDown')
     await pause(30)
   }
-  const thread = ((await busy()) - before) / pages
+  const cpuMs = ((await busyMs()) - before) / pages
   const { frames, longTasks } = await page.evaluate(() => window.bench)
   await session.detach()
-  return { frames, longTasks: longTasks.length, thread }
+  return { frames, longTasks: longTasks.length, cpuMs }
 }
 
 /** Measures from the key press until the last row is painted. */
 async function jumpToEnd(page: Page, count: number): Promise<number> {
-  const shown = page.evaluate(
+  const lastRowPaint = page.evaluate(
     last =>
       window.bench.painted(() => {
         const row = document.querySelector(`[data-view-active] [role="row"][aria-rowindex="${last}"]`)
@@ -126,6 +126,6 @@ async function jumpToEnd(page: Page, count: number): Promise<number> {
     count + 1,
   )
   await page.keyboard.press('G')
-  const painted = await shown
+  const painted = await lastRowPaint
   return painted - (await page.evaluate(() => window.bench.lastInput))
 }

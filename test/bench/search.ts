@@ -33,7 +33,7 @@ export async function benchSearch(): Promise<void> {
 
 async function measure(cluster: Cluster, kubectlMs: number): Promise<void> {
   const app = await startMeasured({ kubeconfig: cluster.kubeconfig })
-  const client = await connectClient(app.address)
+  const client = await connectClient(app.url)
   try {
     const context = await openContext(client)
     const before = await app.memory()
@@ -94,7 +94,7 @@ async function timeKubectl(
 
 async function populate(cluster: Cluster): Promise<void> {
   const crdCount = kindCount - (await listableKinds(cluster)).length
-  await cluster.apply(Array.from({ length: crdCount }, (_, index) => definition(index)).join('\n---\n'))
+  await cluster.apply(Array.from({ length: crdCount }, (_, index) => widgetCrd(index)).join('\n---\n'))
   await cluster.seed({ count: podCount, namespaces })
   for (const kind of loadedKinds) await cluster.load({ kind, count: objectsPerLoadedKind, namespace: 'load' })
   const dispatcher = new Agent({ connect: { ca: cluster.caPem } })
@@ -123,7 +123,7 @@ async function populate(cluster: Cluster): Promise<void> {
   await dispatcher.close()
 }
 
-function definition(index: number): string {
+function widgetCrd(index: number): string {
   const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
   return JSON.stringify({
     apiVersion: 'apiextensions.k8s.io/v1',

@@ -11,58 +11,58 @@ const runs = 5
  * kubeconfig (the sample cluster) and with 500 contexts.
  */
 export function benchStart(): Promise<void> {
-  return withFolder(folder => startBoth(folder))
+  return withFolder(folder => measureStartup(folder))
 }
 
-async function startBoth(folder: Folder): Promise<void> {
+async function measureStartup(folder: Folder): Promise<void> {
   const contexts = Array.from({ length: 500 }, (_, index) => ({
     name: `context-${index}`,
     server: `https://127.0.0.1:1/${index}`,
   }))
-  const many = await folder.kubeconfig('many', contexts)
+  const largeKubeconfig = await folder.kubeconfig('many', contexts)
   for (const [id, kubeconfig] of [
     ['start', undefined],
-    ['start.500-contexts', many],
+    ['start.500-contexts', largeKubeconfig],
   ] as const) {
-    const all: Started[] = []
-    for (let run = 0; run < runs; run++) all.push(await startOnce(kubeconfig))
+    const results: StartupTimes[] = []
+    for (let run = 0; run < runs; run++) results.push(await startOnce(kubeconfig))
     reportSpread(
       `${id}.engine`,
-      all.map(({ engine }) => engine),
+      results.map(({ engine }) => engine),
     )
     reportSpread(
       `${id}.usable`,
-      all.map(({ usable }) => usable),
+      results.map(({ usable }) => usable),
       '1200',
     )
   }
 }
 
 /** Milliseconds until the URL is printed and until rows are painted. */
-interface Started {
+interface StartupTimes {
   readonly engine: number
   readonly usable: number
 }
 
-async function startOnce(kubeconfig: string | undefined): Promise<Started> {
+async function startOnce(kubeconfig: string | undefined): Promise<StartupTimes> {
   const browser = await launchBrowser()
   try {
     const page = await openPage(browser)
-    const began = Date.now()
+    const start = Date.now()
     const app = await startApp(kubeconfig === undefined ? {} : { kubeconfig })
-    const engine = Date.now() - began
-    await page.goto(app.address, { waitUntil: 'commit' })
-    const painted = await (kubeconfig === undefined ? paintedOverview(page) : waitForRows(page, '', null))
+    const engine = Date.now() - start
+    await page.goto(app.url, { waitUntil: 'commit' })
+    const painted = await (kubeconfig === undefined ? waitForOverview(page) : waitForRows(page, '', null))
     const origin = await page.evaluate(() => performance.timeOrigin)
     await app.stop()
-    return { engine, usable: origin + painted - began }
+    return { engine, usable: origin + painted - start }
   } finally {
     await browser.close()
   }
 }
 
 /** Resolves when the landing page shows the state of the Pods. */
-function paintedOverview(page: Page): Promise<number> {
+function waitForOverview(page: Page): Promise<number> {
   return page.evaluate(() =>
     window.bench.painted(() =>
       /Running/.test(document.querySelector('[data-view-active]')?.textContent ?? ''),

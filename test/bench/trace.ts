@@ -5,8 +5,8 @@ import { type KubeObject, parseApiVersion, type ResourceInfo } from '#shared/kub
 import { percentile, report } from './figures.ts'
 
 const group = 'admissionregistration.k8s.io/v1'
-const many = <T>(count: number, make: (at: number) => T): T[] =>
-  Array.from({ length: count }, (_, at) => make(at))
+const generate = <T>(count: number, make: (n: number) => T): T[] =>
+  Array.from({ length: count }, (_, n) => make(n))
 
 const rule = {
   operations: ['CREATE', 'UPDATE'],
@@ -18,12 +18,12 @@ const meta = (name: string) => ({ name, uid: name, resourceVersion: '1' })
 
 /** Half of the webhooks match the object, and a quarter of those use a match condition. */
 const webhooks = (kind: 'Mutating' | 'Validating'): readonly KubeObject[] =>
-  many(20, at => ({
+  generate(20, n => ({
     apiVersion: group,
     kind: `${kind}WebhookConfiguration`,
-    metadata: meta(`${kind}-${at}`),
-    webhooks: many(5, index => ({
-      name: `w${index}.c${at}.example.com`,
+    metadata: meta(`${kind}-${n}`),
+    webhooks: generate(5, index => ({
+      name: `w${index}.c${n}.example.com`,
       rules: [{ ...rule, resources: index % 2 === 0 ? ['*'] : ['pods', 'deployments'] }],
       namespaceSelector: { matchExpressions: [{ key: 'skip', operator: 'DoesNotExist' }] },
       objectSelector: index === 4 ? { matchLabels: { app: 'other' } } : {},
@@ -34,18 +34,18 @@ const webhooks = (kind: 'Mutating' | 'Validating'): readonly KubeObject[] =>
     })),
   }))
 
-const policies: readonly KubeObject[] = many(50, at => [
+const policies: readonly KubeObject[] = generate(50, n => [
   {
     apiVersion: group,
     kind: 'ValidatingAdmissionPolicy',
-    metadata: meta(`p${at}`),
+    metadata: meta(`p${n}`),
     spec: {
-      matchConstraints: { resourceRules: [{ ...rule, resources: at % 2 === 0 ? ['configmaps'] : ['pods'] }] },
+      matchConstraints: { resourceRules: [{ ...rule, resources: n % 2 === 0 ? ['configmaps'] : ['pods'] }] },
       variables: [{ name: 'labels', expression: 'object.metadata.?labels.orValue({})' }],
       matchConditions: [{ name: 'not-system', expression: "request.namespace != 'kube-system'" }],
       validations: [
         {
-          expression: `size(object.data) < ${at + 10}`,
+          expression: `size(object.data) < ${n + 10}`,
           messageExpression: "'too many: ' + string(size(object.data))",
         },
         { expression: "variables.labels.all(key, key.size() < 63) && 'app' in variables.labels" },
@@ -55,8 +55,8 @@ const policies: readonly KubeObject[] = many(50, at => [
   {
     apiVersion: group,
     kind: 'ValidatingAdmissionPolicyBinding',
-    metadata: meta(`p${at}-b`),
-    spec: { policyName: `p${at}`, validationActions: ['Deny'] },
+    metadata: meta(`p${n}-b`),
+    spec: { policyName: `p${n}`, validationActions: ['Deny'] },
   },
 ]).flat()
 
@@ -67,20 +67,20 @@ const objects: readonly KubeObject[] = [
   { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop', labels: { team: 'web' } } },
 ]
 
-const resources: readonly ResourceInfo[] = many(150, at => ({
+const resources: readonly ResourceInfo[] = generate(150, n => ({
   ...{
-    group: at === 0 ? '' : `g${at % 12}.example.com`,
+    group: n === 0 ? '' : `g${n % 12}.example.com`,
     version: 'v1',
     singular: '',
     shortNames: [],
     categories: [],
   },
-  ...{ resource: at === 0 ? 'configmaps' : `things${at}`, kind: at === 0 ? 'ConfigMap' : `Thing${at}` },
+  ...{ resource: n === 0 ? 'configmaps' : `things${n}`, kind: n === 0 ? 'ConfigMap' : `Thing${n}` },
   ...{ namespaced: true, verbs: [], preferred: true, subresources: [] },
 }))
 
-const validations = (object: string, at: number): readonly object[] => [
-  { expression: `size(${object}.data) < ${at + 10}`, message: 'Too many keys.' },
+const validations = (object: string, n: number): readonly object[] => [
+  { expression: `size(${object}.data) < ${n + 10}`, message: 'Too many keys.' },
   { expression: `${object}.metadata.labels.all(key, key.size() < 63) && 'app' in ${object}.metadata.labels` },
 ]
 
@@ -107,48 +107,48 @@ const mixed: readonly KubeObject[] = [
   engineWebhook(
     kyvernoWebhooks,
     'vpol.validate.kyverno.svc-fail',
-    `/vpol/${many(100, at => `v${at}`).join('/')}`,
+    `/vpol/${generate(100, n => `v${n}`).join('/')}`,
   ),
   engineWebhook(`${kyvernoWebhooks}-legacy`, 'validate.kyverno.svc-fail', '/validate/fail'),
   engineWebhook('gatekeeper', 'validation.gatekeeper.sh', '/v1/admit'),
-  ...many(100, at => ({
+  ...generate(100, n => ({
     apiVersion: 'policies.kyverno.io/v1',
     kind: 'ValidatingPolicy',
-    metadata: meta(`v${at}`),
-    spec: { matchConstraints: { resourceRules: [rule] }, validations: validations('object', at) },
+    metadata: meta(`v${n}`),
+    spec: { matchConstraints: { resourceRules: [rule] }, validations: validations('object', n) },
   })),
-  ...many(50, at => ({
+  ...generate(50, n => ({
     apiVersion: 'kyverno.io/v1',
     kind: 'ClusterPolicy',
-    metadata: meta(`c${at}`),
+    metadata: meta(`c${n}`),
     spec: {
       rules: [
         {
           name: 'check',
           match: { any: [{ resources: { kinds: ['ConfigMap'] } }] },
-          validate: { failureAction: 'Enforce', cel: { expressions: validations('object', at) } },
+          validate: { failureAction: 'Enforce', cel: { expressions: validations('object', n) } },
         },
       ],
     },
   })),
-  ...many(100, at => {
-    const source = { validations: validations('variables.anyObject', at) }
+  ...generate(100, n => {
+    const source = { validations: validations('variables.anyObject', n) }
     const targets = [{ code: [{ engine: 'K8sNativeValidation', source }] }]
-    const spec = { crd: { spec: { names: { kind: `T${at}` } } }, targets }
+    const spec = { crd: { spec: { names: { kind: `T${n}` } } }, targets }
     return [
       {
         apiVersion: 'templates.gatekeeper.sh/v1',
         kind: 'ConstraintTemplate',
-        metadata: meta(`t${at}`),
+        metadata: meta(`t${n}`),
         spec,
       },
-      { apiVersion: 'constraints.gatekeeper.sh/v1', kind: `T${at}`, metadata: meta(`t${at}`), spec: {} },
+      { apiVersion: 'constraints.gatekeeper.sh/v1', kind: `T${n}`, metadata: meta(`t${n}`), spec: {} },
     ]
   }).flat(),
 ]
 
-function world(items: readonly KubeObject[]): ClusterState {
-  const byKind = Map.groupBy(items, each => each.kind)
+function createCluster(items: readonly KubeObject[]): ClusterState {
+  const byKind = Map.groupBy(items, object => object.kind)
   const engineKinds = [...byKind].flatMap(([kind, [first]]) =>
     first && /kyverno|gatekeeper/.test(first.apiVersion)
       ? resources
@@ -179,7 +179,7 @@ const request: TraceRequest = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { name: 'a', namespace: 'shop', labels: { app: 'web' } },
-    data: Object.fromEntries(many(8, at => [`key${at}`, 'value'])),
+    data: Object.fromEntries(generate(8, n => [`key${n}`, 'value'])),
   },
   oldObject: null,
   options: null,
@@ -190,14 +190,14 @@ const request: TraceRequest = {
 
 /** One object against 200 webhooks and 50 policies, and against 300 mixed CEL policies. */
 export async function benchTrace(): Promise<void> {
-  measure('admission.trace.200x50', world(objects), 0)
-  measure('admission.trace.300mixed', world(mixed), 250)
+  measure('admission.trace.200x50', createCluster(objects), 0)
+  measure('admission.trace.300mixed', createCluster(mixed), 250)
 }
 
-function measure(id: string, known: ClusterState, engineRules: number): void {
+function measure(id: string, cluster: ClusterState, engineRules: number): void {
   const compiled = new CompiledPolicies()
   const start = performance.now()
-  const { steps } = traceRequest(request, known, { compiled })
+  const { steps } = traceRequest(request, cluster, { compiled })
   report(`${id}.cold`, performance.now() - start, 'ms')
   const passed = steps.flatMap(({ children = [] }) => children).filter(({ outcome }) => outcome === 'passed')
   if (passed.length !== engineRules)
@@ -205,7 +205,7 @@ function measure(id: string, known: ClusterState, engineRules: number): void {
   const times: number[] = []
   for (let round = 0; round < 60; round++) {
     const before = performance.now()
-    traceRequest(request, known, { compiled })
+    traceRequest(request, cluster, { compiled })
     if (round >= 20) times.push(performance.now() - before)
   }
   report(id, percentile(times, 0.5), 'ms', '50')

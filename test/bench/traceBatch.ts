@@ -8,8 +8,8 @@ import { report } from './figures.ts'
 
 const namespaces = Array.from({ length: 10 }, (_, index) => `team-${index}`)
 const admission = 'admissionregistration.k8s.io/v1'
-const yamlOf = (objects: readonly object[]): string =>
-  objects.map(each => stringify(each, { aliasDuplicateObjects: false })).join('---\n')
+const toYaml = (objects: readonly object[]): string =>
+  objects.map(object => stringify(object, { aliasDuplicateObjects: false })).join('---\n')
 
 const setup: readonly object[] = [
   ...namespaces.map(name => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
@@ -55,7 +55,7 @@ function documents(count: number): readonly object[] {
 export async function benchTraceBatch(): Promise<void> {
   const cluster = await startCluster()
   try {
-    await cluster.apply(yamlOf(setup))
+    await cluster.apply(toYaml(setup))
     const [file, probe] = [join(cluster.dir, 'input.yaml'), join(cluster.dir, 'probe.mjs')]
     await writeFile(
       probe,
@@ -64,7 +64,7 @@ export async function benchTraceBatch(): Promise<void> {
     )
     const env = { NODE_OPTIONS: `--import=${pathToFileURL(probe)}` }
     const trace = async (count: number): Promise<number> => {
-      await writeFile(file, yamlOf(documents(count)))
+      await writeFile(file, toYaml(documents(count)))
       const start = performance.now()
       const args = ['trace', '-f', file, '--kubeconfig', cluster.kubeconfig]
       const { code, stderr } = await runCli(args, { home: cluster.dir, env })

@@ -23,22 +23,22 @@ interface Pod {
 
 declare global {
   interface Window {
-    usual: { bytes: number; rows: number }
+    naive: { bytes: number; rows: number }
   }
 }
 
 const rowHeight = 26
-const shown = 45
-window.usual = { bytes: 0, rows: 0 }
+const visibleRows = 45
+window.naive = { bytes: 0, rows: 0 }
 const pods = new Map<string, Pod>()
 
 async function readAll(): Promise<string> {
   let next = ''
   let version = ''
   do {
-    const answer = await fetch(`/api/v1/pods?limit=500&continue=${encodeURIComponent(next)}`)
-    const text = await answer.text()
-    window.usual.bytes += text.length
+    const response = await fetch(`/api/v1/pods?limit=500&continue=${encodeURIComponent(next)}`)
+    const text = await response.text()
+    window.naive.bytes += text.length
     const page = JSON.parse(text) as {
       metadata: { continue?: string; resourceVersion: string }
       items: Pod[]
@@ -50,14 +50,14 @@ async function readAll(): Promise<string> {
   return version
 }
 
-async function watch(version: string, changed: () => void): Promise<void> {
-  const answer = await fetch(`/api/v1/pods?watch=1&resourceVersion=${version}`)
-  const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader()
+async function watch(version: string, onChange: () => void): Promise<void> {
+  const response = await fetch(`/api/v1/pods?watch=1&resourceVersion=${version}`)
+  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader()
   let rest = ''
   for (;;) {
     const { value, done } = (await reader?.read()) ?? { value: undefined, done: true }
     if (done || value === undefined) return
-    window.usual.bytes += value.length
+    window.naive.bytes += value.length
     const lines = (rest + value).split('\n')
     rest = lines.pop() ?? ''
     for (const line of lines) {
@@ -65,7 +65,7 @@ async function watch(version: string, changed: () => void): Promise<void> {
       if (type === 'DELETED') pods.delete(object.metadata.uid)
       else if (type !== 'BOOKMARK') pods.set(object.metadata.uid, object)
     }
-    changed()
+    onChange()
   }
 }
 
@@ -74,19 +74,19 @@ function List() {
   const [top, setTop] = useState(0)
   const [active, setActive] = useState(0)
   useEffect(() => {
-    let isDue = false
-    const changed = (): void => {
-      if (isDue) return
-      isDue = true
+    let isScheduled = false
+    const onChange = (): void => {
+      if (isScheduled) return
+      isScheduled = true
       requestAnimationFrame(() => {
-        isDue = false
-        window.usual.rows = pods.size
+        isScheduled = false
+        window.naive.rows = pods.size
         setRows([...pods.values()].sort((a, b) => a.metadata.name.localeCompare(b.metadata.name)))
       })
     }
     void readAll().then(version => {
-      changed()
-      return watch(version, changed)
+      onChange()
+      return watch(version, onChange)
     })
   }, [])
   const first = Math.floor(top / rowHeight)
@@ -97,7 +97,8 @@ function List() {
       tabIndex: 0,
       onScroll: (event: { currentTarget: HTMLElement }) => setTop(event.currentTarget.scrollTop),
       onKeyDown: (event: { key: string; currentTarget: HTMLElement; preventDefault(): void }) => {
-        const step = event.key === 'j' ? 1 : event.key === 'k' ? -1 : event.key === 'PageDown' ? shown - 8 : 0
+        const step =
+          event.key === 'j' ? 1 : event.key === 'k' ? -1 : event.key === 'PageDown' ? visibleRows - 8 : 0
         if (step === 0) return
         event.preventDefault()
         const next = Math.max(0, active + step)
@@ -109,7 +110,7 @@ function List() {
     createElement(
       'div',
       { style: { height: rows.length * rowHeight, position: 'relative' } },
-      rows.slice(first, first + shown).map((pod, index) =>
+      rows.slice(first, first + visibleRows).map((pod, index) =>
         createElement(
           'div',
           {
@@ -117,7 +118,7 @@ function List() {
             className: first + index === active ? 'row active' : 'row',
             style: { top: (first + index) * rowHeight },
           },
-          cellsOf(pod).map((text, place) => createElement('span', { key: place, className: 'cell' }, text)),
+          cellsOf(pod).map((text, column) => createElement('span', { key: column, className: 'cell' }, text)),
         ),
       ),
     ),

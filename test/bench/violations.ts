@@ -20,7 +20,7 @@ export function benchViolations(results = 50_000): Promise<void> {
       // Overview already loads the reports, so the main process is measured before the page opens.
       const mainBefore = (await app.memory()).live
       const page = await openPage(browser)
-      await page.goto(app.address)
+      await page.goto(app.url)
       await page.waitForURL(/#\/c\//, { timeout: 120_000 })
       const [context] = /#\/c\/[^/]+/.exec(page.url()) ?? []
       const show = (view: string): Promise<void> =>

@@ -45,7 +45,7 @@ async function measureIdle(cluster: Cluster): Promise<void> {
   const app = await startApp({ kubeconfig: gateway.kubeconfig })
   cleanup.defer(() => app.stop())
   const page = await openPage(cleanup.use(await launchBrowser()))
-  await page.goto(app.address)
+  await page.goto(app.url)
   const name = (await cluster.kubectl(['--kubeconfig', gateway.kubeconfig, 'config', 'current-context']))
     .stdout
   await openContext(page, gateway.kubeconfig, name.trim())

@@ -15,17 +15,18 @@ export async function readWire(tokenKubeconfig: string): Promise<WireTimes> {
     clusters: { cluster: { server: string; 'certificate-authority-data': string } }[]
     users: { user: { token: string } }[]
   }
-  const { server, 'certificate-authority-data': authority } = config.clusters[0]?.cluster ?? failed()
+  const { server, 'certificate-authority-data': caData } =
+    config.clusters[0]?.cluster ?? throwMissingCluster()
   const url = new URL(
     '/api/v1/pods?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true&includeObject=Metadata',
     server,
   )
   const start = performance.now()
   return new Promise((resolve, reject) => {
-    const asked = request(
+    const watchRequest = request(
       url,
       {
-        ca: Buffer.from(authority, 'base64'),
+        ca: Buffer.from(caData, 'base64'),
         headers: {
           authorization: `Bearer ${config.users[0]?.user.token}`,
           accept: 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json',
@@ -40,16 +41,16 @@ export async function readWire(tokenKubeconfig: string): Promise<WireTimes> {
           bytes += chunk.length
           tail = (tail + chunk.toString('latin1')).slice(-chunk.length - 64)
           if (!tail.includes('initial-events-end')) return
-          asked.destroy()
+          watchRequest.destroy()
           resolve({ first, all: performance.now() - start, bytes })
         })
       },
     )
-    asked.on('error', reject)
-    asked.end()
+    watchRequest.on('error', reject)
+    watchRequest.end()
   })
 }
 
-function failed(): never {
+function throwMissingCluster(): never {
   throw new Error('the kubeconfig has no cluster')
 }

@@ -1,28 +1,28 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { compare, diffLines, foldUnchanged, listChanges, yamlLines } from '#shared/diff/index.ts'
-import { largeDefinition } from './corpus.ts'
+import { largeCrdPath } from './corpus.ts'
 import { reportSpread } from './figures.ts'
 
 const runs = 9
 
 /** Measures printing a 1.4 MB CRD as YAML, and computing a folded side-by-side diff of it. */
 export function benchYaml(): Promise<void> {
-  const file = largeDefinition()
+  const file = largeCrdPath()
   if (!existsSync(file)) {
     console.log(`yaml: skipped, because ${file} does not exist. Set GATEHOUSE_SHARED to the corpus's parent.`)
     return Promise.resolve()
   }
-  const before = parse(readFileSync(file, 'utf8')) as Definition
+  const before = parse(readFileSync(file, 'utf8')) as Crd
   const after = structuredClone(before)
   const [version] = after.spec.versions
   if (version === undefined) throw new Error('the CRD has no versions')
   version.schema.openAPIV3Schema.properties.spec.description = 'changed'
-  const printed: number[] = []
-  const compared: number[] = []
+  const printTimes: number[] = []
+  const diffTimes: number[] = []
   for (let run = 0; run < runs; run++) {
-    printed.push(timed(() => yamlLines(before)))
-    compared.push(
+    printTimes.push(timed(() => yamlLines(before)))
+    diffTimes.push(
       timed(() => {
         const node = compare(before, after)
         listChanges(node)
@@ -30,12 +30,12 @@ export function benchYaml(): Promise<void> {
       }),
     )
   }
-  reportSpread('yaml.lines', printed, '500')
-  reportSpread('yaml.diff', compared, '1000')
+  reportSpread('yaml.lines', printTimes, '500')
+  reportSpread('yaml.diff', diffTimes, '1000')
   return Promise.resolve()
 }
 
-interface Definition {
+interface Crd {
   readonly spec: {
     readonly versions: readonly {
       readonly schema: {
@@ -46,7 +46,7 @@ interface Definition {
 }
 
 function timed(run: () => unknown): number {
-  const began = performance.now()
+  const start = performance.now()
   run()
-  return performance.now() - began
+  return performance.now() - start
 }

@@ -22,7 +22,10 @@ export interface OpenStream<S extends StreamName> {
   readonly received: number
   update(params: UpdateOf<Contract[S]>): void
   /** Waits for a value that satisfies `predicate`. The timeout error includes the last value. */
-  until(claim: (value: ValueOf<Contract[S]>) => boolean, milliseconds?: number): Promise<ValueOf<Contract[S]>>
+  until(
+    predicate: (value: ValueOf<Contract[S]>) => boolean,
+    timeoutMs?: number,
+  ): Promise<ValueOf<Contract[S]>>
   close(): void
 }
 
@@ -46,7 +49,7 @@ export class Client {
   constructor(socket: WebSocket, session: string) {
     this.#socket = socket
     this.session = session
-    socket.on('message', data => this.#received(data.toString()))
+    socket.on('message', data => this.#handleFrame(data.toString()))
     socket.on('close', () => {
       const error = new Error('the connection to the engine ended')
       for (const call of this.#calls.values()) call.reject(error)
@@ -69,10 +72,10 @@ export class Client {
   open<S extends StreamName>(
     stream: S,
     params: ParamsOf<Contract[S]>,
-    heard?: (value: ValueOf<Contract[S]>) => void,
+    onValue?: (value: ValueOf<Contract[S]>) => void,
   ): OpenStream<S> {
     const id = this.#nextId++
-    const waiting = new Set<() => void>()
+    const waiters = new Set<() => void>()
     let value: ValueOf<Contract[S]> | null = null
     let failure: Error | null = null
     let received = 0
@@ -82,12 +85,12 @@ export class Client {
         this.#send({ type: 'ack', id, revision: reply.revision })
         value = reply.value as ValueOf<Contract[S]>
         received += 1
-        heard?.(value)
-        for (const look of [...waiting]) look()
+        onValue?.(value)
+        for (const check of [...waiters]) check()
       },
       end: error => {
         failure = error
-        for (const look of [...waiting]) look()
+        for (const check of [...waiters]) check()
       },
     })
     this.#send({ type: 'open', id, stream, params })
@@ -102,25 +105,25 @@ export class Client {
         seq += 1
         this.#send({ type: 'update', id, seq, params: update })
       },
-      until: (claim, milliseconds = 60_000) =>
+      until: (predicate, timeoutMs = 60_000) =>
         new Promise((resolve, reject) => {
           const timer = setTimeout(() => {
-            waiting.delete(look)
+            waiters.delete(check)
             reject(
               new Error(
-                `“${stream}” did not get there in ${milliseconds} ms; last: ${inFewWords(value).slice(0, 3000)}`,
+                `“${stream}” did not get there in ${timeoutMs} ms; last: ${summarize(value).slice(0, 3000)}`,
               ),
             )
-          }, milliseconds)
-          const look = (): void => {
-            if (failure === null && (value === null || !claim(value))) return
+          }, timeoutMs)
+          const check = (): void => {
+            if (failure === null && (value === null || !predicate(value))) return
             clearTimeout(timer)
-            waiting.delete(look)
+            waiters.delete(check)
             if (failure !== null) reject(failure)
             else resolve(value as ValueOf<Contract[S]>)
           }
-          waiting.add(look)
-          look()
+          waiters.add(check)
+          check()
         }),
       close: () => {
         this.#streams.delete(id)
@@ -137,7 +140,7 @@ export class Client {
     for (const frame of encode(request)) this.#socket.send(frame)
   }
 
-  #received(frame: string): void {
+  #handleFrame(frame: string): void {
     this.traffic.bytes += frame.length
     this.traffic.frames += 1
     this.traffic.largestFrame = Math.max(this.traffic.largestFrame, frame.length)
@@ -173,7 +176,7 @@ export function connectClient(address: string): Promise<Client> {
 }
 
 /** For tables, the source status is more useful in an error than the full frame. */
-function inFewWords(value: unknown): string {
+function summarize(value: unknown): string {
   const hasSources = typeof value === 'object' && value !== null && 'sources' in value
   return JSON.stringify(hasSources ? value.sources : value) ?? 'nothing'
 }

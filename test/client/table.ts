@@ -8,8 +8,8 @@ export class TableReceiver {
   apply(frame: TableFrame): void {
     for (const row of frame.rows) this.#rows.set(row.key, row)
     this.frame = frame
-    const shown = new Set(frame.keys)
-    for (const key of [...this.#rows.keys()]) if (!shown.has(key)) this.#rows.delete(key)
+    const visibleKeys = new Set(frame.keys)
+    for (const key of [...this.#rows.keys()]) if (!visibleKeys.has(key)) this.#rows.delete(key)
   }
 
   /** Returns the window's rows in order. Throws if the engine referenced a row it never sent. */

@@ -29,8 +29,8 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const folder = dirname(fileURLToPath(import.meta.url))
-const needed = { major: 1, minor: 26 }
-const noGo = 3
+const minGoVersion = { major: 1, minor: 26 }
+const missingGoExitCode = 3
 const versionPackage = 'k8s.io/component-base/version'
 const cacheFolder = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'gatehouse-test-programs')
 const programs = {
@@ -107,19 +107,20 @@ function goVersion(program) {
 
 function findGo() {
   const root = process.env.GOROOT
-  const places = ['go', ...(root ? [join(root, 'bin', 'go')] : []), '/usr/local/go/bin/go']
-  const found = places.map(goVersion).filter(version => version !== undefined)
-  const good = found.find(
-    ({ major, minor }) => major > needed.major || (major === needed.major && minor >= needed.minor),
+  const candidates = ['go', ...(root ? [join(root, 'bin', 'go')] : []), '/usr/local/go/bin/go']
+  const installed = candidates.map(goVersion).filter(version => version !== undefined)
+  const supported = installed.find(
+    ({ major, minor }) =>
+      major > minGoVersion.major || (major === minGoVersion.major && minor >= minGoVersion.minor),
   )
-  if (good !== undefined) return good
-  const wanted = `Go ${needed.major}.${needed.minor} or later`
+  if (supported !== undefined) return supported
+  const requirement = `Go ${minGoVersion.major}.${minGoVersion.minor} or later`
   console.error(
-    found.length === 0
-      ? `The test cluster needs ${wanted} to be built, and there is no Go in PATH, GOROOT or /usr/local/go. Install it from https://go.dev/dl.`
-      : `The test cluster needs ${wanted} to be built, and ${found[0].program} is ${found[0].text}.`,
+    installed.length === 0
+      ? `The test cluster needs ${requirement} to be built, and there is no Go in PATH, GOROOT or /usr/local/go. Install it from https://go.dev/dl.`
+      : `The test cluster needs ${requirement} to be built, and ${installed[0].program} is ${installed[0].text}.`,
   )
-  process.exit(noGo)
+  process.exit(missingGoExitCode)
 }
 
 /** Returns the exit code, and the output if `stdout` is 'pipe'. */
@@ -131,14 +132,14 @@ function run(go, args, { cwd = folder, stdout = 'inherit' } = {}) {
     // and the linker would discard debug information anyway.
     GOFLAGS: `${process.env.GOFLAGS ?? ''} -trimpath -buildvcs=false -gcflags=all=-dwarf=false`.trim(),
   }
-  const done = spawnSync(go.program, args, {
+  const result = spawnSync(go.program, args, {
     cwd,
     stdio: ['inherit', stdout, 'inherit'],
     env,
     maxBuffer: 2 ** 28,
   })
-  if (done.error) console.error(`${go.program} could not be run: ${done.error.message}`)
-  return { status: done.status ?? 1, output: done.stdout }
+  if (result.error) console.error(`${go.program} could not be run: ${result.error.message}`)
+  return { status: result.status ?? 1, output: result.stdout }
 }
 
 /** Hashes all build inputs, for use as a cache key. */

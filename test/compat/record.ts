@@ -166,7 +166,7 @@ await save(
 
 await using cluster = await startCluster()
 const app = await startApp({ cli, dataFolder: home, kubeconfig: cluster.kubeconfig })
-const client = await connectClient(app.address)
+const client = await connectClient(app.url)
 const real = `${cluster.kubeconfig}#test-cluster`
 for (const id of [context, real]) {
   await client.call('contexts.open', { context: id })

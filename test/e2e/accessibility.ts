@@ -131,7 +131,7 @@ function findDoubtfulContrast(verdicts: Map<string, boolean>): ReadonlySet<Eleme
     const background = colors.reduce((bottom, top) => flattenColors(top, bottom))
     return background.alpha === 1 && getContrast(background, text) >= 4.5
   }
-  const doubtful = new Set<Element>()
+  const candidates = new Set<Element>()
   const hasText = (element: Element): boolean =>
     element.matches('input,select,textarea') ||
     [...element.childNodes].some(node => node instanceof Text && node.data.trim() !== '')
@@ -146,9 +146,9 @@ function findDoubtfulContrast(verdicts: Map<string, boolean>): ReadonlySet<Eleme
     const layers = `${backgrounds};${color}`
     if (!verdicts.has(layers)) verdicts.set(layers, isReadable(layers))
     const isClear = verdicts.get(layers) && !isFaded
-    if (!isClear && hasText(element) && element.closest(exempt) === null) doubtful.add(element)
+    if (!isClear && hasText(element) && element.closest(exempt) === null) candidates.add(element)
     for (const child of element.children) visit(child, backgrounds, isFaded)
   }
   visit(document.documentElement, transparent, false)
-  return doubtful
+  return candidates
 }

@@ -12,7 +12,7 @@ const isTestWorker = 'VITEST_WORKER_ID' in process.env || 'TEST_WORKER_INDEX' in
 
 export interface App {
   /** The app's URL, including its one-time token. */
-  readonly address: string
+  readonly url: string
   /** The folder for this run's settings, log and pasted kubeconfigs. */
   readonly dataFolder: string
   /** The engine's process ID. */
@@ -46,18 +46,16 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     ...(options.kubeconfig === undefined ? {} : { KUBECONFIG: options.kubeconfig }),
     ...options.env,
   }
-  const address = Promise.withResolvers<string>()
-  const findAddress = (output: string): void => {
+  const url = Promise.withResolvers<string>()
+  const findUrl = (output: string): void => {
     const found = /^(http:\/\/.*)\n/m.exec(output)?.[1]
-    if (found !== undefined) address.resolve(found)
+    if (found !== undefined) url.resolve(found)
   }
   const canReuse = isTestWorker && !isSoak && options.env === undefined && options.cli === undefined
   const { child, ended } = canReuse
-    ? inReusedProcess(args, { home, env }, findAddress)
-    : inNewProcess(args, { ...options, home, env }, findAddress)
-  void ended.then(code =>
-    address.reject(new Error(`The app ended with ${code} before it printed its address.`)),
-  )
+    ? startInReusedProcess(args, { home, env }, findUrl)
+    : startInNewProcess(args, { ...options, home, env }, findUrl)
+  void ended.then(code => url.reject(new Error(`The app ended with ${code} before it printed its address.`)))
   let stopped: Promise<void> | undefined
   const stop = async (): Promise<void> => {
     child.kill('SIGTERM')
@@ -65,7 +63,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     if (options.dataFolder === undefined) await rm(home, { recursive: true, force: true })
   }
   return {
-    address: await address.promise,
+    url: await url.promise,
     dataFolder: home,
     pid: child.pid ?? 0,
     // Stop only once, because a reused process may already be running the next engine.
@@ -73,7 +71,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
   }
 }
 
-function inNewProcess(
+function startInNewProcess(
   args: readonly string[],
   options: CliOptions,
   onOutput: (text: string) => void,
@@ -90,7 +88,7 @@ function inNewProcess(
   return { child, ended: new Promise(resolve => child.once('close', resolve)) }
 }
 
-function inReusedProcess(
+function startInReusedProcess(
   args: readonly string[],
   options: CliOptions,
   onOutput: (text: string) => void,

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { type BrowserContext, test as base, expect } from '@playwright/test'
 import { isSoak } from '../support/soak.ts'
 import { type App, type AppOptions, startApp, startAppOnStablePort } from './app.ts'
-import { watchFaults } from './faults.ts'
+import { collectPageErrors } from './pageErrors.ts'
 import { SharedApp } from './sharedApp.ts'
 
 interface Fixtures {
@@ -22,10 +22,14 @@ interface WorkerFixtures {
 }
 
 /** All pages share one renderer process, which keeps its compiled code and fonts from test to test. */
-const oneRenderer = ['--renderer-process-limit=1', '--process-per-site', '--disable-site-isolation-trials']
+const singleRendererFlags = [
+  '--renderer-process-limit=1',
+  '--process-per-site',
+  '--disable-site-isolation-trials',
+]
 
 /** A page lives for seconds, so optimizing its code costs more than it saves. The soak reports timings, and optimizes. */
-const shortLivedPages = [
+const shortLivedPageFlags = [
   '--no-flush-bytecode --no-maglev --no-turbofan --always-sparkplug --no-lazy-feedback-allocation',
   '--single-threaded-gc --min-semi-space-size=32',
 ].join(' ')
@@ -64,8 +68,8 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
         ...launchOptions,
         args: [
           ...(launchOptions.args ?? []),
-          ...oneRenderer,
-          ...(isSoak ? [] : [`--js-flags=${shortLivedPages}`]),
+          ...singleRendererFlags,
+          ...(isSoak ? [] : [`--js-flags=${shortLivedPageFlags}`]),
         ],
         headless,
         viewport,
@@ -86,7 +90,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
     await profile.clearPermissions()
   },
   open: async ({ page, sharedApp }, use) => {
-    const faults = await watchFaults(page)
+    const pageErrors = await collectPageErrors(page)
     const apps: App[] = []
     await use(async options => {
       if (options === undefined) return sharedApp.open(page)
@@ -94,13 +98,13 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
         ? startAppOnStablePort(1, options)
         : startApp(options))
       apps.push(app)
-      await page.goto(app.address)
+      await page.goto(app.url)
       return app
     })
     await page.close()
     for (const app of apps) await app.stop()
     await sharedApp.reset()
-    expect(faults).toEqual([])
+    expect(pageErrors).toEqual([])
   },
 })
 

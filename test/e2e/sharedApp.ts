@@ -12,10 +12,10 @@ export class SharedApp {
   async open(page: Page): Promise<App> {
     if (this.#running === undefined) {
       const app = await startAppOnStablePort(0)
-      this.#running = { app, client: await connectClient(app.address), startedAt: Date.now() }
+      this.#running = { app, client: await connectClient(app.url), startedAt: Date.now() }
     }
     const { app, client } = this.#running
-    const { origin } = new URL(app.address)
+    const { origin } = new URL(app.url)
     // The token works only once, so the page gets the session key as it would after a reload.
     await page.addInitScript(
       ([appOrigin, key = '']) =>

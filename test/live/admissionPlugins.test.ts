@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import type { AdmissionPlugin } from '#shared/apiserver/plugins/admissionPlugin.ts'
 import { authorize } from '#shared/apiserver/plugins/authorization.ts'
-import { lastGates, mutatingGates, validatingGates } from '#shared/apiserver/plugins/chain.ts'
+import { finalPlugins, mutatingPlugins, validatingPlugins } from '#shared/apiserver/plugins/chain.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
@@ -299,7 +299,7 @@ function predict(request: TraceRequest): Outcome {
     }
     return ''
   }
-  const message = run(mutatingGates) || run(validatingGates) || run(lastGates)
+  const message = run(mutatingPlugins) || run(validatingPlugins) || run(finalPlugins)
   if (message !== '' || object === null) return { message, warnings, object: null }
   return { message, warnings, object: normalize(withDefaults(request.kind, object).object) }
 }

@@ -1,6 +1,11 @@
 import { types } from '#shared/cel/check/types.ts'
 import { type Compiled, Environment, type Evaluation } from '#shared/cel/environment.ts'
-import { admissionStructs, namespaceType, providerOf, requestType } from '#shared/cel/kubernetes/structs.ts'
+import {
+  admissionStructs,
+  createTypeProvider,
+  namespaceType,
+  requestType,
+} from '#shared/cel/kubernetes/structs.ts'
 import { authorizerType } from '#shared/cel/libraries/authorizer.ts'
 import { kubernetesLibraries } from '#shared/cel/libraries/index.ts'
 import { fromJson } from '#shared/cel/values/json.ts'
@@ -28,7 +33,7 @@ export function getEnvironment(version: string, isNew: boolean): Environment {
     minor,
     variables,
     libraries: kubernetesLibraries,
-    provider: providerOf(admissionStructs),
+    provider: createTypeProvider(admissionStructs),
   })
   environments.set(minor, environment)
   return environment

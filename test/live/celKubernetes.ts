@@ -10,7 +10,7 @@ import {
   requestJson,
 } from '#shared/cel/kubernetes/index.ts'
 import { CelError } from '#shared/cel/values/value.ts'
-import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery, AuthorizationResult } from '#shared/rbac/request.ts'
 import { caseFolder } from './celCases.ts'
 import { type CelResult, diffResults, evaluateLocally } from './celCompare.ts'
 import { runOracle } from './oracleCache.ts'
@@ -176,7 +176,7 @@ function evaluateRuleCase(testCase: KubernetesCase): CelResult {
 
 const resourceFields = ['group', 'resource', 'subresource', 'namespace', 'name'] as const
 
-function authorize(query: AuthorizationQuestion, allow: readonly AllowRule[]): AuthorizationAnswer {
+function authorize(query: AuthorizationQuery, allow: readonly AllowRule[]): AuthorizationResult {
   const isAllowed = allow.some(rule => {
     if (rule.verb !== query.verb) return false
     if (query.kind === 'path') return (rule.path ?? '') === query.path

@@ -138,7 +138,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
     ['two-injectors.yaml', 'mesh', names('injector', 'injector-old')],
   ])('names the mutations that make Pods invalid: %s', async (file, namespace, chain) => {
     const patch = [{ op: 'add', path: '/spec/containers/-', value: { name: 'proxy', image: 'proxy:1' } }]
-    await cluster.webhook.answer('/add', { allowed: true, patch })
+    await cluster.webhook.setResponse('/add', { allowed: true, patch })
     await apply(`incidents/${file}`)
     await probePod(namespace, 'Duplicate value')
     await kubectl(`create deploy web -n ${namespace} --image=example.test/app:1`)

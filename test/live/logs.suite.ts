@@ -38,7 +38,7 @@ beforeAll(async () => {
   cluster = sharedCluster()
   proxy = await startProxy(cluster)
   app = await startMeasured({ kubeconfig: proxy.kubeconfig })
-  client = await connectClient(app.address)
+  client = await connectClient(app.url)
   const { contexts } = await client
     .open('contexts.list', {})
     .until(list => list.contexts.some(({ origin }) => origin === 'kubeconfig'))
@@ -237,7 +237,7 @@ it('accounts for every line at 50,000 lines per second, in bounded memory', {
   reportFigure('logs.accounted', `${frame.buffered + frame.dropped}/${count}`, 'lines', 'all')
   reportFigure('logs.memory', Math.round(frame.bytes / 2 ** 20), 'MiB', '<= 64')
   console.log(
-    `held ${frame.buffered}, dropped ${frame.dropped}; main’s longest turn ${loop.longestTask.toFixed(0)} ms of processor, ${loop.longestDelay.toFixed(0)} ms by the clock; ${(loop.processor * 100).toFixed(0)} % of a core`,
+    `held ${frame.buffered}, dropped ${frame.dropped}; main’s longest turn ${loop.longestTask.toFixed(0)} ms of processor, ${loop.longestDelay.toFixed(0)} ms by the clock; ${(loop.cpu * 100).toFixed(0)} % of a core`,
   )
   expect(frame.buffered + frame.dropped).toBe(count)
   expect(frame.bytes).toBeLessThanOrEqual(64 * 2 ** 20)

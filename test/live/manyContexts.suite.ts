@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { type Ailment, type Fleet, startFleet } from '../e2e/fleet.ts'
+import { type ClusterSet, type FailureMode, startClusterSet } from '../e2e/clusterSet.ts'
 import { reportBudget } from '../support/budget.ts'
 import { isSoak } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'
@@ -13,19 +13,19 @@ import { sharedCluster } from './sharedCluster.ts'
 
 const healthy = ['well-1', 'well-2', 'well-3'] as const
 const failing = Array.from({ length: 17 }, (_, index) => {
-  const failures: readonly Ailment[] = ['silent', 'refusing', 'unauthorized', 'sleeping']
-  return { name: `sick-${index}`, ailment: failures[index % failures.length]! }
+  const failures: readonly FailureMode[] = ['silent', 'refusing', 'unauthorized', 'sleeping']
+  return { name: `sick-${index}`, failure: failures[index % failures.length]! }
 })
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const rounds = isSoak ? 7 : 1
 
 let cluster: Cluster
-let clusters: Fleet
+let clusters: ClusterSet
 
 beforeAll(async () => {
   cluster = sharedCluster()
   await cluster.load({ kind: 'configmaps', count: 300, namespace: 'many' })
-  clusters = await startFleet([...(await buildHealthyContexts()), ...failing])
+  clusters = await startClusterSet([...(await buildHealthyContexts()), ...failing])
 })
 afterAll(async () => {
   await clusters?.stop()

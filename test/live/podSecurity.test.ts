@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { lastGates, mutatingGates, validatingGates } from '#shared/apiserver/plugins/chain.ts'
+import { finalPlugins, mutatingPlugins, validatingPlugins } from '#shared/apiserver/plugins/chain.ts'
 import { findViolations, formatViolations } from '#shared/apiserver/plugins/podSecurity/evaluate.ts'
 import { formatLevel, type LevelVersion, readPolicy } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import { toCheckedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
@@ -187,7 +187,7 @@ describe('admission plugins compared with upstream', () => {
       },
     }))
     const results = queryOracle(queries)
-    const plugins = [mutatingGates, validatingGates].flatMap(list =>
+    const plugins = [mutatingPlugins, validatingPlugins].flatMap(list =>
       list.filter(plugin => plugin.name === 'LimitRanger'),
     )
     const mismatches = queries.flatMap((query, index) => {
@@ -264,7 +264,7 @@ describe('admission plugins compared with upstream', () => {
       }
     })
     const results = queryOracle(queries)
-    const [plugin] = lastGates
+    const [plugin] = finalPlugins
     const mismatches = queries.flatMap((query, index) => {
       const request = createRequest(query.pod as JsonObject)
       const result = plugin?.run(

@@ -18,7 +18,7 @@ export interface RunningApp {
 /** Starts Gatehouse and lists the kubeconfig's contexts without opening any. */
 export async function startGatehouse(options: AppOptions): Promise<RunningApp> {
   const app = await startApp(options)
-  const client = await connectClient(app.address)
+  const client = await connectClient(app.url)
   const list = await client.open('contexts.list', {}).until(({ contexts }) => contexts.length > 0)
   const contexts = list.contexts.filter(({ origin }) => origin === 'kubeconfig')
   return {

@@ -475,10 +475,10 @@ function configuration(): readonly object[] {
 
 /** Polls with dry runs until the policies take effect, about a second after they are stored. */
 async function waitForPolicies(): Promise<void> {
-  await cluster.webhook.answer('/traced/mutate', {
+  await cluster.webhook.setResponse('/traced/mutate', {
     patch: [{ op: 'add', path: '/metadata/labels', value: { hooked: 'yes' } }],
   })
-  await cluster.webhook.answer('/traced/refuse', { allowed: false, status: { message: 'no' } })
+  await cluster.webhook.setResponse('/traced/refuse', { allowed: false, status: { message: 'no' } })
   const waitFor = (command: string, text: string) =>
     vi.waitFor(
       async () => {

@@ -54,8 +54,8 @@ beforeAll(async () => {
   const cluster = sharedCluster()
   await cluster.apply(objects)
   await kubectl('create clusterrolebinding no-metrics --clusterrole=no-metrics --user=viewer')
-  await cluster.webhook.serviceFor('hooks', 'hook', '/')
-  await cluster.webhook.answer('/', { allowed: true })
+  await cluster.webhook.createService('hooks', 'hook', '/')
+  await cluster.webhook.setResponse('/', { allowed: true })
   const condition = (expression: string): object => ({ matchConditions: [{ name: 'c', expression }] })
   const webhooks = [
     webhook('wildcard', '*', '*'),

@@ -57,7 +57,7 @@ async function expectCauses(error: string, kind: string, ...names: readonly stri
 
 it('names the webhooks that made a valid Pod invalid', async () => {
   const patch = [{ op: 'add', path: '/spec/containers/-', value: { name: 'proxy', image: 'proxy:1' } }]
-  await sharedCluster().webhook.answer('/add', { allowed: true, patch })
+  await sharedCluster().webhook.setResponse('/add', { allowed: true, patch })
   await apply(await readIncident('two-injectors.yaml'))
   const pod = await readIncident('pod.yaml')
   await waitForError('create -n mesh --dry-run=server -f -', 'Duplicate value', pod)

@@ -259,7 +259,7 @@ it("attributes a webhook's changes to the webhook instead of defaulting", async 
     { op: 'add', path: '/metadata/labels/stamp', value: 'seen' },
     { op: 'add', path: '/spec/sessionAffinity', value: 'None' },
   ]
-  await cluster.webhook.answer('/stamp', { patch })
+  await cluster.webhook.setResponse('/stamp', { patch })
   await app.write(toYaml(hook('stamp', '/stamp', labels)))
   const text = toYaml(
     coreObject(
@@ -285,7 +285,7 @@ it("attributes a webhook's changes to the webhook instead of defaulting", async 
 
 it('applies webhooks last and ServiceAccounts before Pods, and undoes in reverse order', async () => {
   const labels = { guarded: 'yes' }
-  await cluster.webhook.answer('/closed', { allowed: false })
+  await cluster.webhook.setResponse('/closed', { allowed: false })
   const spec = { serviceAccountName: 'runner', containers: [{ name: 'c', image: 'c' }] }
   const run = await app.write(
     toYaml(

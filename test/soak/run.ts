@@ -6,7 +6,7 @@
 import { parseArgs } from 'node:util'
 import { launchBrowser, openPage } from '../bench/browser.ts'
 import { benchChurn } from '../bench/churn.ts'
-import { report, reported } from '../bench/figures.ts'
+import { getFigures, report } from '../bench/figures.ts'
 import { runSoak } from './soak.ts'
 
 const { values } = parseArgs({
@@ -48,6 +48,6 @@ const bound = minutes >= 30 ? '4' : 'report'
 report('soak.main.slope', result.slope, 'MiB an hour', bound)
 if (result.pageSlope !== undefined) report('soak.page.slope', result.pageSlope, 'MiB an hour', bound)
 if (minutes >= 30) await benchChurn(60)
-const failed = reported().filter(({ value, must }) => must !== 'report' && value > Number(must))
+const failed = getFigures().filter(({ value, must }) => must !== 'report' && value > Number(must))
 for (const { id, value, unit, must } of failed) console.log(`misses: ${id} is ${value} ${unit}, must ${must}`)
 process.exit(failed.some(({ id }) => id.startsWith('soak.')) ? 1 : 0)

@@ -61,7 +61,7 @@ export async function runSoak(options: SoakOptions): Promise<SoakResult> {
   const heap = join(cluster.dir, 'engine.heapsnapshot')
   const app = await startMeasured({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heap) })
   try {
-    const client = await connectClient(app.address)
+    const client = await connectClient(app.url)
     const result = await soak({ cluster, proxy, app, client, heap }, options)
     client.close()
     return result
@@ -82,7 +82,7 @@ async function soak(environment: SoakEnvironment, { minutes, seed, page }: SoakO
     // The URL's one-time token is already used, so authenticate with the session key.
     await page.addInitScript(key => sessionStorage.setItem('gatehouse.session', key), client.session)
     await page.goto(
-      `${new URL(app.address).origin}/#/c/${encodeURIComponent(views.context)}/l/core/v1/configmaps`,
+      `${new URL(app.url).origin}/#/c/${encodeURIComponent(views.context)}/l/core/v1/configmaps`,
     )
     await waitForRows(page, '', null)
   }

@@ -11,7 +11,7 @@ import {
 import { toAccessReviewSpec } from '#shared/cel/kubernetes/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { at, type Fields, fieldsOf, isMapping, listOf, stringOf, stringsOf } from '#shared/kube/index.ts'
-import type { AuthorizationAnswer, AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery, AuthorizationResult, Subject } from '#shared/rbac/request.ts'
 import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
 
 export interface OwnRules {
@@ -29,10 +29,10 @@ async function sendReview(session: ClusterSession, request: ApiRequest): Promise
 /** @param isSelf true for a SelfSubjectAccessReview, which needs no extra permission */
 export async function reviewAccess(
   session: ClusterSession,
-  query: AuthorizationQuestion,
+  query: AuthorizationQuery,
   isSelf: boolean,
   signal: AbortSignal,
-): Promise<AuthorizationAnswer> {
+): Promise<AuthorizationResult> {
   const spec = toAccessReviewSpec(query)
   const { allowed, denied, reason, evaluationError } = await sendReview(session, {
     // The spec of a self review has no subject fields, so its serializer omits them.

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest'
 import type { ApiRequest, ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
-import type { AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
 import { Reviews, reviewTtlMs } from './reviews.ts'
 
 const self: Subject = { username: 'me', groups: ['g'] }
@@ -15,7 +15,7 @@ const attributes = {
   fieldSelector: '',
   labelSelector: '',
 }
-const query = (subject: Subject, resource = 'pods'): AuthorizationQuestion => ({
+const query = (subject: Subject, resource = 'pods'): AuthorizationQuery => ({
   kind: 'resource',
   subject,
   verb: 'create',

@@ -2,7 +2,7 @@ import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { errorMessage, isAppError } from '#shared/errors/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
-import type { AuthorizationAnswer, AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery, AuthorizationResult, Subject } from '#shared/rbac/request.ts'
 import { getRequestBudget } from './budget.ts'
 import { type OwnRules, readOwnRules, readSelf, reviewAccess } from './reviewRequests.ts'
 
@@ -22,7 +22,7 @@ type ReviewOutcome<Value> =
 interface Review<Value> {
   readonly send: (signal: AbortSignal) => Promise<Value>
   /** Set for an access review. */
-  readonly query?: AuthorizationQuestion
+  readonly query?: AuthorizationQuery
   /** Reviewing another user requires permission to create SubjectAccessReviews. */
   readonly isForOtherUser?: boolean
 }
@@ -76,7 +76,7 @@ export class Reviews {
   }
 
   /** @param version a different value repeats the review immediately */
-  access(query: AuthorizationQuestion, isSelf: boolean, version = ''): ReviewOutcome<AuthorizationAnswer> {
+  access(query: AuthorizationQuery, isSelf: boolean, version = ''): ReviewOutcome<AuthorizationResult> {
     return this.#outcome(keyOf(query) + version, {
       send: signal => reviewAccess(this.#session, query, isSelf, signal),
       query,
@@ -93,7 +93,7 @@ export class Reviews {
   }
 
   /** Sends the missing access reviews. Other results stay cached but are no longer renewed. */
-  request(queries: readonly AuthorizationQuestion[], self: Subject | null): void {
+  request(queries: readonly AuthorizationQuery[], self: Subject | null): void {
     if (this.#entries.size + queries.length > maxReviews) {
       // Makes room, so that a long batch of requests does not reach the limit.
       const requestedKeys = new Set(queries.map(keyOf))
@@ -105,23 +105,23 @@ export class Reviews {
   }
 
   /** Whether the first review for a query is in flight. */
-  isPending(query: AuthorizationQuestion): boolean {
+  isPending(query: AuthorizationQuery): boolean {
     return this.#entries.get(keyOf(query))?.outcome.state === 'pending'
   }
 
-  isDone(query: AuthorizationQuestion): boolean {
+  isDone(query: AuthorizationQuery): boolean {
     return this.#entries.get(keyOf(query))?.outcome.state === 'done'
   }
 
   /** Returns the access reviews in request order. `result` is null unless the review succeeded. */
   results(): readonly {
-    readonly query: AuthorizationQuestion
-    readonly result: AuthorizationAnswer | null
+    readonly query: AuthorizationQuery
+    readonly result: AuthorizationResult | null
   }[] {
     return [...this.#entries.values()].flatMap(({ query, outcome }) =>
       query === undefined
         ? []
-        : { query, result: outcome.state === 'done' ? (outcome.value as AuthorizationAnswer) : null },
+        : { query, result: outcome.state === 'done' ? (outcome.value as AuthorizationResult) : null },
     )
   }
 
@@ -214,7 +214,7 @@ export class Reviews {
   }
 }
 
-function keyOf({ subject, ...rest }: AuthorizationQuestion): string {
+function keyOf({ subject, ...rest }: AuthorizationQuery): string {
   return JSON.stringify([rest, { ...subject, extra: [...(subject.extra ?? [])] }])
 }
 

@@ -50,7 +50,7 @@ export function readCatalog(
     buildWebhookInventory(hooks).webhooks,
     getFindings()?.webhooks,
   )
-  const hasMetrics = (getFindings()?.measures.state ?? 'notRead') !== 'notRead'
+  const hasMetrics = (getFindings()?.metrics.state ?? 'notRead') !== 'notRead'
   const sourceNotes = hasMetrics ? notes : [...notes, { kind: 'Webhook', state: 'loading' } as const]
   return {
     ...buildPolicyCatalog(snapshot.namespaces, [withEnginePolicies(native, cluster, sourceNotes)]),

@@ -62,12 +62,12 @@ export class EntryRenderer {
   render(number: number, options: EntryOptions): LogEntry {
     const block = this.#store.block(number)
     if (block.code(number) !== markCode) return this.#toLogLine(block, number, options)
-    const { source, text, meaning } = this.#store.markAt(number) ?? {
+    const { source, text, tone } = this.#store.markAt(number) ?? {
       source: null,
       text: '',
-      meaning: 'unknown',
+      tone: 'unknown',
     }
-    return { type: 'mark', number, source, text, meaning }
+    return { type: 'mark', number, source, text, tone }
   }
 
   #toLogLine(block: Block, number: number, { isContext, isMatch }: EntryOptions): PodLogLine {

@@ -21,7 +21,7 @@ import { type LineTime, TimestampParser } from './times.ts'
 /** Receives a follower's lines, markers and phase changes. */
 export interface SourceSink {
   onLine(bytes: Buffer, time: LineTime, truncatedBytes: number): void
-  onMark(text: string, meaning: LogMark['meaning']): void
+  onMark(text: string, tone: LogMark['tone']): void
   onPhase(phase: LogSource['phase'], reason?: AppErrorBody): void
 }
 
@@ -334,10 +334,10 @@ export class Follower {
   }
 
   /** Suppresses consecutive duplicate markers. */
-  #addMark(text: string, meaning: LogMark['meaning']): void {
+  #addMark(text: string, tone: LogMark['tone']): void {
     if (this.#isClosed || text === this.#lastMark) return
     this.#lastMark = text
-    this.#options.sink.onMark(text, meaning)
+    this.#options.sink.onMark(text, tone)
   }
 
   /** Waits for a container update, a session reconnect or the timeout. */

@@ -12,7 +12,7 @@ export const storeLimits: StoreLimits = { bytes: 64 * 1024 * 1024, lines: 500_00
 /** Longer lines are truncated. */
 export const maxLineBytes = 1024 * 1024
 
-type MarkContent = Pick<LogMark, 'source' | 'text' | 'meaning'>
+type MarkContent = Pick<LogMark, 'source' | 'text' | 'tone'>
 
 /** Source ID for markers that apply to all sources. */
 const allSources = 0xffffffff

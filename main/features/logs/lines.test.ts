@@ -102,7 +102,7 @@ describe('LineStore', () => {
   it('stores lines and markers in one sequence', () => {
     const store = new LineStore()
     store.addLine(3, Buffer.from('2026-01-02T03:04:05Z [error] a'), 21)
-    store.addMark({ source: null, text: 'a gap', meaning: 'warning' })
+    store.addMark({ source: null, text: 'a gap', tone: 'warning' })
     put(store, 'info: b')
     const block = store.block(0)
     expect([block.text(0).toString(), block.time(0), block.source(0)]).toEqual([

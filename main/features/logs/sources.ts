@@ -39,7 +39,7 @@ export interface SourcesOptions {
   readonly slicer: Slicer
   readonly options: LogOptions
   readonly onLine: (source: number, line: TailLine) => void
-  readonly onMark: (mark: Pick<LogMark, 'source' | 'text' | 'meaning'>) => void
+  readonly onMark: (mark: Pick<LogMark, 'source' | 'text' | 'tone'>) => void
   readonly onChange: () => void
   readonly onBug: (error: unknown) => void
 }
@@ -189,7 +189,7 @@ export class Sources {
           source.lines++
           this.#options.onLine(id, { bytes, time, truncatedBytes })
         },
-        onMark: (text, meaning) => this.#options.onMark({ source: id, text, meaning }),
+        onMark: (text, tone) => this.#options.onMark({ source: id, text, tone }),
         onPhase: (phase, reason) => {
           source.phase = phase
           source.reason = reason
@@ -225,7 +225,7 @@ export class Sources {
     if (isRecreated && isFinished(source.phase)) {
       this.#options.onMark({
         source: source.id,
-        meaning: 'unknown',
+        tone: 'unknown',
         text: `Pod ${source.pod} was recreated.`,
       })
       this.#follow(source, candidate.container, null)
@@ -240,7 +240,7 @@ export class Sources {
     const suffix = names.length > 3 ? ` and ${names.length - 3} more` : ''
     this.#options.onMark({
       source: null,
-      meaning: 'good',
+      tone: 'good',
       text: `Now following ${names.length === 1 ? 'Pod' : 'Pods'} ${firstNames}${suffix}.`,
     })
   }

@@ -65,7 +65,7 @@ describe('a filter', () => {
     view.update(createView({}, { text: 'keep' }))
     put('keep 1')
     put('drop')
-    store.addMark({ source: 0, text: 'a gap', meaning: 'warning' })
+    store.addMark({ source: 0, text: 'a gap', tone: 'warning' })
     put('keep 2', 1)
     view.advance()
     await waitForTotal(3)

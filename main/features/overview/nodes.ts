@@ -1,13 +1,7 @@
 import type { KindWatch } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { NodeOverview, NodePressure, Tally } from '#shared/ipc/index.ts'
-import {
-  conditionMeaning,
-  type HealthState,
-  healthMeaning,
-  healthOf,
-  nodeStatus,
-} from '#shared/kinds/index.ts'
+import { conditionTone, type HealthState, healthOf, healthTone, nodeStatus } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { equalFilter } from './filters.ts'
 import { sortBySeverity } from './workloads.ts'
@@ -37,7 +31,7 @@ export function readNode({ name, object }: ReceivedItem): NodeSummary {
     pressures: listAt(object, 'status', 'conditions')
       .filter(condition => textAt(condition, 'status') === 'True')
       .map(condition => textAt(condition, 'type'))
-      .filter(type => conditionMeaning({ group: '', kind: 'Node' }, type, 'True') === 'bad'),
+      .filter(type => conditionTone({ group: '', kind: 'Node' }, type, 'True') === 'bad'),
   }
 }
 
@@ -72,7 +66,7 @@ function statusTallies(facts: readonly NodeSummary[]): readonly Tally[] {
         state === 'degraded' && tally.state.startsWith('Ready')
           ? `${tally.state}, with problems`
           : tally.state,
-      meaning: healthMeaning(state),
+      tone: healthTone(state),
       filter: tally.filter && `${tally.filter} is:${state}`,
     })),
   )
@@ -87,7 +81,7 @@ function countByColumn(
   return [...counts].map(([state, count]) => ({
     state,
     count,
-    meaning: null,
+    tone: null,
     filter: equalFilter(column, state),
   }))
 }

@@ -191,11 +191,11 @@ test('counts Pods by state, worst first, with a matching filter', () => {
   const [pods] = nextValue().workloads
   expect(pods?.total).toBe(5)
   expect(pods?.tallies).toEqual([
-    { state: 'CrashLoopBackOff', count: 1, meaning: 'bad', filter: 'status=CrashLoopBackOff is:degraded' },
-    { state: 'Pending', count: 1, meaning: 'warning', filter: 'status=Pending is:progressing' },
-    { state: 'Running, not ready', count: 1, meaning: 'warning', filter: 'status=Running is:progressing' },
-    { state: 'Completed', count: 1, meaning: 'good', filter: 'status=Completed is:healthy' },
-    { state: 'Running', count: 1, meaning: 'good', filter: 'status=Running is:healthy' },
+    { state: 'CrashLoopBackOff', count: 1, tone: 'bad', filter: 'status=CrashLoopBackOff is:degraded' },
+    { state: 'Pending', count: 1, tone: 'warning', filter: 'status=Pending is:progressing' },
+    { state: 'Running, not ready', count: 1, tone: 'warning', filter: 'status=Running is:progressing' },
+    { state: 'Completed', count: 1, tone: 'good', filter: 'status=Completed is:healthy' },
+    { state: 'Running', count: 1, tone: 'good', filter: 'status=Running is:healthy' },
   ])
 })
 
@@ -267,7 +267,7 @@ test('reports node status, roles and pressure as kubectl prints them', () => {
     { metadata: { name: 'd' }, status: 'odd' } as unknown as KubeObject,
   ])
   const { nodes } = nextValue()
-  expect(nodes.statuses.map(({ state, count, meaning }) => [state, count, meaning])).toEqual([
+  expect(nodes.statuses.map(({ state, count, tone }) => [state, count, tone])).toEqual([
     ['NotReady', 1, 'bad'],
     ['Ready, with problems', 1, 'bad'],
     ['Ready,SchedulingDisabled', 1, 'warning'],
@@ -310,7 +310,7 @@ test('reports an unserved kind and watches it once it is served', () => {
   discovery.set({ ...discovery.get(), resources: [...kinds, info('batch', 'jobs', 'Job')] })
   watches.emitRows('jobs', ['Name', 'Status'], [['a', 'Failed']])
   expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.tallies).toEqual([
-    { state: 'Failed', count: 1, meaning: 'bad', filter: 'status=Failed is:degraded' },
+    { state: 'Failed', count: 1, tone: 'bad', filter: 'status=Failed is:degraded' },
   ])
 })
 

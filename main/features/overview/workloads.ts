@@ -3,7 +3,7 @@ import type { StoreFactory } from '#main/cluster/watch/index.ts'
 import type { KindTallies, Tally } from '#shared/ipc/index.ts'
 import {
   type HealthState,
-  healthMeaning,
+  healthTone,
   kindInfo,
   needsObjectForHealth,
   rowHealthOf,
@@ -41,12 +41,11 @@ export function healthStores(kind: CountedKind): StoreFactory<FactStore<string>>
 function toTally(fact: string, count: number, { kind, noHealth = '' }: CountedKind): Tally {
   const state = fact.slice(0, fact.indexOf(' ')) as HealthState | 'none'
   const status = fact.slice(state.length + 1)
-  const meaning = healthMeaning(state === 'none' ? null : state)
-  if (status === '')
-    return { state: state === 'none' ? noHealth : state, count, meaning, filter: `is:${state}` }
+  const tone = healthTone(state === 'none' ? null : state)
+  if (status === '') return { state: state === 'none' ? noHealth : state, count, tone, filter: `is:${state}` }
   const filter = equalFilter('status', status)
   const label = fact === 'progressing Running' && kind === 'Pod' ? 'Running, not ready' : status
-  return { state: label, count, meaning, filter: filter && `${filter} is:${state}` }
+  return { state: label, count, tone, filter: filter && `${filter} is:${state}` }
 }
 
 const severityOrder = { bad: 0, warning: 1, unknown: 2, good: 3, none: 4 } as const
@@ -62,12 +61,12 @@ export function countByState(watch: KindWatch<string>, kind: CountedKind): KindT
 export function sortBySeverity(tallies: readonly Tally[]): readonly Tally[] {
   const sorted = [...tallies].sort(
     (a, b) =>
-      severityOrder[a.meaning ?? 'none'] - severityOrder[b.meaning ?? 'none'] ||
+      severityOrder[a.tone ?? 'none'] - severityOrder[b.tone ?? 'none'] ||
       b.count - a.count ||
       (a.state < b.state ? -1 : 1),
   )
   const rest = sorted.slice(maxStates)
   if (rest.length === 0) return sorted
   const count = rest.reduce((sum, tally) => sum + tally.count, 0)
-  return [...sorted.slice(0, maxStates), { state: 'other', meaning: 'unknown', count, filter: null }]
+  return [...sorted.slice(0, maxStates), { state: 'other', tone: 'unknown', count, filter: null }]
 }

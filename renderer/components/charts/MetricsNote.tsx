@@ -12,28 +12,28 @@ export function MetricsNote({ metrics }: { readonly metrics: MetricsState }) {
       if (namespaces.length === 0) return null
       return (
         <p className={styles.note}>
-          <Chip meaning="unknown">{`Metrics only for ${namespaces.join(', ')}`}</Chip>
+          <Chip tone="unknown">{`Metrics only for ${namespaces.join(', ')}`}</Chip>
           <span>{error?.message}</span>
         </p>
       )
     case 'absent':
       return (
         <p className={styles.note}>
-          <Chip meaning="unknown">Metrics unavailable</Chip>
+          <Chip tone="unknown">Metrics unavailable</Chip>
           <span>Install metrics-server to see CPU and memory usage.</span>
         </p>
       )
     case 'denied':
       return (
         <p className={styles.note}>
-          <Chip meaning="unknown">No permission to list metrics</Chip>
+          <Chip tone="unknown">No permission to list metrics</Chip>
           <span>{error?.message}</span>
         </p>
       )
     case 'failing':
       return (
         <p className={styles.note}>
-          <Chip meaning="warning">
+          <Chip tone="warning">
             {at === 0 ? (
               'Could not load metrics'
             ) : (

@@ -170,7 +170,7 @@ function LayoutError({ message }: { readonly message: string }): ReactNode {
   return (
     <div className={styles.overlay}>
       <EmptyState
-        meaning="bad"
+        tone="bad"
         title="Could not lay out the graph"
         detail="Use the outline instead."
         causes={[message]}

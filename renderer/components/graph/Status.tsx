@@ -4,10 +4,10 @@ import styles from './Graph.module.css'
 import type { GraphStatus } from './model.ts'
 
 /** Status text with the shape and color of its meaning. */
-export function Status({ status: { text, meaning } }: { readonly status: GraphStatus }): ReactNode {
+export function Status({ status: { text, tone } }: { readonly status: GraphStatus }): ReactNode {
   return text === '' ? null : (
-    <span className={`${styles.status} ${meaning === null ? styles.muted : statusColorClass[meaning]}`}>
-      {meaning !== null && <StatusIcon meaning={meaning} />}
+    <span className={`${styles.status} ${tone === null ? styles.muted : statusColorClass[tone]}`}>
+      {tone !== null && <StatusIcon tone={tone} />}
       <span className={styles.text}>{text}</span>
     </span>
   )

@@ -18,7 +18,7 @@ const layout = layoutGraph({ groups: [shape], width: 1000, previous: null })
 
 function createGraph(failing: string): PositionedGraph {
   const nodes = ids.map(id => {
-    const status = { text: '', meaning: id === failing ? ('bad' as const) : null }
+    const status = { text: '', tone: id === failing ? ('bad' as const) : null }
     return { id, icon: Box, caption: '', title: id, status }
   })
   const edges = [{ from: 'a', to: 'b', label: 'owns', isDashed: false, isFailing: false }]

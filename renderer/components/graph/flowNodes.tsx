@@ -144,7 +144,7 @@ function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
       aria-expanded={isExpanded}
       data-item={node.id}
       data-shape={node.shape}
-      data-meaning={node.status.meaning}
+      data-tone={node.status.tone}
       data-highlighted={node.isHighlighted || undefined}
     >
       <span className={styles.caption}>
@@ -159,9 +159,9 @@ function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
       <Title text={node.title} />
       <span className={styles.line}>
         <Status status={node.status} />
-        {node.secondaryStatus?.meaning && (
+        {node.secondaryStatus?.tone && (
           <span className={styles.secondaryStatus}>
-            <StatusIcon meaning={node.secondaryStatus.meaning} />
+            <StatusIcon tone={node.secondaryStatus.tone} />
             {node.secondaryStatus.label}
           </span>
         )}
@@ -188,7 +188,7 @@ function Group({
           aria-current={activeId !== undefined}
           aria-expanded={isExpanded}
           data-item={id}
-          data-meaning={header.status.meaning}
+          data-tone={header.status.tone}
           data-toggle={isExpanded ? undefined : ''}
         >
           <span className={styles.chevron} data-toggle>

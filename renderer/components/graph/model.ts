@@ -1,5 +1,5 @@
 import type { LucideIcon } from 'lucide-react'
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 
 export interface Point {
   readonly x: number
@@ -9,7 +9,7 @@ export interface Point {
 export interface GraphStatus {
   readonly text: string
   /** Null is neutral. */
-  readonly meaning: Meaning | null
+  readonly tone: Tone | null
 }
 
 export interface GraphNode {

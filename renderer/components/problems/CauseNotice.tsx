@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Age, StatusIcon } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import { type Cause, healthMeaning, type LinkedObject } from '#shared/kinds/index.ts'
+import { type Cause, healthTone, type LinkedObject } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './CauseNotice.module.css'
 import { LinkedMessage } from './LinkedMessage.tsx'
@@ -42,11 +42,11 @@ export function CauseNotice({
   /** Replaces the link to the responsible object. */
   readonly affected?: readonly LinkedObject[]
 }): ReactNode {
-  const meaning = healthMeaning(cause.state) ?? 'unknown'
+  const tone = healthTone(cause.state) ?? 'unknown'
   return (
-    <div className={styles.notice} data-meaning={meaning} role="note" aria-label="Cause">
+    <div className={styles.notice} data-tone={tone} role="note" aria-label="Cause">
       <p className={styles.head}>
-        <StatusIcon meaning={meaning} />
+        <StatusIcon tone={tone} />
         <strong>{cause.title}</strong>
         {cause.since > 0 && <Age since={cause.since} />}
       </p>

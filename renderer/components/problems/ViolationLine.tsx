@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Age, Chip, type Meaning } from '#renderer/components/ui/index.ts'
+import { Age, Chip, type Tone } from '#renderer/components/ui/index.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf, formatAddress } from '#renderer/routing/index.ts'
 import type { Discovery, Violation } from '#shared/ipc/index.ts'
@@ -11,18 +11,18 @@ import styles from './ViolationLine.module.css'
 
 interface EffectDisplay {
   readonly label: string
-  readonly meaning: Meaning | undefined
+  readonly tone: Tone | undefined
 }
 
 export const effectDisplay: Readonly<Record<AuditEffect, EffectDisplay>> = {
-  denied: { label: 'denied', meaning: 'bad' },
-  reported: { label: 'failed', meaning: 'bad' },
-  error: { label: 'errored', meaning: 'bad' },
-  warned: { label: 'warned', meaning: 'warning' },
-  audited: { label: 'audited', meaning: undefined },
-  mutated: { label: 'mutated', meaning: undefined },
-  called: { label: 'calls webhook', meaning: 'unknown' },
-  unknown: { label: 'unknown', meaning: 'unknown' },
+  denied: { label: 'denied', tone: 'bad' },
+  reported: { label: 'failed', tone: 'bad' },
+  error: { label: 'errored', tone: 'bad' },
+  warned: { label: 'warned', tone: 'warning' },
+  audited: { label: 'audited', tone: undefined },
+  mutated: { label: 'mutated', tone: undefined },
+  called: { label: 'calls webhook', tone: 'unknown' },
+  unknown: { label: 'unknown', tone: 'unknown' },
 }
 
 const sourceLabels = { audit: 'Audit', report: 'Report', constraint: 'Constraint' } as const
@@ -30,8 +30,8 @@ const sourceLabels = { audit: 'Audit', report: 'Report', constraint: 'Constraint
 export const sourceLabel = ({ source }: Violation): string => sourceLabels[source ?? 'audit']
 
 function EffectChip({ effect }: { readonly effect: AuditEffect | 'notEvaluated' }): ReactNode {
-  if (effect === 'notEvaluated') return <Chip meaning="unknown">not evaluated</Chip>
-  return <Chip meaning={effectDisplay[effect].meaning}>{effectDisplay[effect].label}</Chip>
+  if (effect === 'notEvaluated') return <Chip tone="unknown">not evaluated</Chip>
+  return <Chip tone={effectDisplay[effect].tone}>{effectDisplay[effect].label}</Chip>
 }
 
 /** Null if the cluster does not serve the object's kind. */

@@ -1,11 +1,11 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
-import { healthMeaning } from '#shared/kinds/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
+import { healthTone } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { useProblems } from './ProblemWatchers.tsx'
 
 export interface ProblemBadge {
-  readonly meaning: Meaning
+  readonly tone: Tone
   readonly count: number
   /** For example `3 problems`. */
   readonly text: string
@@ -17,7 +17,7 @@ export function useProblemBadge(context: ContextId): ProblemBadge | null {
   const worst = report?.problems[0]
   if (report === null || worst === undefined) return null
   return {
-    meaning: healthMeaning(worst.state) ?? 'unknown',
+    tone: healthTone(worst.state) ?? 'unknown',
     count: report.total,
     text: `${report.isPaused ? 'At least ' : ''}${pluralize(report.total, 'problem')}`,
   }

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import { useFindings } from '#renderer/platform/live/index.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -13,12 +13,12 @@ export function useWebhookStatuses(context: ContextId): WebhookStatuses {
 }
 
 const statusDisplay = {
-  failing: { meaning: 'bad', label: 'Failing' },
-  slow: { meaning: 'warning', label: 'Slow' },
-  working: { meaning: 'good', label: 'Working' },
-  notVerified: { meaning: 'unknown', label: 'Not verified' },
+  failing: { tone: 'bad', label: 'Failing' },
+  slow: { tone: 'warning', label: 'Slow' },
+  working: { tone: 'good', label: 'Working' },
+  notVerified: { tone: 'unknown', label: 'Not verified' },
 } as const
 
-export function getStatusDisplay(health: WebhookHealth | undefined): { meaning: Meaning; label: string } {
-  return health === undefined ? { meaning: 'unknown', label: 'Checking…' } : statusDisplay[health.status]
+export function getStatusDisplay(health: WebhookHealth | undefined): { tone: Tone; label: string } {
+  return health === undefined ? { tone: 'unknown', label: 'Checking…' } : statusDisplay[health.status]
 }

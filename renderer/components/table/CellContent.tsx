@@ -1,6 +1,6 @@
 import { Chip, formatTimestamp, useAge } from '#renderer/components/ui/index.ts'
 import type { Cell } from '#shared/ipc/index.ts'
-import { statusTextMeaning } from '#shared/kinds/index.ts'
+import { statusTextTone } from '#shared/kinds/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { isStatusColumn } from './columns.ts'
 import styles from './VirtualTable.module.css'
@@ -19,8 +19,8 @@ export function CellContent({ column, cell, isDate = false }: CellContentProps) 
   if (isDate && typeof cell === 'number') return <AgeCell cell={{ prefix: '', since: cell, suffix: '' }} />
   const text = String(cell)
   const displayText = visibleText(text)
-  const meaning = isStatusColumn(column) ? statusTextMeaning(text) : null
-  if (meaning !== null) return <Chip meaning={meaning}>{text}</Chip>
+  const tone = isStatusColumn(column) ? statusTextTone(text) : null
+  if (tone !== null) return <Chip tone={tone}>{text}</Chip>
   return <span className={text === '<none>' || text === '<unset>' ? styles.faint : ''}>{displayText}</span>
 }
 

@@ -50,7 +50,7 @@ export class CellRenderer {
         return
       case 'chip':
         this.#setShape('chip')
-        this.#setInnerClass(`${styles.chip} ${styles[model.meaning]}`)
+        this.#setInnerClass(`${styles.chip} ${styles[model.tone]}`)
         this.#setText(this.#text, model.text)
         return
       case 'name':
@@ -61,7 +61,7 @@ export class CellRenderer {
       case 'context':
         this.#setShape('context')
         this.#context = model.id
-        this.#inner?.setAttribute('data-context-colour', String(model.color))
+        this.#inner?.setAttribute('data-context-color', String(model.color))
         this.#setText(this.#text, model.text)
         return
       case 'age':

@@ -8,7 +8,7 @@ export function ClockSkewNotice({ context }: { readonly context: ContextId }) {
   if (skew === undefined) return null
   const duration = formatAge(Math.round(Math.abs(skew) / 60_000) * 60_000)
   return (
-    <Banner meaning="warning">
+    <Banner tone="warning">
       <strong>Clock skew.</strong>{' '}
       {skew > 0
         ? `The API server's clock is ${duration} ahead of your computer's clock, so objects appear newer than they are.`

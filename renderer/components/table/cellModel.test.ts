@@ -29,7 +29,7 @@ it.each<[string, DisplayColumn, Cell, object]>([
     'a known problem is a chip',
     createColumn('Status'),
     'Failed',
-    { type: 'chip', text: 'Failed', meaning: 'bad' },
+    { type: 'chip', text: 'Failed', tone: 'bad' },
   ],
   ['a row without checked health is never green', createColumn('Status'), 'Running', { type: 'text' }],
   ['an unknown state is text', createColumn('Status'), 'Odd', { type: 'text', text: 'Odd', isFaint: false }],
@@ -90,9 +90,9 @@ it('uses renderCell and falls back to the default if it returns undefined', () =
 })
 
 it.each([
-  ['2/2', 'healthy', '', { text: '2/2', meaning: 'good' }],
-  ['0/2', 'degraded', '', { text: '0/2', meaning: 'bad' }],
-  ['2/2', 'degraded', 'FailedCreate', { text: '2/2, FailedCreate', meaning: 'bad' }],
+  ['2/2', 'healthy', '', { text: '2/2', tone: 'good' }],
+  ['0/2', 'degraded', '', { text: '0/2', tone: 'bad' }],
+  ['2/2', 'degraded', 'FailedCreate', { text: '2/2, FailedCreate', tone: 'bad' }],
 ] as const)('a Ready cell of %s shows the health %s %s', (ready, state, reason, chip) => {
   const row = { ...createRow(ready), health: { state, reason, ready } }
   const column = { ...createColumn('Ready'), showsHealth: true }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Cell, Row } from '#shared/ipc/index.ts'
-import { healthMeaning, statusTextMeaning } from '#shared/kinds/index.ts'
+import { healthTone, statusTextTone } from '#shared/kinds/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { type DisplayColumn, healthCellText, isStatusColumn } from './columns.ts'
 import type { CellMetric, RowMetrics } from './metrics.ts'
@@ -9,7 +9,7 @@ import type { CellMetric, RowMetrics } from './metrics.ts'
 /** The minimal data needed to render one cell. */
 export type CellModel =
   | { readonly type: 'text'; readonly text: string; readonly isFaint: boolean }
-  | { readonly type: 'chip'; readonly text: string; readonly meaning: Meaning }
+  | { readonly type: 'chip'; readonly text: string; readonly tone: Tone }
   | { readonly type: 'name'; readonly text: string; readonly isDeleting: boolean }
   | { readonly type: 'context'; readonly id: string; readonly text: string; readonly color: number }
   /** `head` is followed by dimmed text that starts at `tail`, as in `3 (5m ago)`. */
@@ -69,8 +69,8 @@ export function getCellModel(
     case 'figure':
       return { type: 'figure', metric: options.metrics?.get(row, column.name) }
     case 'cell': {
-      const meaning = column.showsHealth ? healthMeaning(row.health?.state ?? null) : null
-      if (meaning !== null) return { type: 'chip', text: toDisplayText(healthCellText(row, column)), meaning }
+      const tone = column.showsHealth ? healthTone(row.health?.state ?? null) : null
+      if (tone !== null) return { type: 'chip', text: toDisplayText(healthCellText(row, column)), tone }
       return getValueModel(row.cells[column.index], column.name, column.isDate ?? false)
     }
   }
@@ -81,8 +81,8 @@ function getValueModel(cell: Cell | undefined, column: string, isDate: boolean):
   if (typeof cell === 'object') return getAgeModel(cell.prefix, cell.since, cell.suffix)
   if (isDate && typeof cell === 'number') return getAgeModel('', cell, '')
   const text = String(cell)
-  const meaning = isStatusColumn(column) ? statusTextMeaning(text) : null
-  if (meaning !== null) return { type: 'chip', text: toDisplayText(text), meaning }
+  const tone = isStatusColumn(column) ? statusTextTone(text) : null
+  if (tone !== null) return { type: 'chip', text: toDisplayText(text), tone }
   return { type: 'text', text: toDisplayText(text), isFaint: text === '<none>' || text === '<unset>' }
 }
 

@@ -55,7 +55,7 @@ describe('getNotices', () => {
   it('names the kind and scope of a denial and lists readable namespaces', () => {
     const [notice] = getNotices([source({ phase: 'denied', error, readableNamespaces: ['shop'] })], 'pods')
     expect(notice).toMatchObject({
-      meaning: 'unknown',
+      tone: 'unknown',
       title: 'No permission to list pods in all namespaces',
       detail: error.message,
       readableNamespaces: ['shop'],

@@ -1,4 +1,4 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import { type AppErrorBody, assertNever, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { SourcePhase, SourceStatus, WatchFallback } from '#shared/ipc/index.ts'
 
@@ -26,7 +26,7 @@ export type Liveness =
 
 /** A problem with one or more sources, and the available remedies. */
 export interface Notice {
-  readonly meaning: Meaning
+  readonly tone: Tone
   readonly title: string
   readonly detail: string
   readonly causes: readonly string[]
@@ -119,7 +119,7 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
   switch (status.phase) {
     case 'live':
       if (status.partial === undefined) return null
-      return { ...baseNotice(source, status.partial), meaning: 'unknown', title: 'Incomplete list' }
+      return { ...baseNotice(source, status.partial), tone: 'unknown', title: 'Incomplete list' }
     case 'waiting':
     case 'loading':
     case 'stale':
@@ -128,7 +128,7 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
     case 'denied':
       return {
         ...baseNotice(source, status.error),
-        meaning: 'unknown',
+        tone: 'unknown',
         title: isNamespaced
           ? `No permission to list ${plural} ${formatScope(source.namespace)}`
           : `No permission to list ${plural}`,
@@ -137,7 +137,7 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
     case 'loginNeeded':
       return {
         ...baseNotice(source, status.error),
-        meaning: 'warning',
+        tone: 'warning',
         title: 'Login required',
         canRetry: true,
       }
@@ -145,12 +145,12 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
       if (isNotInSnapshot(status.error))
         return {
           ...baseNotice(source, status.error),
-          meaning: 'unknown',
+          tone: 'unknown',
           title: `The snapshot contains no ${plural}`,
         }
       return {
         ...baseNotice(source, status.error),
-        meaning: 'warning',
+        tone: 'warning',
         title: `This cluster does not serve ${plural}`,
         detail: 'The resource name may be wrong, or its CRD may have been deleted.',
         causes: [status.error.message],
@@ -158,7 +158,7 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
     case 'failed':
       return {
         ...baseNotice(source, status.error),
-        meaning: 'bad',
+        tone: 'bad',
         title: `Could not load ${plural}`,
         canRetry: status.error.kind !== 'invalid',
       }
@@ -169,7 +169,7 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
 
 function baseNotice(source: SourceStatus, error: AppErrorBody): Notice {
   return {
-    meaning: 'bad',
+    tone: 'bad',
     title: '',
     detail: hasStaleRows(source.status)
       ? `${ensurePeriod(error.message)} These rows may be out of date.`

@@ -1,25 +1,22 @@
 import type { ReactNode } from 'react'
 import styles from './Chip.module.css'
-import type { Meaning } from './meaning.ts'
 import { StatusIcon } from './StatusIcon.tsx'
+import type { Tone } from './tone.ts'
 import { visibleNode } from './visibleNode.ts'
 
 export interface ChipProps {
   /** Omit for a neutral chip. */
-  readonly meaning?: Meaning | undefined
+  readonly tone?: Tone | undefined
   readonly children: ReactNode
   /** Tooltip text. Do not put essential information only here. */
   readonly title?: string | undefined
 }
 
 /** A short label, with an optional status icon and color. */
-export function Chip({ meaning, children, title }: ChipProps) {
+export function Chip({ tone, children, title }: ChipProps) {
   return (
-    <span
-      className={`${styles.chip} ${meaning === undefined ? styles.neutral : styles[meaning]}`}
-      title={title}
-    >
-      {meaning !== undefined && <StatusIcon meaning={meaning} />}
+    <span className={`${styles.chip} ${tone === undefined ? styles.neutral : styles[tone]}`} title={title}>
+      {tone !== undefined && <StatusIcon tone={tone} />}
       <span className={styles.text}>{visibleNode(children)}</span>
     </span>
   )

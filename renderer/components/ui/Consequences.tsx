@@ -35,7 +35,7 @@ export function Consequences({ consequences, getUrl }: ConsequencesProps) {
       {sorted.map(({ severity, text, refs, total }) => (
         <li key={JSON.stringify([text, refs[0]])} data-severity={severity}>
           <span className={styles.mark}>
-            {severity === 'info' ? '–' : <StatusIcon meaning={severity === 'danger' ? 'bad' : 'warning'} />}
+            {severity === 'info' ? '–' : <StatusIcon tone={severity === 'danger' ? 'bad' : 'warning'} />}
           </span>
           <div>
             {text}

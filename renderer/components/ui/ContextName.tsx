@@ -10,7 +10,7 @@ export interface ContextNameProps {
 export function ContextName({ entry }: ContextNameProps) {
   return (
     <span className={styles.context} title={visibleText(entry?.name ?? '')}>
-      <span className={styles.dot} data-context-colour={entry?.color ?? 11} />
+      <span className={styles.dot} data-context-color={entry?.color ?? 11} />
       {entry?.label ?? 'Unknown context'}
     </span>
   )

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import styles from './EmptyState.module.css'
-import type { Meaning } from './meaning.ts'
 import { StatusIcon } from './StatusIcon.tsx'
+import type { Tone } from './tone.ts'
 import { visibleNode } from './visibleNode.ts'
 
 export interface EmptyStateProps {
@@ -11,16 +11,16 @@ export interface EmptyStateProps {
   /** Detail lines, such as server error causes or plugin output. */
   readonly causes?: readonly string[] | undefined
   readonly actions?: ReactNode
-  readonly meaning?: Meaning | undefined
+  readonly tone?: Tone | undefined
 }
 
 /** A placeholder for empty, loading, forbidden or failed content. It is a polite live region. */
-export function EmptyState({ title, detail, causes, actions, meaning }: EmptyStateProps) {
+export function EmptyState({ title, detail, causes, actions, tone }: EmptyStateProps) {
   return (
     <div className={styles.container}>
       <div className={styles.state} role="status">
         <h2 className={styles.title}>
-          {meaning !== undefined && <StatusIcon meaning={meaning} />}
+          {tone !== undefined && <StatusIcon tone={tone} />}
           {visibleNode(title)}
         </h2>
         {detail !== undefined && <div className={styles.detail}>{visibleNode(detail)}</div>}

@@ -1,6 +1,6 @@
 import { type ReactNode, useId } from 'react'
-import type { Meaning } from './meaning.ts'
 import styles from './Panel.module.css'
+import type { Tone } from './tone.ts'
 import { visibleNode } from './visibleNode.ts'
 
 export interface PanelProps {
@@ -8,13 +8,13 @@ export interface PanelProps {
   readonly actions?: ReactNode
   readonly children: ReactNode
   /** Sets the border color. */
-  readonly meaning?: Meaning | undefined
+  readonly tone?: Tone | undefined
 }
 
 /** A bordered card with an optional header. */
-export function Panel({ title, actions, children, meaning }: PanelProps) {
+export function Panel({ title, actions, children, tone }: PanelProps) {
   return (
-    <div className={`${styles.panel} ${meaning === undefined ? '' : styles[meaning]}`}>
+    <div className={`${styles.panel} ${tone === undefined ? '' : styles[tone]}`}>
       {(title !== undefined || actions !== undefined) && (
         <div className={styles.header}>
           <div className={styles.title}>{title}</div>

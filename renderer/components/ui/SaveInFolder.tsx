@@ -57,7 +57,7 @@ export function SaveInFolder({
       }
     >
       {isSaved ? (
-        <Banner meaning="good">
+        <Banner tone="good">
           Saved as <code>{outcome.path}</code>
         </Banner>
       ) : (

@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react'
-import { type Meaning, statusColorClass } from './meaning.ts'
 import styles from './StatusIcon.module.css'
+import { statusColorClass, type Tone } from './tone.ts'
 
-const shapes: Readonly<Record<Meaning, ReactElement>> = {
+const shapes: Readonly<Record<Tone, ReactElement>> = {
   good: <circle cx="5" cy="5" r="3.5" />,
   warning: <path d="M5 1.2 9 8.6H1Z" />,
   bad: <rect x="1.5" y="1.5" width="7" height="7" rx="0.8" />,
@@ -10,10 +10,10 @@ const shapes: Readonly<Record<Meaning, ReactElement>> = {
 }
 
 /** A colored status shape (● ▲ ■ ◆). It is decorative, so it needs a text label next to it. */
-export function StatusIcon({ meaning }: { readonly meaning: Meaning }) {
+export function StatusIcon({ tone }: { readonly tone: Tone }) {
   return (
-    <svg className={`${styles.mark} ${statusColorClass[meaning]}`} viewBox="0 0 10 10" aria-hidden="true">
-      {shapes[meaning]}
+    <svg className={`${styles.mark} ${statusColorClass[tone]}`} viewBox="0 0 10 10" aria-hidden="true">
+      {shapes[tone]}
     </svg>
   )
 }

@@ -14,11 +14,6 @@ export function Pending({ subject, error, loadingTitle = `Loading ${subject}…`
   const isSlow = useDelay(200)
   if (error === null) return isSlow ? <EmptyState title={loadingTitle} /> : null
   return (
-    <EmptyState
-      meaning="bad"
-      title={`Could not load ${subject}`}
-      detail={error.message}
-      causes={error.causes}
-    />
+    <EmptyState tone="bad" title={`Could not load ${subject}`} detail={error.message} causes={error.causes} />
   )
 }

@@ -27,9 +27,9 @@ export function SourceBanners({
   const notServed = sources.filter(source => source.state === 'notServed')
   return (
     <>
-      {error !== null && <Banner meaning="bad">{error.message} The data may be out of date.</Banner>}
+      {error !== null && <Banner tone="bad">{error.message} The data may be out of date.</Banner>}
       {stale.length > 0 && !isDisconnected && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           Connection lost. Reconnecting…{' '}
           {Number.isFinite(since) && (
             <>
@@ -40,7 +40,7 @@ export function SourceBanners({
         </Banner>
       )}
       {denied.length > 0 && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           No permission to list{' '}
           {formatNameList(
             denied.map(source => source.kind),
@@ -50,7 +50,7 @@ export function SourceBanners({
         </Banner>
       )}
       {notInSnapshot.length > 0 && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           The snapshot does not include all{' '}
           {formatNameList(
             notInSnapshot.map(source => source.kind),
@@ -60,7 +60,7 @@ export function SourceBanners({
         </Banner>
       )}
       {[...Map.groupBy(failed, source => source.error?.message)].map(([message, group]) => (
-        <Banner key={message} meaning="unknown">
+        <Banner key={message} tone="unknown">
           Could not load{' '}
           {formatNameList(
             group.map(source => source.kind),
@@ -70,7 +70,7 @@ export function SourceBanners({
         </Banner>
       ))}
       {notServed.length > 0 && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           The API server does not serve {notServed.map(source => source.kind).join(', ')}.
         </Banner>
       )}
@@ -96,7 +96,7 @@ export function SourceEmptyState({ sources, plural, emptyDetail, actions }: Sour
   if (unreadable.length > 0) {
     return (
       <EmptyState
-        meaning="unknown"
+        tone="unknown"
         title={`Could not load ${plural}`}
         detail={
           unreadable.every(source => isNotInSnapshot(source.error))

@@ -22,14 +22,14 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
   if (state === 'unreadable')
     return (
       <p className={styles.note}>
-        <Chip meaning="unknown">{`Could not list ${plural}`}</Chip>
+        <Chip tone="unknown">{`Could not list ${plural}`}</Chip>
         <span>{error?.message}</span>
       </p>
     )
   if (state === 'stale')
     return (
       <p className={styles.note}>
-        <Chip meaning="warning">
+        <Chip tone="warning">
           {plural} last updated <Age since={since} /> ago
         </Chip>
         <span>{error?.message}</span>
@@ -38,7 +38,7 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
   if (error === null) return null
   return (
     <p className={styles.note}>
-      <Chip meaning="unknown">
+      <Chip tone="unknown">
         {namespaces.length === 0
           ? `Some ${plural} may be missing`
           : `Showing only ${plural} in ${namespaces.join(', ')}`}

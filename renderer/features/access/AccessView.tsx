@@ -77,7 +77,7 @@ export function AccessView({
             <SourceBanners context={context} sources={isFromReview ? [] : sources} error={error} />
           )}
           {malformed.length > 0 && (
-            <Banner meaning="unknown">
+            <Banner tone="unknown">
               Results are incomplete. {visibleText(malformed.slice(0, 3).join(' '))}
             </Banner>
           )}

@@ -5,8 +5,8 @@ import {
   Button,
   CodeBlock,
   copyText,
-  type Meaning,
   StatusIcon,
+  type Tone,
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
@@ -29,15 +29,15 @@ const differenceLabels: Readonly<Record<NearGrant['differs'], string>> = {
 function getVerdict(
   { isAllowed, review }: AccessCheckResult,
   isIncomplete: boolean,
-): { readonly title: string; readonly meaning: Meaning; readonly note: string } {
-  if (review.state === 'pending') return { title: 'Checking', meaning: 'unknown', note: '' }
+): { readonly title: string; readonly tone: Tone; readonly note: string } {
+  if (review.state === 'pending') return { title: 'Checking', tone: 'unknown', note: '' }
   if (review.state === 'allowed') {
     const source = isIncomplete
       ? 'a binding that could not be read, or another authorizer'
       : 'another authorizer'
     return {
       title: 'Allowed',
-      meaning: 'good',
+      tone: 'good',
       note: isAllowed
         ? 'Confirmed by an access review.'
         : `The API server allows it through ${source}. ${review.reason}`,
@@ -46,17 +46,17 @@ function getVerdict(
   if (review.state === 'denied')
     return {
       title: 'Forbidden',
-      meaning: 'bad',
+      tone: 'bad',
       note: `${isAllowed ? 'RBAC allows it, but another authorizer denies it.' : 'Confirmed by an access review.'} ${review.reason}`,
     }
   const note =
     review.state === 'failed'
       ? `Could not confirm this with an access review: ${review.reason}`
       : 'Based on RBAC only.'
-  if (isAllowed) return { title: 'Allowed by RBAC', meaning: 'unknown', note }
+  if (isAllowed) return { title: 'Allowed by RBAC', tone: 'unknown', note }
   return isIncomplete
-    ? { title: 'Unknown', meaning: 'unknown', note }
-    : { title: 'Forbidden by RBAC', meaning: 'bad', note }
+    ? { title: 'Unknown', tone: 'unknown', note }
+    : { title: 'Forbidden by RBAC', tone: 'bad', note }
 }
 
 /**
@@ -64,7 +64,7 @@ function getVerdict(
  */
 export function Check({ context, result, onChange, isIncomplete }: TabProps<AccessCheckResult>): ReactNode {
   const { identity, request, isAllowed, grant, review, nearest, draft } = result
-  const { title, meaning, note } = getVerdict(result, isIncomplete)
+  const { title, tone, note } = getVerdict(result, isIncomplete)
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
   const openDraft = (): void => {
     const choices = { name: 'create', fieldValidation: 'Strict', namespace: request.namespace } as const
@@ -76,7 +76,7 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region needs the keyboard focus
     <section className={styles.page} aria-label="Answer" tabIndex={0}>
       <h2 className={styles.verdict} aria-live="polite">
-        <StatusIcon meaning={meaning} />
+        <StatusIcon tone={tone} />
         {visibleText(`${title}: ${requestText(request)}`)}
       </h2>
       <p className={styles.note}>
@@ -85,7 +85,7 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
         )}
       </p>
       {result.note !== '' && <p className={styles.note}>{visibleText(result.note)}</p>}
-      {meaning === 'bad' && identity.username !== '' && identity.groups.join() === 'system:authenticated' && (
+      {tone === 'bad' && identity.username !== '' && identity.groups.join() === 'system:authenticated' && (
         <p>
           The user may belong to other groups, which Gatehouse cannot see. A binding to one of them could
           allow the request. Select <strong>Show who can</strong> to list the groups that are allowed.

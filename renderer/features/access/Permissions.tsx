@@ -58,10 +58,10 @@ export function Permissions(props: TabProps<PermissionsResult> & { readonly quer
   return (
     <>
       {!other.isComplete && (
-        <Banner meaning="unknown">The permissions to compare with could not be read completely.</Banner>
+        <Banner tone="unknown">The permissions to compare with could not be read completely.</Banner>
       )}
       {other.note !== '' && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           {visibleText(params.cluster === '' ? other.note : `${clusterName}: ${other.note}`)}
         </Banner>
       )}
@@ -142,7 +142,7 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
   const grant = row && findAllowingRules(result, row, verb).find(rule => rule.grant !== null)?.grant
   return (
     <>
-      {result.note !== '' && <Banner meaning="unknown">{visibleText(result.note)}</Banner>}
+      {result.note !== '' && <Banner tone="unknown">{visibleText(result.note)}</Banner>}
       <div className={styles.summary}>
         <FilterText label="Filter resources" value={filter} onChange={setFilter} />
         {other !== null && (

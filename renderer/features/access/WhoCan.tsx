@@ -90,13 +90,13 @@ export function WhoCan({
   return (
     <>
       {[...disagreements, ...warnings].map(text => (
-        <Banner key={text} meaning={warnings.includes(text) ? 'unknown' : 'warning'}>
+        <Banner key={text} tone={warnings.includes(text) ? 'unknown' : 'warning'}>
           {visibleText(text)}
         </Banner>
       ))}
       <div className={styles.summary}>
         <h2 className={styles.verdict} aria-live="polite">
-          {isUncertain && <StatusIcon meaning="unknown" />}
+          {isUncertain && <StatusIcon tone="unknown" />}
           {visibleText(
             `${isUncertain ? 'Incomplete: ' : ''}${pluralize(allowedCount, isUncertain ? 'known subject' : 'subject')} can ${action}`,
           )}
@@ -186,7 +186,7 @@ function buildGraphGroup(subject: AllowedSubject): GraphGroup {
     caption: string,
     title: string,
     text: string,
-  ): GraphNode => ({ id, icon, caption, title, status: { text, meaning: null } })
+  ): GraphNode => ({ id, icon, caption, title, status: { text, tone: null } })
   const refNode = (ref: RbacRef, icon: GraphNode['icon']): GraphNode =>
     node(rbacLabel(ref), icon, ref.kind, ref.name, ref.namespace)
   const note =

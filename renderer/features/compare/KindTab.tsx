@@ -99,11 +99,11 @@ function Result({
   }
   const { value, error } = useStream('compare.kind', request)
   const isSlow = useDelay(200)
-  if (error !== null) return <EmptyState meaning="bad" title="Comparison failed" detail={error.message} />
+  if (error !== null) return <EmptyState tone="bad" title="Comparison failed" detail={error.message} />
   if (value === null || value.phase === 'reading')
     return isSlow ? <EmptyState title="Loading…" detail={formatProgress(value)} /> : null
   if (value.phase === 'failed')
-    return <EmptyState meaning="bad" title="Comparison failed" detail={value.error?.message ?? ''} />
+    return <EmptyState tone="bad" title="Comparison failed" detail={value.error?.message ?? ''} />
   return <Differences comparison={value} before={before} after={after} resource={resource} />
 }
 
@@ -152,7 +152,7 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
         </span>
       </div>
       {total > rows.length && (
-        <Banner meaning="unknown">{`Showing ${rows.length.toLocaleString('en')} of ${pluralize(total, 'difference')}.`}</Banner>
+        <Banner tone="unknown">{`Showing ${rows.length.toLocaleString('en')} of ${pluralize(total, 'difference')}.`}</Banner>
       )}
       <RowsAndDetail
         label="Differences"

@@ -83,7 +83,7 @@ function Result({ context, path }: { readonly context: ContextId; readonly path:
   const isSlow = useDelay(200)
   const failure = error ?? value?.error
   if (failure !== undefined)
-    return <EmptyState meaning="bad" title="Comparison failed" detail={failure.message} />
+    return <EmptyState tone="bad" title="Comparison failed" detail={failure.message} />
   if (value === null || value.phase !== 'done')
     return isSlow ? (
       <EmptyState
@@ -185,11 +185,11 @@ function Document({ context, id, row }: DocumentProps) {
   const name = useContextEntry(context)?.label ?? context
   const isSlow = useDelay(300)
   if (error !== null)
-    return <EmptyState meaning="bad" title="Could not load the comparison" detail={error.message} />
+    return <EmptyState tone="bad" title="Could not load the comparison" detail={error.message} />
   if (row.state === 'refused' || row.state === 'unread')
     return (
       <EmptyState
-        meaning="bad"
+        tone="bad"
         title={row.state === 'unread' ? 'Could not read this file' : 'Dry run failed'}
         detail={`${row.file}, line ${row.line}, column ${row.column}: ${row.message}`}
       />

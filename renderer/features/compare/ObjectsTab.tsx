@@ -54,7 +54,7 @@ function Sides({ context, before, after }: SidesProps) {
     if (side.problem !== '')
       return (
         <EmptyState
-          meaning="bad"
+          tone="bad"
           title={`Could not load the “${side === before ? 'Before' : 'After'}” object`}
           detail={side.problem}
         />

@@ -36,7 +36,7 @@ export function RowComparison({ before, after, objectRef, state }: RowComparison
     )
   }
   const problem = getWatchError(left) || getWatchError(right)
-  if (problem !== '') return <EmptyState meaning="bad" title="Could not load the object" detail={problem} />
+  if (problem !== '') return <EmptyState tone="bad" title="Could not load the object" detail={problem} />
   const [beforeObject, afterObject] = [left.value?.object ?? null, right.value?.object ?? null]
   if (beforeObject === null || afterObject === null) return null
   return (

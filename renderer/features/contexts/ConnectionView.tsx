@@ -57,7 +57,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
     case 'loginNeeded':
       return (
         <EmptyState
-          meaning="warning"
+          tone="warning"
           title={`Sign in to ${entry.label}`}
           detail={session.reason?.message}
           causes={session.reason?.causes}
@@ -67,7 +67,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
     case 'unreachable':
       return (
         <EmptyState
-          meaning="bad"
+          tone="bad"
           title={`Cannot connect to ${entry.label}`}
           detail={session.reason?.message}
           causes={session.reason?.causes}
@@ -125,7 +125,7 @@ function PhaseBanner({ entry, session }: ConnectionViewProps) {
   }
   return (
     <Banner
-      meaning={session.phase === 'unreachable' ? 'bad' : 'warning'}
+      tone={session.phase === 'unreachable' ? 'bad' : 'warning'}
       actions={
         <Button onPress={() => void engine.call('contexts.retry', { context: entry.id })}>Retry now</Button>
       }
@@ -154,7 +154,7 @@ function DegradedBanner({
   const name = useStream('access.flowSchemaName', uid === undefined ? null : { context: entry.id, uid }).value
   const showSchema = () => navigate(addressOf.access(entry.id, { tab: 'flow', schema: uid ?? '' }))
   return (
-    <Banner meaning="warning" actions={uid && <Button onPress={showSchema}>Show flow control</Button>}>
+    <Banner tone="warning" actions={uid && <Button onPress={showSchema}>Show flow control</Button>}>
       <strong>
         {' '}
         {isThrottled

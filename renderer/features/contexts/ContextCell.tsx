@@ -30,7 +30,7 @@ export function ContextCell({ entry, row, column }: ContextCellProps) {
 function NameCell({ entry }: { readonly entry: ContextEntry }) {
   return (
     <>
-      <span className={styles.dot} data-context-colour={entry.color} />
+      <span className={styles.dot} data-context-color={entry.color} />
       <span className={styles.name} title={entry.name}>
         {entry.label}
       </span>
@@ -39,8 +39,8 @@ function NameCell({ entry }: { readonly entry: ContextEntry }) {
 }
 
 function StatusCell({ entry }: { readonly entry: ContextEntry }) {
-  return statusChips(entry, useSession(entry.id) ?? undefined).map(({ text, meaning, tooltip }) => (
-    <Chip key={text} meaning={meaning} title={tooltip ?? text}>
+  return statusChips(entry, useSession(entry.id) ?? undefined).map(({ text, tone, tooltip }) => (
+    <Chip key={text} tone={tone} title={tooltip ?? text}>
       {text}
     </Chip>
   ))

@@ -40,7 +40,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
   const state = statusOf(entry, session)
   const origin = originText(entry)
   return (
-    <aside className={styles.details} aria-label="Context details" data-context-colour={entry.color}>
+    <aside className={styles.details} aria-label="Context details" data-context-color={entry.color}>
       <div className={styles.header}>
         <h2 className={styles.title}>{entry.label}</h2>
         <div className={styles.chips}>
@@ -51,7 +51,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
             </Chip>
           )}
           {entry.isCurrent && <Chip>current</Chip>}
-          {state !== null && entry.problem === undefined && <Chip meaning={state.meaning}>{state.text}</Chip>}
+          {state !== null && entry.problem === undefined && <Chip tone={state.tone}>{state.text}</Chip>}
         </div>
       </div>
       <div className={styles.actions}>

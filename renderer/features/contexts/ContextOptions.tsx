@@ -80,7 +80,7 @@ function ColorPicker({ entry, selected }: ColorPickerProps) {
       <legend className={styles.label}>Color</legend>
       <div className={styles.swatches}>
         {colors.map(color => (
-          <label key={color} className={styles.swatch} data-context-colour={color}>
+          <label key={color} className={styles.swatch} data-context-color={color}>
             <input
               type="radio"
               name={name}

@@ -38,7 +38,7 @@ export function ContextsView() {
       <div className={styles.view}>
         <Header {...sharedProps} />
         {list.hasShellFailed && (
-          <Banner meaning="warning">
+          <Banner tone="warning">
             <strong>Contexts may be missing.</strong> Your login shell failed or timed out, so Gatehouse could
             not read variables such as <code>KUBECONFIG</code> and <code>HTTPS_PROXY</code>. Start Gatehouse
             from a terminal, or add your kubeconfig files here.

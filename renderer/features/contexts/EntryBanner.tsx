@@ -35,7 +35,7 @@ export function EntryBanner({ entry, session }: EntryBannerProps) {
   const { title, detail } = entryChangeText(entry, change)
   return (
     <Banner
-      meaning={change.type === 'taken' ? 'good' : 'warning'}
+      tone={change.type === 'taken' ? 'good' : 'warning'}
       actions={
         <>
           <ChangeActions entry={entry} change={change} />

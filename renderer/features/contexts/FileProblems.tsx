@@ -16,7 +16,7 @@ export function FileProblems({ files }: { readonly files: readonly KubeconfigFil
       {broken.map(file => (
         <Banner
           key={file.path}
-          meaning="warning"
+          tone="warning"
           actions={
             file.from === 'added' || file.from === 'pasted' ? (
               <Button onPress={() => void engine.call('contexts.removePath', { path: file.path })}>

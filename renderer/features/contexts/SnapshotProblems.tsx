@@ -23,7 +23,7 @@ export function SnapshotBanner({ snapshot }: { readonly snapshot: Snapshot }) {
   if (summary === null || isDismissed) return null
   return (
     <Banner
-      meaning={hasOnlyDuplicates(snapshot) ? 'unknown' : 'warning'}
+      tone={hasOnlyDuplicates(snapshot) ? 'unknown' : 'warning'}
       actions={
         <>
           <SnapshotProblemsButton snapshot={snapshot} />

@@ -22,7 +22,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
     case 'failed':
       return (
         <EmptyState
-          meaning="bad"
+          tone="bad"
           title={`Could not load ${entry.label}`}
           detail={status.error.message}
           causes={status.error.causes ?? snapshot.paths}

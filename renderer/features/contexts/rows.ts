@@ -1,5 +1,5 @@
 import type { DisplayColumn, Sort, TableSnapshot } from '#renderer/components/table/index.ts'
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, Row, SessionState } from '#shared/ipc/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
@@ -74,28 +74,28 @@ export function shortPath(path: string, maxLength = 26): string {
 
 export interface ContextStatus {
   readonly text: string
-  readonly meaning?: Meaning
+  readonly tone?: Tone
   readonly tooltip?: string
 }
 
 /** The connection status of a context; null if there is nothing to report. */
 export function statusOf(entry: ContextEntry, session: SessionState | undefined): ContextStatus | null {
-  if (entry.problem !== undefined) return { text: entry.problem.message, meaning: 'bad' }
+  if (entry.problem !== undefined) return { text: entry.problem.message, tone: 'bad' }
   const change = session?.phase === 'closed' ? undefined : session?.entryChange?.type
-  if (change === 'changed') return { text: 'open · kubeconfig changed', meaning: 'warning' }
-  if (change === 'gone') return { text: 'open · removed from kubeconfig', meaning: 'warning' }
+  if (change === 'changed') return { text: 'open · kubeconfig changed', tone: 'warning' }
+  if (change === 'gone') return { text: 'open · removed from kubeconfig', tone: 'warning' }
   const isSnapshot = entry.origin === 'snapshot'
   switch (session?.phase) {
     case 'ready':
-      return { text: isSnapshot ? 'open' : `open · ${session.serverVersion ?? 'connected'}`, meaning: 'good' }
+      return { text: isSnapshot ? 'open' : `open · ${session.serverVersion ?? 'connected'}`, tone: 'good' }
     case 'connecting':
       return { text: isSnapshot ? 'loading' : 'connecting' }
     case 'loginNeeded':
-      return { text: 'sign-in required', meaning: 'warning' }
+      return { text: 'sign-in required', tone: 'warning' }
     case 'unreachable':
-      return { text: isSnapshot ? 'failed to load' : 'unreachable', meaning: 'bad' }
+      return { text: isSnapshot ? 'failed to load' : 'unreachable', tone: 'bad' }
     default:
-      return entry.needsConsent ? { text: 'needs confirmation', meaning: 'warning' } : null
+      return entry.needsConsent ? { text: 'needs confirmation', tone: 'warning' } : null
   }
 }
 

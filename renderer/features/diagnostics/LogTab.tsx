@@ -5,9 +5,9 @@ import {
   copyText,
   EmptyState,
   FilterField,
-  type Meaning,
   Select,
   StatusIcon,
+  type Tone,
 } from '#renderer/components/ui/index.ts'
 import { useCall, useContextLabels } from '#renderer/platform/live/index.ts'
 import type { LogLevel, LogLine } from '#shared/ipc/index.ts'
@@ -39,9 +39,9 @@ export function LogTab({ isOpen }: { readonly isOpen: boolean }) {
         onTogglePause={() => setPaused(paused === null ? live : null)}
         onCopy={() => void copyText(matching.map(formatLogLine).join('\n'), `${matching.length} lines`)}
       />
-      {live.error !== null && <Banner meaning="bad">{live.error.message}</Banner>}
+      {live.error !== null && <Banner tone="bad">{live.error.message}</Banner>}
       {missed > 0 && (
-        <Banner meaning="unknown">{`${missed} lines arrived too fast to display. They are in the log file.`}</Banner>
+        <Banner tone="unknown">{`${missed} lines arrived too fast to display. They are in the log file.`}</Banner>
       )}
       {visible.length === 0 ? (
         <NoLines hasLines={lines.length > 0} />
@@ -154,7 +154,7 @@ function LogList({ lines, isFollowing, omitted }: LogListProps) {
   )
 }
 
-const meanings: Readonly<Record<LogLevel, Meaning | null>> = {
+const tones: Readonly<Record<LogLevel, Tone | null>> = {
   debug: null,
   info: null,
   warn: 'warning',
@@ -175,14 +175,14 @@ const Line = memo(function Line({
   readonly line: LogLine
   readonly contextName: string
 }) {
-  const meaning = meanings[line.level]
+  const tone = tones[line.level]
   return (
     <li className={styles.line}>
       <time className={styles.time} dateTime={new Date(line.time).toISOString()}>
         {timeFormat.format(line.time)}
       </time>
       <span className={styles.level}>
-        {meaning !== null && <StatusIcon meaning={meaning} />}
+        {tone !== null && <StatusIcon tone={tone} />}
         {line.level}
       </span>
       <span className={styles.message}>

@@ -24,7 +24,7 @@ export function Operations({ operations }: { readonly operations: readonly Opera
             <th scope="row">{visibleText(operation)}</th>
             <td>{formatCount(count)}</td>
             <td>
-              {failed > 0 && <StatusIcon meaning="bad" />} {formatCount(failed)}
+              {failed > 0 && <StatusIcon tone="bad" />} {formatCount(failed)}
             </td>
             <td>{formatMs(p50)}</td>
             <td>{formatMs(p95)}</td>
@@ -80,7 +80,7 @@ const initialRequestCount = 40
 export function Requests({ requests }: { readonly requests: readonly RequestTiming[] }) {
   const [isFailedOnly, setIsFailedOnly] = useState(false)
   const [isExpanded, setIsExpanded] = useState(false)
-  const isFailed = (request: RequestTiming) => getRequestOutcome(request).meaning === 'bad'
+  const isFailed = (request: RequestTiming) => getRequestOutcome(request).tone === 'bad'
   const matching = isFailedOnly ? requests.filter(isFailed) : requests
   const visible = isExpanded ? matching : matching.slice(0, initialRequestCount)
   return (
@@ -123,7 +123,7 @@ export function Requests({ requests }: { readonly requests: readonly RequestTimi
 
 function RequestLine({ request }: { readonly request: RequestTiming }) {
   const { method, path, auditId, headersMs, totalMs, bytes, retries, warnings, startedAt } = request
-  const { text, meaning } = getRequestOutcome(request)
+  const { text, tone } = getRequestOutcome(request)
   const title = `${path}${auditId === '' ? '' : `\nAudit ID: ${auditId}`}`
   return (
     <tr title={visibleText(title)}>
@@ -132,7 +132,7 @@ function RequestLine({ request }: { readonly request: RequestTiming }) {
         {auditId !== '' && <span className={styles.audit}>{visibleText(auditId)}</span>}
       </th>
       <td>
-        {meaning !== null && <StatusIcon meaning={meaning} />} {text}
+        {tone !== null && <StatusIcon tone={tone} />} {text}
       </td>
       <td>{headersMs === null ? '' : formatMs(headersMs)}</td>
       <td>{totalMs === null ? 'pending' : formatMs(totalMs)}</td>

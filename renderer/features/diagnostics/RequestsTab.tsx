@@ -19,7 +19,7 @@ export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
   if (selected === null && context !== null) setSelected(context)
   return (
     <div className={styles.tab}>
-      {stream.error !== null && <Banner meaning="bad">{stream.error.message}</Banner>}
+      {stream.error !== null && <Banner tone="bad">{stream.error.message}</Banner>}
       <div className={styles.scroll}>
         <ProcessSummary stats={latest.process} />
         {context === null ? (

@@ -23,7 +23,7 @@ export function SupportTab() {
   if (prepared.error !== null) {
     return (
       <EmptyState
-        meaning="bad"
+        tone="bad"
         title="Cannot create the support bundle"
         detail={prepared.error.message}
         actions={<Button onPress={prepared.refetch}>Retry</Button>}
@@ -96,10 +96,10 @@ function SaveForm({
         </Button>
         <Button onPress={onRefresh}>Refresh</Button>
       </div>
-      {outcome?.type === 'failed' && <Banner meaning="bad">{outcome.message}</Banner>}
+      {outcome?.type === 'failed' && <Banner tone="bad">{outcome.message}</Banner>}
       {outcome?.type === 'written' && (
         <Banner
-          meaning="good"
+          tone="good"
           actions={
             <Button variant="quiet" onPress={() => void copyText(outcome.path, 'the bundle path')}>
               Copy path

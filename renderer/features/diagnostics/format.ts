@@ -1,4 +1,4 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import type { RequestTiming } from '#shared/ipc/index.ts'
 
 const integerFormat = new Intl.NumberFormat()
@@ -17,12 +17,12 @@ export function formatCount(count: number): string {
 /** Returns a request's status code, or a short label if it has none. */
 export function getRequestOutcome(request: RequestTiming): {
   readonly text: string
-  readonly meaning: Meaning | null
+  readonly tone: Tone | null
 } {
   const { status, failure, totalMs, isStream } = request
   const text = status === null ? '' : String(status)
-  if (failure === 'cancelled') return { text: text === '' ? 'cancelled' : text, meaning: null }
-  if (failure !== null) return { text: text === '' ? failure : text, meaning: 'bad' }
-  if (totalMs === null) return { text: text === '' ? 'waiting' : isStream ? 'open' : text, meaning: null }
-  return { text, meaning: status !== null && status >= 400 ? 'bad' : null }
+  if (failure === 'cancelled') return { text: text === '' ? 'cancelled' : text, tone: null }
+  if (failure !== null) return { text: text === '' ? failure : text, tone: 'bad' }
+  if (totalMs === null) return { text: text === '' ? 'waiting' : isStream ? 'open' : text, tone: null }
+  return { text, tone: status !== null && status >= 400 ? 'bad' : null }
 }

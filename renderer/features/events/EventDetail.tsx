@@ -17,9 +17,7 @@ export function EventDetail({ context, group }: EventDetailProps) {
     <aside className={styles.detail} aria-label="Event details">
       <div className={styles.header}>
         <h2 className={styles.reason}>{visibleText(reason)}</h2>
-        <Chip meaning={type === 'Warning' ? 'warning' : type === 'Normal' ? undefined : 'unknown'}>
-          {type}
-        </Chip>
+        <Chip tone={type === 'Warning' ? 'warning' : type === 'Normal' ? undefined : 'unknown'}>{type}</Chip>
       </div>
       <p className={styles.message}>
         <LinkedMessage context={context} namespace={namespace} text={message} />

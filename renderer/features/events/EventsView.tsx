@@ -35,13 +35,12 @@ export function EventsView({ context }: { readonly context: ContextId }) {
   const { value, error } = useEventGroups(context, filter)
   const showLoading = useDelay(200)
   if (value === null) {
-    if (error !== null)
-      return <EmptyState meaning="bad" title="Could not load events" detail={error.message} />
+    if (error !== null) return <EmptyState tone="bad" title="Could not load events" detail={error.message} />
     return showLoading ? <EmptyState title="Loading events…" /> : null
   }
   return (
     <>
-      {error !== null && <Banner meaning="bad">{error.message} This data may be out of date.</Banner>}
+      {error !== null && <Banner tone="bad">{error.message} This data may be out of date.</Banner>}
       <Page context={context} events={value} filter={filter} onFilterChange={setFilter} />
     </>
   )
@@ -89,7 +88,7 @@ function EventNotes({ events: { source, groups, matching, omitted } }: Pick<Page
       )}
       {omitted > 0 && (
         <p className={styles.note}>
-          <Chip meaning="warning">incomplete</Chip>
+          <Chip tone="warning">incomplete</Chip>
           {`${omitted.toLocaleString()} events are not shown because Gatehouse keeps only a limited number of events.`}
         </p>
       )}
@@ -140,12 +139,12 @@ function getEmptyState({ source, total }: EventGroups) {
       return { title: 'Loading events…' }
     case 'unreadable':
       return {
-        meaning: 'unknown' as const,
+        tone: 'unknown' as const,
         title: isNotInSnapshot(source.error) ? 'The snapshot contains no events' : 'Could not list events',
         detail: source.error?.message,
       }
     case 'notServed':
-      return { meaning: 'unknown' as const, title: 'This cluster does not serve events' }
+      return { tone: 'unknown' as const, title: 'This cluster does not serve events' }
     case 'live':
     case 'stale':
       return {

@@ -24,7 +24,7 @@ export function ChannelResponse({ frame, messages, onInput }: ChannelResponsePro
   return (
     <Section
       title="Connection"
-      aside={<Chip meaning={isOpen ? 'good' : phase === 'failed' ? 'bad' : undefined}>{phase}</Chip>}
+      aside={<Chip tone={isOpen ? 'good' : phase === 'failed' ? 'bad' : undefined}>{phase}</Chip>}
     >
       <p className={styles.faint} role="note">
         {[

@@ -28,7 +28,7 @@ export function FieldDetail({
   const path = [...fieldPath(key)]
   const { value, error } = useCall('explorer.fields', { context, group, version, kind, path })
   const versions = useCall('explorer.fieldVersions', { context, group, kind, path }).value
-  if (error !== null) return <EmptyState meaning="warning" title="Field not found" detail={error.message} />
+  if (error !== null) return <EmptyState tone="warning" title="Field not found" detail={error.message} />
   if (value === null) return null
   const { field } = value
   const title = path.length === 0 ? kind : formatSchemaPath(field.path)
@@ -90,7 +90,7 @@ function getVersionDetails(versions: readonly FieldVersion[] | null): readonly D
   const description = (
     <span className={styles.chips}>
       {versions.map(({ version, type, isServed }) => (
-        <Chip key={version} meaning={type === '' ? undefined : 'good'}>
+        <Chip key={version} tone={type === '' ? undefined : 'good'}>
           {type === '' ? `${version}: ${isServed ? 'absent' : 'no schema'}` : `${version}: ${type}`}
         </Chip>
       ))}

@@ -26,7 +26,7 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
   if (error !== null)
     return (
       <EmptyState
-        meaning="warning"
+        tone="warning"
         title="Operation not found"
         detail={error.message}
         actions={<Button onPress={refetch}>Retry</Button>}

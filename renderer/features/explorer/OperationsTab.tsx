@@ -28,7 +28,7 @@ export function OperationsTab({ context, operation, onNavigate }: OperationsTabP
   if (error !== null)
     return (
       <EmptyState
-        meaning="bad"
+        tone="bad"
         title="Could not load API operations"
         detail={error.message}
         causes={error.causes}

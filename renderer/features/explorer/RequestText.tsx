@@ -34,7 +34,7 @@ export function RequestHeader({ operation, preview, sender, onSend, reveal, onRe
         <h2 className={styles.title}>
           <MethodMark method={operation.method} />
           <code>{operation.path}</code>
-          {operation.isDeprecated && <Chip meaning="warning">deprecated</Chip>}
+          {operation.isDeprecated && <Chip tone="warning">deprecated</Chip>}
         </h2>
         {sender.isBusy ? (
           <Button onPress={sender.stop}>Stop</Button>

@@ -95,7 +95,7 @@ function ResponseDetails({ response }: { readonly response: ApiCallResponse }) {
   return (
     <>
       {warnings.map(warning => (
-        <Banner key={warning} meaning="warning">
+        <Banner key={warning} tone="warning">
           {warning}
         </Banner>
       ))}

@@ -6,7 +6,7 @@ import styles from './Explorer.module.css'
 
 /** Shows a connection error or an error response. */
 export function RequestError({ error }: { readonly error: AppErrorBody }) {
-  return <EmptyState meaning="bad" title="Request failed" detail={error.message} causes={error.causes} />
+  return <EmptyState tone="bad" title="Request failed" detail={error.message} causes={error.causes} />
 }
 
 /** Shows a response's status code and reason. */
@@ -17,11 +17,9 @@ export function StatusChip({
   readonly status: number
   readonly reason?: string | undefined
 }) {
-  const meaning = status === 0 ? 'unknown' : status < 400 ? 'good' : 'bad'
+  const tone = status === 0 ? 'unknown' : status < 400 ? 'good' : 'bad'
   return (
-    <Chip meaning={meaning}>
-      {[status === 0 ? 'no status code' : status, reason].filter(Boolean).join(' ')}
-    </Chip>
+    <Chip tone={tone}>{[status === 0 ? 'no status code' : status, reason].filter(Boolean).join(' ')}</Chip>
   )
 }
 

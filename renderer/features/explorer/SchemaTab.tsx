@@ -92,7 +92,7 @@ function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewP
   if (tree.error !== null)
     return (
       <EmptyState
-        meaning="warning"
+        tone="warning"
         title="No schema available"
         detail={tree.error.message}
         causes={tree.error.causes}

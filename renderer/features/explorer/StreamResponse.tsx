@@ -5,8 +5,8 @@ import {
   Chip,
   CodeBlock,
   EmptyState,
-  type Meaning,
   Section,
+  type Tone,
 } from '#renderer/components/ui/index.ts'
 import type { ApiOperation, ApiStreamEntry, ApiStreamFrame } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
@@ -46,7 +46,7 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
       }
     >
       {frame.warnings.map(warning => (
-        <Banner key={warning} meaning="warning">
+        <Banner key={warning} tone="warning">
           {warning}
         </Banner>
       ))}
@@ -82,7 +82,7 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
   )
 }
 
-const meanings: Readonly<Record<string, Meaning>> = { ADDED: 'good', DELETED: 'bad', ERROR: 'bad' }
+const tones: Readonly<Record<string, Tone>> = { ADDED: 'good', DELETED: 'bad', ERROR: 'bad' }
 
 interface EntryProps {
   readonly entry: ApiStreamEntry
@@ -96,7 +96,7 @@ function Entry({ entry, isExpanded, onToggle }: EntryProps) {
     <>
       <button type="button" className={styles.entry} aria-expanded={isExpanded} onClick={onToggle}>
         <time className={styles.faint}>{new Date(entry.at).toLocaleTimeString()}</time>
-        <Chip meaning={meanings[entry.type]}>{entry.type}</Chip>
+        <Chip tone={tones[entry.type]}>{entry.type}</Chip>
         <span className={styles.entryTitle}>{entry.title}</span>
         <span className={styles.faint}>{entry.resourceVersion}</span>
       </button>

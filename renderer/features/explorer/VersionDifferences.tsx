@@ -10,7 +10,7 @@ interface VersionDifferencesProps {
   readonly versions: readonly string[]
 }
 
-const meanings = { added: 'good', removed: 'bad', changed: 'warning' } as const
+const tones = { added: 'good', removed: 'bad', changed: 'warning' } as const
 
 /** Lists the fields that were added, removed or changed between two versions of a kind. */
 export function VersionDifferences({ kindRef, versions }: VersionDifferencesProps) {
@@ -43,7 +43,7 @@ export function VersionDifferences({ kindRef, versions }: VersionDifferencesProp
         <ul className={styles.differences} aria-label={`Differences between ${version} and ${other}`}>
           {value.map(({ path, change, detail }) => (
             <li key={`${change} ${path.join('.')}`}>
-              <Chip meaning={meanings[change]}>{change}</Chip>
+              <Chip tone={tones[change]}>{change}</Chip>
               <code>{formatSchemaPath(path)}</code>
               {detail !== '' && <span className={styles.faint}>{detail}</span>}
             </li>

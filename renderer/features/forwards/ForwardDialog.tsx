@@ -40,7 +40,7 @@ export function ForwardDialog({ context, objectRef, onClose }: ForwardDialogProp
           <EmptyState title="Loading ports…" />
         ) : (
           <EmptyState
-            meaning={error.kind === 'invalid' ? 'unknown' : 'bad'}
+            tone={error.kind === 'invalid' ? 'unknown' : 'bad'}
             title="Cannot forward a port"
             detail={visibleText(error.message)}
             causes={error.causes}
@@ -115,7 +115,7 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
         />
       </div>
       {address === '0.0.0.0' && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           Anyone who can reach your computer over the network can connect to the Pod without cluster
           credentials.
         </Banner>

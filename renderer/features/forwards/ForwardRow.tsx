@@ -15,7 +15,7 @@ export interface ForwardRowsProps {
 /** A port forward's table row, followed by a row for its errors if there are any. */
 export function ForwardRows({ forward }: ForwardRowsProps) {
   const { ref, kind, context, address, ports, pod, podChanges, connections, bytes } = forward
-  const { meaning, text } = getForwardStatus(forward)
+  const { tone, text } = getForwardStatus(forward)
   const entry = useContextEntry(context)
   return (
     <tbody className={styles.rows}>
@@ -27,7 +27,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
           </span>
         </th>
         <td>
-          <Chip meaning={meaning}>{text}</Chip>
+          <Chip tone={tone}>{text}</Chip>
         </td>
         <td>
           {ports.map(port => (
@@ -89,14 +89,14 @@ function Notes({ forward }: ForwardRowsProps) {
       <td colSpan={8}>
         {reason !== undefined && (
           <p>
-            <StatusIcon meaning={phase === 'failed' ? 'bad' : phase === 'stopped' ? 'unknown' : 'warning'} />{' '}
+            <StatusIcon tone={phase === 'failed' ? 'bad' : phase === 'stopped' ? 'unknown' : 'warning'} />{' '}
             {visibleText(reason.message)}
           </p>
         )}
         {lastFailure !== undefined && (
           <p>
-            <StatusIcon meaning="warning" /> {pluralize(connections.failed, 'connection')} failed, most
-            recently <Age since={lastFailure.at} /> ago: {visibleText(lastFailure.error.message)}{' '}
+            <StatusIcon tone="warning" /> {pluralize(connections.failed, 'connection')} failed, most recently{' '}
+            <Age since={lastFailure.at} /> ago: {visibleText(lastFailure.error.message)}{' '}
             {lastFailure.error.causes?.map(cause => (
               <span key={cause} className={styles.cause}>
                 {' '}

@@ -1,24 +1,24 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Forward, ForwardedPort } from '#shared/ipc/index.ts'
 
 /** Returns a port forward's status label and severity. */
 export function getForwardStatus({ phase, reason }: Pick<Forward, 'phase' | 'reason'>): {
-  readonly meaning: Meaning | undefined
+  readonly tone: Tone | undefined
   readonly text: string
 } {
   switch (phase) {
     case 'open':
       return reason === undefined
-        ? { meaning: 'good', text: 'active' }
-        : { meaning: 'warning', text: 'active, Pod list out of date' }
+        ? { tone: 'good', text: 'active' }
+        : { tone: 'warning', text: 'active, Pod list out of date' }
     case 'waiting':
-      return { meaning: 'warning', text: 'waiting for Pod' }
+      return { tone: 'warning', text: 'waiting for Pod' }
     case 'starting':
-      return { meaning: 'unknown', text: 'starting' }
+      return { tone: 'unknown', text: 'starting' }
     case 'failed':
-      return { meaning: 'bad', text: 'failed' }
+      return { tone: 'bad', text: 'failed' }
     case 'stopped':
-      return { meaning: undefined, text: 'stopped' }
+      return { tone: undefined, text: 'stopped' }
   }
 }
 

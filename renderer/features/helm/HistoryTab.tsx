@@ -36,7 +36,7 @@ export function HistoryTab({ context, revisions, onChanges }: HistoryTabProps): 
             <td>{chart}</td>
             <td>{appVersion}</td>
             <td className={styles.message}>
-              {error !== null && <StatusIcon meaning="bad" />}{' '}
+              {error !== null && <StatusIcon tone="bad" />}{' '}
               {error?.message ?? (
                 <LinkedMessage context={context} namespace={storage.namespace} text={description} />
               )}

@@ -81,7 +81,7 @@ export function ReleaseList({ context }: { readonly context: ContextId }): React
       </div>
       <StaleBanner value={value} error={error} />
       {value.gap !== null && allRows.length > 0 && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           {value.gap.kind === 'denied'
             ? 'Showing only releases whose Secrets or ConfigMaps you can list.'
             : `This list may be incomplete. ${gapText(value.gap)}`}
@@ -113,9 +113,7 @@ function NoRows({
   if (value.revisions.length > 0)
     return <EmptyState title="No matching releases" actions={<Button onPress={onClear}>Show all</Button>} />
   if (value.gap !== null)
-    return (
-      <EmptyState meaning="unknown" title="Could not list all Helm releases" detail={gapText(value.gap)} />
-    )
+    return <EmptyState tone="unknown" title="Could not list all Helm releases" detail={gapText(value.gap)} />
   return (
     <EmptyState
       title="No Helm releases"

@@ -33,7 +33,7 @@ export function ReleasePage(props: ReleasePageProps): ReactNode {
   if (latest === undefined)
     return (
       <EmptyState
-        meaning={value.gap === null ? undefined : 'unknown'}
+        tone={value.gap === null ? undefined : 'unknown'}
         title={value.gap === null ? 'Release not found' : 'Could not read the release'}
         detail={
           value.gap === null
@@ -95,13 +95,10 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
         </div>
       )}
       {latest.upgradeBlocker !== '' && (
-        <Banner meaning={latest.failure ? 'bad' : 'warning'}>{latest.upgradeBlocker}</Banner>
+        <Banner tone={latest.failure ? 'bad' : 'warning'}>{latest.upgradeBlocker}</Banner>
       )}
       {revision !== latest && (
-        <Banner
-          meaning="unknown"
-          actions={<Button onPress={() => setPinnedRevision(null)}>Show latest</Button>}
-        >
+        <Banner tone="unknown" actions={<Button onPress={() => setPinnedRevision(null)}>Show latest</Button>}>
           {`Showing revision ${revision.revision}. The latest revision is ${latest.revision}.`}
         </Banner>
       )}
@@ -125,8 +122,8 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
 function tabBadge(title: string, resources: readonly HelmResource[]): ReactNode {
   const degraded = resources.filter(({ health }) => health?.state === 'degraded').length
   const drifted = resources.filter(({ drift }) => ['drifted', 'missing'].includes(drift.state)).length
-  if (title === 'Resources' && degraded > 0) return <Chip meaning="bad">{`${degraded} degraded`}</Chip>
-  return title === 'Drift' && drifted > 0 && <Chip meaning="warning">{drifted}</Chip>
+  if (title === 'Resources' && degraded > 0) return <Chip tone="bad">{`${degraded} degraded`}</Chip>
+  return title === 'Drift' && drifted > 0 && <Chip tone="warning">{drifted}</Chip>
 }
 
 interface HeaderProps {
@@ -141,7 +138,7 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
   const namespaces = { group: '', version: 'v1', resource: 'namespaces' }
   const message = <LinkedMessage context={context} namespace={namespace} text={description} />
   return (
-    <header className={styles.header} data-context-colour={useContextEntry(context)?.color ?? 0}>
+    <header className={styles.header} data-context-color={useContextEntry(context)?.color ?? 0}>
       <p className={styles.facts}>
         <a href={addressOf.helm(context)}>Helm release</a>
         <a href={addressOf.object(context, { resource: namespaces, namespace: '', name: namespace })}>

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { Button, Chip, EmptyState, type Meaning } from '#renderer/components/ui/index.ts'
+import { Button, Chip, EmptyState, type Tone } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { HelmDrift, HelmResource, HelmResources } from '#shared/ipc/index.ts'
-import { healthLabel, healthMeaning } from '#shared/kinds/index.ts'
+import { healthLabel, healthTone } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type DiffEntry, DiffList } from './DiffList.tsx'
@@ -16,7 +16,7 @@ interface ResourcesProps extends RevisionProps {
   readonly error: AppErrorBody | null
 }
 
-const driftLabels: Readonly<Record<HelmDrift['state'], readonly [string, Meaning | undefined]>> = {
+const driftLabels: Readonly<Record<HelmDrift['state'], readonly [string, Tone | undefined]>> = {
   loading: ['Checking…', undefined],
   inSync: ['In sync', undefined],
   drifted: ['Drifted', 'warning'],
@@ -25,8 +25,8 @@ const driftLabels: Readonly<Record<HelmDrift['state'], readonly [string, Meaning
 }
 
 function DriftChip({ drift }: { readonly drift: HelmDrift }): ReactNode {
-  const [label, meaning] = driftLabels[drift.state]
-  return <Chip meaning={meaning}>{label}</Chip>
+  const [label, tone] = driftLabels[drift.state]
+  return <Chip tone={tone}>{label}</Chip>
 }
 
 function link(context: ContextId, { ref, drift }: HelmResource, text: string): ReactNode {
@@ -40,7 +40,7 @@ function link(context: ContextId, { ref, drift }: HelmResource, text: string): R
 function HealthChip({ health }: Pick<HelmResource, 'health'>): ReactNode {
   if (health === null || health.state === null) return null
   return (
-    <Chip meaning={healthMeaning(health.state) ?? undefined}>
+    <Chip tone={healthTone(health.state) ?? undefined}>
       {healthLabel(health) || statusText(health.state)}
     </Chip>
   )
@@ -112,7 +112,7 @@ export function DriftTab({ context, revision, value, ...stream }: ResourcesProps
   if (others.length + invalidDocuments === 0)
     return (
       <EmptyState
-        meaning="good"
+        tone="good"
         title="No drift"
         detail={`Checked ${total}. Every field that revision ${revision.revision} sets has the same value in the cluster.`}
       />

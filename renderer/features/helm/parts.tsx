@@ -1,6 +1,6 @@
 /** Small components that the Helm views share. */
 import type { ReactNode } from 'react'
-import { Banner, Chip, type Meaning, Select } from '#renderer/components/ui/index.ts'
+import { Banner, Chip, Select, type Tone } from '#renderer/components/ui/index.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -14,7 +14,7 @@ export interface RevisionProps {
 }
 
 /** `deployed` is neutral, because it does not mean that the release is healthy. */
-function statusMeaning(status: string): Meaning | undefined {
+function statusTone(status: string): Tone | undefined {
   if (status === 'failed') return 'bad'
   if (status.startsWith('pending') || status === 'uninstalling') return 'warning'
   return status === 'unknown' ? 'unknown' : undefined
@@ -24,7 +24,7 @@ export const statusText = (status: string): string =>
   status.charAt(0).toUpperCase() + status.slice(1).replace('-', ' ')
 
 export function StatusChip({ status, isFailing }: { status: string; isFailing?: boolean }): ReactNode {
-  return <Chip meaning={isFailing ? 'bad' : statusMeaning(status)}>{statusText(status)}</Chip>
+  return <Chip tone={isFailing ? 'bad' : statusTone(status)}>{statusText(status)}</Chip>
 }
 
 export function gapText(gap: AppErrorBody): string {
@@ -42,17 +42,17 @@ export function StaleBanner({
   readonly value: HelmRevisions
   readonly error: AppErrorBody | null
 }): ReactNode {
-  if (error !== null) return <Banner meaning="bad">{`${error.message} This data may be out of date.`}</Banner>
+  if (error !== null) return <Banner tone="bad">{`${error.message} This data may be out of date.`}</Banner>
   if (!value.isStale) return null
   return (
-    <Banner meaning="warning">This data may be out of date. Gatehouse is reconnecting to the cluster.</Banner>
+    <Banner tone="warning">This data may be out of date. Gatehouse is reconnecting to the cluster.</Banner>
   )
 }
 
 export function InvalidDocuments({ count }: { readonly count: number }): ReactNode {
   if (count === 0) return null
   const text = `Skipped ${pluralize(count, 'invalid manifest document')}. Reveal values and check the Manifest tab.`
-  return <Banner meaning="unknown">{text}</Banner>
+  return <Banner tone="unknown">{text}</Banner>
 }
 
 interface RevisionSelectProps {

@@ -12,13 +12,13 @@ export function LogNotices({ stats }: { readonly stats: LogStats | null }) {
   return (
     <>
       {since !== null && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           <strong>Not live.</strong> The connection was lost <Age since={since} /> ago. Reconnecting.{' '}
           {reason?.message}
         </Banner>
       )}
       {problem !== undefined && (
-        <Banner meaning={problem.kind === 'denied' ? 'unknown' : 'warning'}>
+        <Banner tone={problem.kind === 'denied' ? 'unknown' : 'warning'}>
           {problem.message}
           {others.length > 0 && ` ${others.length} more containers have a similar error.`}
         </Banner>

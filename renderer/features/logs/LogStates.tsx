@@ -21,7 +21,7 @@ export function LogStates({ context, params, targetLabel, logs, actions }: LogSt
   return (
     <div className={styles.state}>
       <EmptyState
-        meaning={state.meaning}
+        tone={state.tone}
         title={state.title}
         detail={state.detail}
         causes={state.causes}

@@ -56,7 +56,7 @@ export function SaveDialog(props: SaveDialogProps) {
       onClose={onClose}
       primary={{ text: 'Save', isDisabled: isBusy, onPress: () => void save() }}
     >
-      {error !== null && <Banner meaning="bad">{error.message}</Banner>}
+      {error !== null && <Banner tone="bad">{error.message}</Banner>}
       <Checkbox
         isChecked={isFiltered}
         onChange={setIsFiltered}

@@ -1,5 +1,5 @@
 import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
-import { Button, getPortalProps, type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
+import { Button, getPortalProps, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 import type { LogStats } from './feed/LogFeed.ts'
@@ -10,15 +10,14 @@ import type { LogActions } from './useLogActions.ts'
 
 type Phase = LogSource['phase']
 
-const phases: readonly { readonly phase: Phase; readonly label: string; readonly meaning: Meaning | null }[] =
-  [
-    { phase: 'live', label: 'live', meaning: 'good' },
-    { phase: 'connecting', label: 'connecting', meaning: null },
-    { phase: 'waiting', label: 'waiting to start', meaning: 'unknown' },
-    { phase: 'retrying', label: 'reconnecting', meaning: 'warning' },
-    { phase: 'failed', label: 'failed', meaning: 'bad' },
-    { phase: 'ended', label: 'ended', meaning: null },
-  ]
+const phases: readonly { readonly phase: Phase; readonly label: string; readonly tone: Tone | null }[] = [
+  { phase: 'live', label: 'live', tone: 'good' },
+  { phase: 'connecting', label: 'connecting', tone: null },
+  { phase: 'waiting', label: 'waiting to start', tone: 'unknown' },
+  { phase: 'retrying', label: 'reconnecting', tone: 'warning' },
+  { phase: 'failed', label: 'failed', tone: 'bad' },
+  { phase: 'ended', label: 'ended', tone: null },
+]
 
 /** Shows the source status, line rate and buffer usage. */
 export function StatusStrip(props: LogViewerProps) {
@@ -39,7 +38,7 @@ export function StatusStrip(props: LogViewerProps) {
       {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} lines left`}</span>}
       {dropped > 0 && (
         <span className={styles.statusItem}>
-          <StatusIcon meaning="warning" />
+          <StatusIcon tone="warning" />
           {`${dropped.toLocaleString('en')} dropped (buffer full)`}
         </span>
       )}
@@ -54,7 +53,7 @@ export function StatusStrip(props: LogViewerProps) {
 function Stopped() {
   return (
     <span className={styles.statusItem}>
-      <StatusIcon meaning="warning" /> disconnected
+      <StatusIcon tone="warning" /> disconnected
     </span>
   )
 }
@@ -62,9 +61,9 @@ function Stopped() {
 /** Shows source counts by phase, with a popover that lists the sources. */
 function Sources({ stats, logs, hidden, actions }: LogViewerProps & { readonly stats: LogStats }) {
   const { sources } = stats
-  const counts = phases.flatMap(({ phase, label, meaning }) => {
+  const counts = phases.flatMap(({ phase, label, tone }) => {
     const count = sources.filter(source => source.phase === phase).length
-    return count === 0 ? [] : [{ count, label, meaning }]
+    return count === 0 ? [] : [{ count, label, tone }]
   })
   if (counts.length === 0) return <span>no log sources</span>
   return (
@@ -73,9 +72,9 @@ function Sources({ stats, logs, hidden, actions }: LogViewerProps & { readonly s
         variant="quiet"
         label={`Sources: ${counts.map(({ count, label }) => `${count} ${label}`).join(', ')}`}
       >
-        {counts.map(({ count, label, meaning }) => (
+        {counts.map(({ count, label, tone }) => (
           <span key={label} className={styles.statusItem}>
-            {meaning !== null && <StatusIcon meaning={meaning} />}
+            {tone !== null && <StatusIcon tone={tone} />}
             {`${count} ${label}`}
           </span>
         ))}
@@ -113,7 +112,7 @@ function SourceLine({ source, tag, isHidden, actions }: SourceLineProps) {
     <li className={styles.sourceLine}>
       <span className={styles.sourceName}>{tag?.title ?? ''}</span>
       <span className={styles.statusItem}>
-        {display?.meaning != null && <StatusIcon meaning={display.meaning} />}
+        {display?.tone != null && <StatusIcon tone={display.tone} />}
         {display?.label}
       </span>
       <span>{pluralize(lines, 'line')}</span>

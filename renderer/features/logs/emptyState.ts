@@ -1,4 +1,4 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import type { LogParams } from '#renderer/routing/index.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
@@ -16,7 +16,7 @@ export interface EmptyLogsInput {
 export interface EmptyLogsState {
   readonly title: string
   readonly detail: string
-  readonly meaning?: Meaning | undefined
+  readonly tone?: Tone | undefined
   readonly causes?: readonly string[] | undefined
   /** True for loading states. */
   readonly isTransient: boolean
@@ -72,7 +72,7 @@ function describeSources(input: EmptyLogsInput, sources: readonly LogSource[]): 
   if (allInPhase('retrying'))
     return {
       ...steadyState('Connection lost', reason?.message ?? 'Reconnecting.'),
-      meaning: 'warning',
+      tone: 'warning',
     }
   const since = options.sinceSeconds === null ? '' : ' in the selected time range'
   if (allInPhase('ended')) return steadyState('No logs', `The containers exited and logged nothing${since}.`)
@@ -92,12 +92,12 @@ function errorState(
         'No permission to read logs',
         `You need permission to list pods and get pods/log in ${describeScope(params)}. Ask your cluster administrator.`,
       ),
-      meaning: 'unknown',
+      tone: 'unknown',
       causes: [error.message, ...causes],
     }
   return {
     ...steadyState(error.kind === 'gone' ? `Not found: ${targetLabel}` : 'Cannot load logs', error.message),
-    meaning: error.kind === 'gone' ? 'warning' : 'bad',
+    tone: error.kind === 'gone' ? 'warning' : 'bad',
     causes: causes.length === 0 ? undefined : causes,
   }
 }

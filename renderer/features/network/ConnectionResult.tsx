@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react'
-import { type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
+import { StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import {
@@ -18,11 +18,11 @@ interface ConnectionResultProps {
   readonly isIncomplete: boolean
 }
 
-const verdicts: Readonly<Record<NetworkVerdict, { readonly title: string; readonly meaning: Meaning }>> = {
-  allowed: { title: 'Allowed', meaning: 'good' },
-  denied: { title: 'Denied', meaning: 'bad' },
-  partial: { title: 'Partly allowed', meaning: 'warning' },
-  unknown: { title: 'Unknown', meaning: 'unknown' },
+const verdicts: Readonly<Record<NetworkVerdict, { readonly title: string; readonly tone: Tone }>> = {
+  allowed: { title: 'Allowed', tone: 'good' },
+  denied: { title: 'Denied', tone: 'bad' },
+  partial: { title: 'Partly allowed', tone: 'warning' },
+  unknown: { title: 'Unknown', tone: 'unknown' },
 }
 
 const maxPaths = 20
@@ -30,7 +30,7 @@ const maxPaths = 20
 export function ConnectionResult({ context, result, isIncomplete }: ConnectionResultProps): ReactNode {
   if (typeof result === 'string') return <p>{visibleText(result)}</p>
   const { verdict, paths } = result
-  const { title, meaning } = verdicts[verdict]
+  const { title, tone } = verdicts[verdict]
   const [singlePath] = paths.length === 1 ? paths : []
   const headline =
     verdict === 'partial' && singlePath?.ports.length
@@ -39,7 +39,7 @@ export function ConnectionResult({ context, result, isIncomplete }: ConnectionRe
   return (
     <>
       <h2 className={styles.verdict}>
-        <StatusIcon meaning={isIncomplete ? 'unknown' : meaning} />
+        <StatusIcon tone={isIncomplete ? 'unknown' : tone} />
         {isIncomplete ? 'Unknown: not all policies could be evaluated' : headline}
       </h2>
       {paths.slice(0, maxPaths).map(path => (

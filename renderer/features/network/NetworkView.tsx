@@ -63,7 +63,7 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
     <div className={viewStyles.view} aria-busy={!isCurrent}>
       <SourceBanners context={context} sources={sources} error={error} />
       {result.incomplete.length > 0 && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           Results are incomplete. {visibleText(result.incomplete.slice(0, 3).join(' '))}
         </Banner>
       )}

@@ -90,9 +90,7 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
         icon: icons[type],
         caption: kind,
         title,
-        status: isUncertain
-          ? { text: `Uncertain: ${ports}`, meaning: 'unknown' }
-          : { text: ports, meaning: null },
+        status: isUncertain ? { text: `Uncertain: ${ports}`, tone: 'unknown' } : { text: ports, tone: null },
       }),
     ),
     ...(peers[name].length > maxPeers
@@ -102,7 +100,7 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
             icon: Boxes,
             caption: 'Not shown',
             title: pluralize(peers[name].length - maxPeers, 'more peer'),
-            status: { text: 'See the matrix', meaning: null },
+            status: { text: 'See the matrix', tone: null },
           },
         ]
       : []),
@@ -123,7 +121,7 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
       text: [sources.length === 0 && 'All ingress denied', targets.length === 0 && 'All egress denied']
         .filter(Boolean)
         .join('. '),
-      meaning: null,
+      tone: null,
     },
     isHighlighted: true,
   }

@@ -29,7 +29,7 @@ export function Problems({ context, problems, isIncomplete }: ProblemsProps): Re
         .toSorted((a, b) => isMinor(a) - isMinor(b))
         .map(({ policy, message, workloads }) => (
           <li key={`${refId(policy)} ${message}`}>
-            <StatusIcon meaning="warning" />
+            <StatusIcon tone="warning" />
             <div>
               {policy.kind} <RefLink context={context} target={policy} />: {visibleText(message)}
               {workloads.length > 0 && (

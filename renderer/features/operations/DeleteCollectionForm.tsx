@@ -42,7 +42,7 @@ export function DeleteCollectionForm({
         onSubmit={onSubmit}
       />
       {isAll && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           {`Without a selector, all ${request.targets[0]?.resource.resource ?? 'objects'}${isNamespaced ? ' in the namespace' : ''} will be deleted. The list's text filter does not apply.`}
         </Banner>
       )}

@@ -60,7 +60,7 @@ function Dependents({ request, operation }: Pick<FormProps<'delete'>, 'request' 
   })
   if (error !== null)
     return (
-      <Banner meaning="unknown" actions={<Button onPress={refetch}>Retry</Button>}>
+      <Banner tone="unknown" actions={<Button onPress={refetch}>Retry</Button>}>
         Could not check dependents. {visibleText(error.message)}
       </Banner>
     )
@@ -73,7 +73,7 @@ function Dependents({ request, operation }: Pick<FormProps<'delete'>, 'request' 
   return (
     <>
       {request.targets.length > 1000 && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           Gatehouse checked only the first 1,000 selected objects for dependents.
         </Banner>
       )}

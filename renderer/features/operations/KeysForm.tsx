@@ -27,7 +27,7 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
   if (error !== null)
     return (
       <EmptyState
-        meaning="bad"
+        tone="bad"
         title="Could not load keys"
         detail={visibleText(error.message)}
         causes={error.causes}

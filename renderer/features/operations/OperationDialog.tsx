@@ -119,9 +119,9 @@ function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: 
         onKeyDownCapture={onKeyDown}
       >
         <TargetSummary request={request} />
-        {denial !== null && <Banner meaning="bad">{denial}</Banner>}
+        {denial !== null && <Banner tone="bad">{denial}</Banner>}
         {!isReadable && (
-          <Banner meaning="unknown">
+          <Banner tone="unknown">
             Could not load {visibleText(request.targets[0]?.name ?? '')}. Its current values are not shown.
           </Banner>
         )}
@@ -135,7 +135,7 @@ function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: 
         )}
       </div>
       {showsDiscardWarning && (
-        <Banner meaning="warning">You have unapplied changes. Select Cancel to discard them.</Banner>
+        <Banner tone="warning">You have unapplied changes. Select Cancel to discard them.</Banner>
       )}
       {isPlanning && (
         <p className="hint-text" role="status">

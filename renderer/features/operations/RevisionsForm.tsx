@@ -17,7 +17,7 @@ export function RevisionsForm({ request, object, operation, onChange }: FormProp
   if (error !== null)
     return (
       <EmptyState
-        meaning="bad"
+        tone="bad"
         title="Could not load revisions"
         detail={visibleText(error.message)}
         causes={error.causes}

@@ -37,7 +37,7 @@ export function SaveKeyForm({
   }
   if (saved !== '')
     return (
-      <Banner meaning="good" actions={<Button onPress={onClose}>Close</Button>}>
+      <Banner tone="good" actions={<Button onPress={onClose}>Close</Button>}>
         Saved as <code>{saved}</code>. Only you can read the file.
       </Banner>
     )

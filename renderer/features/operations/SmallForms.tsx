@@ -147,7 +147,7 @@ export function DecisionForm({
 export function FinalizersForm({ object, operation, onChange }: FormProps<'removeFinalizers'>) {
   return (
     <>
-      <Banner meaning="warning">
+      <Banner tone="warning">
         Removing finalizers skips cleanup. Volumes, load balancers and other external resources may be left
         behind.
       </Banner>

@@ -6,7 +6,7 @@ import { commonName, formatTimeUntil } from '#shared/admission/model/certificate
 import type { ClusterCertificate, ControlPlane, TlsSecretCertificates } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { getCertificateLabel, getExpiryMeaning, getWebhookCaCertificates } from './certificates.ts'
+import { getCertificateLabel, getExpiryTone, getWebhookCaCertificates } from './certificates.ts'
 import styles from './Overview.module.css'
 import { AppLink, Card, Remark } from './parts.tsx'
 
@@ -56,9 +56,9 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
       )}
       <ConnectionRemark connection={certificates.connection} />
       {certificates.undecodable.length > 0 && (
-        <Remark meaning="warning">{`No valid certificate in the CA bundle of ${certificates.undecodable.join(', ')}.`}</Remark>
+        <Remark tone="warning">{`No valid certificate in the CA bundle of ${certificates.undecodable.join(', ')}.`}</Remark>
       )}
-      {secrets.error !== null && <Remark meaning="unknown">{secrets.error.message}</Remark>}
+      {secrets.error !== null && <Remark tone="unknown">{secrets.error.message}</Remark>}
       {secrets.value !== null && <SecretsSummary result={secrets.value} />}
       <div className={styles.wrap}>
         {allCertificates.length > 0 && (
@@ -101,7 +101,7 @@ function CertificateLine({
     <tr title={title}>
       <td className={styles.expiry}>
         <span className={styles.line}>
-          <StatusIcon meaning={getExpiryMeaning(certificate, now)} />
+          <StatusIcon tone={getExpiryTone(certificate, now)} />
           {expiry}
         </span>
       </td>
@@ -128,7 +128,7 @@ function ConnectionRemark({
       return null
     case 'notVerified':
       return (
-        <Remark meaning="warning">
+        <Remark tone="warning">
           The API server's certificate is unknown because the kubeconfig disables TLS verification.
         </Remark>
       )

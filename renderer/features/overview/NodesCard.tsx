@@ -59,7 +59,7 @@ export function NodesCard({
                 <TallyTag
                   key={condition}
                   to={filter === null ? null : getListUrl(context, source, { filter })}
-                  tally={{ state: condition, count: nodes.length, meaning: 'bad' }}
+                  tally={{ state: condition, count: nodes.length, tone: 'bad' }}
                 />
               ))}
             </NodeLine>

@@ -31,9 +31,9 @@ export function OverviewView({ context }: { readonly context: ContextId }): Reac
   const namespaces = [...new Set(overview?.workloads.flatMap(({ source }) => source.namespaces))]
   return (
     <div className={styles.view}>
-      {error !== null && <Banner meaning="bad">{`Could not load the Overview: ${error.message}`}</Banner>}
+      {error !== null && <Banner tone="bad">{`Could not load the Overview: ${error.message}`}</Banner>}
       {report !== null && report.staleSince !== null && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           Connection lost. This data is <Age since={report.staleSince} /> old. Reconnecting…
         </Banner>
       )}

@@ -4,7 +4,7 @@ import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
-import { healthMeaning } from '#shared/kinds/index.ts'
+import { healthTone } from '#shared/kinds/index.ts'
 import { type ContextId, isEqual } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Problems.module.css'
@@ -37,7 +37,7 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
         onClick={() => setIsExpanded(!isExpanded)}
       >
         <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
-        <StatusIcon meaning={healthMeaning(state) ?? 'unknown'} />
+        <StatusIcon tone={healthTone(state) ?? 'unknown'} />
         <span className="visually-hidden">{`${stateLabels[state]}: `}</span>
         <strong>{title}</strong>
       </button>

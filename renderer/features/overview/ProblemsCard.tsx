@@ -83,8 +83,8 @@ function NoProblems({ report }: { readonly report: ClusterProblems | null }): Re
   if (report === null || !report.complete) return <p className={styles.verdict}>Checking for problems…</p>
   const isChecked = report.unreadable.length === 0 && report.staleSince === null
   return (
-    <p className={styles.verdict} data-meaning={isChecked ? 'good' : 'unknown'}>
-      <StatusIcon meaning={isChecked ? 'good' : 'unknown'} />
+    <p className={styles.verdict} data-tone={isChecked ? 'good' : 'unknown'}>
+      <StatusIcon tone={isChecked ? 'good' : 'unknown'} />
       {isChecked ? 'No problems found' : 'No problems in the objects that could be checked'}
     </p>
   )

@@ -78,7 +78,7 @@ function HealthStatus({ report }: { readonly report: HealthReport }) {
     case 'good':
       return (
         <span className={styles.line}>
-          <StatusIcon meaning="good" />
+          <StatusIcon tone="good" />
           {checks.length === 0 ? 'ok' : `all ${formatNumber(checks.length)} checks pass`}
           <span className={styles.muted}>
             <Age since={checkedAt} /> ago
@@ -88,14 +88,14 @@ function HealthStatus({ report }: { readonly report: HealthReport }) {
     case 'bad':
       return (
         <span className={styles.line}>
-          <StatusIcon meaning="bad" />
+          <StatusIcon tone="bad" />
           {`failed (${report.error?.status ?? 'error'})`}
         </span>
       )
     case 'unreadable':
       return (
         <span className={styles.line}>
-          <StatusIcon meaning="unknown" />
+          <StatusIcon tone="unknown" />
           {report.error?.kind === 'denied' ? 'forbidden' : 'unknown'}
         </span>
       )

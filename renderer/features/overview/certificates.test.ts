@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ClusterCertificate, WebhookInventory } from '#shared/ipc/index.ts'
-import { getExpiryMeaning, getWebhookCaCertificates } from './certificates.ts'
+import { getExpiryTone, getWebhookCaCertificates } from './certificates.ts'
 
 const dayMs = 86_400_000
 const certificate = (days: number, overrides: Partial<ClusterCertificate> = {}): ClusterCertificate => ({
@@ -19,12 +19,12 @@ test.each([
   [3, 'bad'],
   [20, 'warning'],
   [60, 'good'],
-] as const)('rates a certificate that expires in %i days as %s', (days, meaning) => {
-  expect(getExpiryMeaning(certificate(days), 0)).toBe(meaning)
+] as const)('rates a certificate that expires in %i days as %s', (days, tone) => {
+  expect(getExpiryTone(certificate(days), 0)).toBe(tone)
 })
 
 test('rates a certificate that is not yet valid as bad', () => {
-  expect(getExpiryMeaning(certificate(60, { notBefore: dayMs }), 0)).toBe('bad')
+  expect(getExpiryTone(certificate(60, { notBefore: dayMs }), 0)).toBe('bad')
 })
 
 const ref = { resource: { group: 'a', version: 'v1', resource: 'webhooks' }, namespace: '', name: 'conf' }

@@ -1,4 +1,4 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import type { ClusterCertificate, WebhookInventory } from '#shared/ipc/index.ts'
 
 const dayMs = 86_400_000
@@ -24,7 +24,7 @@ export function getWebhookCaCertificates(webhooks: WebhookInventory | null): rea
   return [...certificates.values()]
 }
 
-export function getExpiryMeaning({ notBefore, notAfter }: ClusterCertificate, now: number): Meaning {
+export function getExpiryTone({ notBefore, notAfter }: ClusterCertificate, now: number): Tone {
   if (notAfter <= now || notBefore > now || notAfter < now + 7 * dayMs) return 'bad'
   return notAfter < now + 30 * dayMs ? 'warning' : 'good'
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from 'react'
-import { Age, Chip, type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
+import { Age, Chip, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { OverviewSource, Tally } from '#shared/ipc/index.ts'
@@ -46,7 +46,7 @@ function SourceState({ sources }: { readonly sources: readonly OverviewSource[] 
   const stale = sources.find(({ state }) => state === 'stale')
   if (stale !== undefined) {
     return (
-      <Chip meaning="warning" title={stale.error?.message}>
+      <Chip tone="warning" title={stale.error?.message}>
         {stale.since > 0 ? (
           <>
             stale for <Age since={stale.since} />
@@ -62,7 +62,7 @@ function SourceState({ sources }: { readonly sources: readonly OverviewSource[] 
   const partial = sources.find(({ state, error }) => state === 'live' && error !== null)
   if (partial === undefined) return null
   return (
-    <Chip meaning="unknown" title={partial.error?.message}>
+    <Chip tone="unknown" title={partial.error?.message}>
       {partial.namespaces.length === 0 ? 'incomplete' : `data only for ${partial.namespaces.join(', ')}`}
     </Chip>
   )
@@ -135,12 +135,12 @@ export function TallyTag({
   tally,
 }: {
   readonly to: string | null
-  readonly tally: Pick<Tally, 'state' | 'count' | 'meaning'>
+  readonly tally: Pick<Tally, 'state' | 'count' | 'tone'>
 }) {
-  const className = `${styles.tally} ${tally.meaning === null ? styles.plain : styles[tally.meaning]}`
+  const className = `${styles.tally} ${tally.tone === null ? styles.plain : styles[tally.tone]}`
   const content = (
     <>
-      {tally.meaning !== null && <StatusIcon meaning={tally.meaning} />}
+      {tally.tone !== null && <StatusIcon tone={tally.tone} />}
       <strong className={styles.count}>{formatNumber(tally.count)}</strong>{' '}
       <span className={styles.state}>{tally.state === '' ? 'no status' : visibleText(tally.state)}</span>
     </>
@@ -184,7 +184,7 @@ export function UnavailableNotice({
   switch (source.state) {
     case 'unreadable':
       return (
-        <Remark meaning="unknown">
+        <Remark tone="unknown">
           {isNotInSnapshot(source.error)
             ? `The snapshot contains no ${plural}.`
             : source.error?.kind === 'denied'
@@ -208,14 +208,14 @@ export function isUnavailable({ state }: OverviewSource): boolean {
 
 export function Remark({
   children,
-  meaning,
+  tone,
 }: {
   readonly children: ReactNode
-  readonly meaning?: Meaning | undefined
+  readonly tone?: Tone | undefined
 }) {
   return (
     <p className={styles.remark}>
-      {meaning !== undefined && <StatusIcon meaning={meaning} />}
+      {tone !== undefined && <StatusIcon tone={tone} />}
       <span>{children}</span>
     </p>
   )

@@ -108,7 +108,7 @@ function ContextRow({ id, entry, settings }: ContextRowProps) {
         </>
       }
     >
-      <span className={styles.dot} data-context-colour={color ?? entry?.color ?? 11} />
+      <span className={styles.dot} data-context-color={color ?? entry?.color ?? 11} />
       <span className={styles.name} title={entry?.source}>
         {visibleText(name)}
       </span>

@@ -106,7 +106,7 @@ function FileState({ file }: { readonly file: KubeconfigFile }) {
     return <span className={styles.note}>not found</span>
   return (
     <span className={styles.problem}>
-      <Chip meaning="bad">unreadable</Chip> {visibleText(problem.message)}
+      <Chip tone="bad">unreadable</Chip> {visibleText(problem.message)}
     </span>
   )
 }

@@ -104,11 +104,11 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
         </>
       }
     >
-      <div className={styles.body} data-context-colour={entry?.color ?? 0}>
-        {blockedReason !== null && <Banner meaning="warning">{blockedReason}</Banner>}
+      <div className={styles.body} data-context-color={entry?.color ?? 0}>
+        {blockedReason !== null && <Banner tone="warning">{blockedReason}</Banner>}
         {errorText !== null && (
           <div role="alert">
-            <Banner meaning="bad">{errorText}</Banner>
+            <Banner tone="bad">{errorText}</Banner>
           </div>
         )}
         {isNode && plan === null && <LeftoverPods context={context} node={objectRef.name} />}

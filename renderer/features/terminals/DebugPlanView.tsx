@@ -12,12 +12,12 @@ export function DebugPlanView({ plan }: { readonly plan: DebugPlan }) {
     <>
       <p>{plan.summary}</p>
       {plan.problem !== undefined && (
-        <Banner meaning="bad">
+        <Banner tone="bad">
           The API server rejected the dry run: {plan.problem.message} {(plan.problem.causes ?? []).join(' ')}
         </Banner>
       )}
       {plan.warnings.map(warning => (
-        <Banner key={warning} meaning="warning">
+        <Banner key={warning} tone="warning">
           {warning}
         </Banner>
       ))}

@@ -21,8 +21,8 @@ export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
   const hasNoShell = kind === 'shell' && phase === 'failed'
   const podRef = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace, name: pod }
   return (
-    <div className={`${styles.exitBar} ${styles[status.meaning]}`} role="status">
-      <StatusIcon meaning={status.meaning} />
+    <div className={`${styles.exitBar} ${styles[status.tone]}`} role="status">
+      <StatusIcon tone={status.tone} />
       <div className={styles.exitText}>
         <strong>{visibleText(status.title)}</strong> {visibleText(status.detail)}
         {(terminal.reason?.causes ?? []).map(cause => (

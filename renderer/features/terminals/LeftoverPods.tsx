@@ -31,7 +31,7 @@ function LeftoverPodBanner({ leftover }: { readonly leftover: LeftoverPod }) {
   }
   return (
     <Banner
-      meaning="warning"
+      tone="warning"
       actions={
         <Button isDisabled={isRemoving} label={`Delete Pod ${podName}`} onPress={() => void remove()}>
           Delete Pod

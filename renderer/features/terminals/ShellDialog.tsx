@@ -132,7 +132,7 @@ function ContainerPicker({
       primary={{ text: actionLabels[kind], autoFocus: true, onPress: () => open(option) }}
     >
       <div className={styles.body}>
-        <p className={styles.location} data-context-colour={entry?.color ?? 0}>
+        <p className={styles.location} data-context-color={entry?.color ?? 0}>
           {visibleText(`In ${entry?.label ?? context}, namespace ${namespace}.`)}
         </p>
         {pods.length > 1 && (
@@ -157,7 +157,7 @@ function ContainerPicker({
           value={option.name}
           onChange={setSelectedName}
         />
-        {!option.isRunning && <Chip meaning="warning">not running</Chip>}
+        {!option.isRunning && <Chip tone="warning">not running</Chip>}
         {kind === 'attach' && !option.hasInput && (
           <p className={styles.hint}>
             This container does not have stdin: true, so you can only view its output.

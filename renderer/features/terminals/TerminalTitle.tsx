@@ -27,7 +27,7 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
   const { kind, namespace, pod, container, node, command, isTty, phase } = terminal
   const endInput = () => engine.call('terminals.endInput', { id: terminal.id }).catch(announceError)
   return (
-    <header className={styles.title} data-context-colour={entry?.color ?? 0}>
+    <header className={styles.title} data-context-color={entry?.color ?? 0}>
       <span className={styles.context} title={entry?.name}>
         {visibleText(entry?.label ?? terminal.context)}
         {entry?.isReadOnly === true && (

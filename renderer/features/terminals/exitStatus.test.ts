@@ -33,9 +33,9 @@ it.each([
   ],
   [139, 'warning', 'Terminated by signal 11.'],
   [255, 'warning', ''],
-])('describes exit code %i', (exitCode, meaning, detail) => {
+])('describes exit code %i', (exitCode, tone, detail) => {
   expect(describeExit({ ...terminal, phase: 'ended', exitCode })).toEqual({
-    meaning,
+    tone,
     title: `Exited with code ${exitCode}.`,
     detail,
   })

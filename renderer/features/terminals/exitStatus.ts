@@ -1,8 +1,8 @@
-import type { Meaning, Terminal } from '#shared/ipc/index.ts'
+import type { Terminal, Tone } from '#shared/ipc/index.ts'
 
 /** Describes why a terminal ended. */
 export interface ExitStatus {
-  readonly meaning: Meaning
+  readonly tone: Tone
   readonly title: string
   readonly detail: string
 }
@@ -17,14 +17,14 @@ export function describeExit(terminal: Terminal): ExitStatus | null {
     case 'ended':
       return { ...describeExitCode(terminal.exitCode), ...(detail === '' ? {} : { detail }) }
     case 'lost':
-      if (isReadOnly(terminal)) return { meaning: 'warning', title: 'Gatehouse closed the terminal.', detail }
+      if (isReadOnly(terminal)) return { tone: 'warning', title: 'Gatehouse closed the terminal.', detail }
       return {
-        meaning: 'bad',
+        tone: 'bad',
         title: 'Connection lost.',
         detail: detail === '' ? 'The process may still be running.' : detail,
       }
     case 'failed':
-      return { meaning: 'bad', title: 'Cannot open the terminal.', detail }
+      return { tone: 'bad', title: 'Cannot open the terminal.', detail }
   }
 }
 
@@ -39,10 +39,10 @@ function isReadOnly({ reason }: Terminal): boolean {
 
 /** By shell convention, codes above 128 indicate a signal. */
 function describeExitCode(code: number | undefined): ExitStatus {
-  if (code === undefined) return { meaning: 'unknown', title: 'Exited with an unknown code.', detail: '' }
-  if (code === 0) return { meaning: 'good', title: 'Exited with code 0.', detail: '' }
+  if (code === undefined) return { tone: 'unknown', title: 'Exited with an unknown code.', detail: '' }
+  if (code === 0) return { tone: 'good', title: 'Exited with code 0.', detail: '' }
   return {
-    meaning: 'warning',
+    tone: 'warning',
     title: `Exited with code ${code}.`,
     detail: exitCodeHints[code] ?? describeSignal(code),
   }

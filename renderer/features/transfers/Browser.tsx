@@ -72,7 +72,7 @@ function ListingError({ error, onDebug }: { readonly error: AppErrorBody; readon
   return (
     <div ref={region} className={styles.listingError} tabIndex={-1}>
       <EmptyState
-        meaning={error.kind === 'denied' ? 'warning' : 'bad'}
+        tone={error.kind === 'denied' ? 'warning' : 'bad'}
         title="Cannot list the folder"
         detail={visibleText(error.message)}
         causes={error.causes}

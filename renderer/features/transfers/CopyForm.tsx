@@ -73,7 +73,7 @@ function Failure({ failure, onOverwrite, onDebug }: FailureProps) {
   const alreadyExists = reason === 'AlreadyExists'
   return (
     <div className={styles.failure} role="alert">
-      <StatusIcon meaning={alreadyExists ? 'warning' : 'bad'} />
+      <StatusIcon tone={alreadyExists ? 'warning' : 'bad'} />
       <div className={styles.failureText}>
         <p>{visibleText(message)}</p>
         {alreadyExists && (

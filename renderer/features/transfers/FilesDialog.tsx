@@ -66,7 +66,7 @@ function Placeholder({
   if (errorText !== null)
     return (
       <EmptyState
-        meaning={isBlocked ? 'unknown' : 'bad'}
+        tone={isBlocked ? 'unknown' : 'bad'}
         title={isBlocked ? 'Files unavailable' : 'Cannot load the Pod'}
         detail={visibleText(errorText)}
       />
@@ -109,7 +109,7 @@ function PodFiles({ context, objectRef, container, containers, isDeleted, onClos
           value={selected.name}
           onChange={setSelectedName}
         />
-        {isDeleted && <Chip meaning="bad">Pod deleted</Chip>}
+        {isDeleted && <Chip tone="bad">Pod deleted</Chip>}
       </div>
       {selected.isRunning ? (
         <Files
@@ -121,7 +121,7 @@ function PodFiles({ context, objectRef, container, containers, isDeleted, onClos
         />
       ) : (
         <EmptyState
-          meaning="unknown"
+          tone="unknown"
           title={`${selected.name} is not running`}
           detail="Files are available only while a container is running. Choose another container, or try again later."
         />

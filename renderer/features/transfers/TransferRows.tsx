@@ -16,7 +16,7 @@ export interface TransferRowsProps {
 export function TransferRows({ transfer }: TransferRowsProps) {
   const [isOpen, setIsOpen] = useState(false)
   const { direction, source, destination, skippedCount } = transfer
-  const { text, meaning } = getTransferStatus(transfer)
+  const { text, tone } = getTransferStatus(transfer)
   const isDownload = direction === 'fromContainer'
   return (
     <tbody>
@@ -41,7 +41,7 @@ export function TransferRows({ transfer }: TransferRowsProps) {
         </td>
         <td className={styles.progress}>
           <div className={styles.state}>
-            <Chip meaning={meaning}>{text}</Chip>
+            <Chip tone={tone}>{text}</Chip>
             {skippedCount > 0 && (
               <Button variant="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>
                 {isOpen ? 'Hide' : 'Show'} {pluralize(skippedCount, 'skipped entry', 'skipped entries')}
@@ -99,7 +99,7 @@ function ErrorRow({ transfer }: TransferRowsProps) {
     <tr>
       <td colSpan={4}>
         <p>
-          <StatusIcon meaning={phase === 'failed' ? 'bad' : 'unknown'} /> {visibleText(reason.message)}
+          <StatusIcon tone={phase === 'failed' ? 'bad' : 'unknown'} /> {visibleText(reason.message)}
         </p>
         {reason.causes?.map(cause => (
           <p key={cause} className={styles.mono}>

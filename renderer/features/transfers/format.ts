@@ -1,4 +1,4 @@
-import { formatDuration, type Meaning } from '#renderer/components/ui/index.ts'
+import { formatDuration, type Tone } from '#renderer/components/ui/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 
@@ -7,20 +7,18 @@ const numberFormat = new Intl.NumberFormat('en', { maximumFractionDigits: 1 })
 const stallThresholdMs = 4000
 
 export function getTransferStatus({ phase, skippedCount }: Transfer): {
-  readonly meaning?: Meaning
+  readonly tone?: Tone
   readonly text: string
 } {
   switch (phase) {
     case 'running':
       return { text: 'copying' }
     case 'done':
-      return skippedCount > 0
-        ? { meaning: 'warning', text: 'partly done' }
-        : { meaning: 'good', text: 'done' }
+      return skippedCount > 0 ? { tone: 'warning', text: 'partly done' } : { tone: 'good', text: 'done' }
     case 'failed':
-      return { meaning: 'bad', text: 'failed' }
+      return { tone: 'bad', text: 'failed' }
     case 'cancelled':
-      return { meaning: 'unknown', text: 'canceled' }
+      return { tone: 'unknown', text: 'canceled' }
   }
 }
 

@@ -52,7 +52,7 @@ describe('transfer formatting', () => {
   })
 
   it('warns if entries were skipped', () => {
-    expect(getTransferStatus(transfer({ phase: 'done', skippedCount: 2 })).meaning).toBe('warning')
-    expect(getTransferStatus(transfer({ phase: 'done' })).meaning).toBe('good')
+    expect(getTransferStatus(transfer({ phase: 'done', skippedCount: 2 })).tone).toBe('warning')
+    expect(getTransferStatus(transfer({ phase: 'done' })).tone).toBe('good')
   })
 })

@@ -34,13 +34,12 @@ export function UsageView({ context }: { readonly context: ContextId }) {
   const { value, error } = useVisibleStream('usage.cluster', { context })
   const showLoading = useDelay(200)
   if (value === null) {
-    if (error !== null)
-      return <EmptyState meaning="bad" title="Could not load usage" detail={error.message} />
+    if (error !== null) return <EmptyState tone="bad" title="Could not load usage" detail={error.message} />
     return showLoading ? <EmptyState title="Loading usage…" /> : null
   }
   return (
     <>
-      {error !== null && <Banner meaning="bad">{error.message} This data may be out of date.</Banner>}
+      {error !== null && <Banner tone="bad">{error.message} This data may be out of date.</Banner>}
       <Page context={context} usage={value} />
     </>
   )
@@ -171,7 +170,7 @@ function getEmptyState(tab: Tab, totalRows: number, { sources }: ClusterUsage) {
   const source = sources.find(({ kind }) => kind === (tab === 'nodes' ? 'Node' : 'Pod'))
   if (source?.state === 'loading') return { title: 'Loading…' }
   if (source?.state === 'unreadable')
-    return { title: 'Could not load this list', detail: source.error?.message, meaning: 'unknown' as const }
+    return { title: 'Could not load this list', detail: source.error?.message, tone: 'unknown' as const }
   if (tab === 'incomplete') return getPodsEmptyState(source)
   return { title: tab === 'nodes' ? 'No nodes' : 'No namespace has Pods or a ResourceQuota' }
 }
@@ -179,13 +178,13 @@ function getEmptyState(tab: Tab, totalRows: number, { sources }: ClusterUsage) {
 /** Reports success only if the Pod list is both complete and current. */
 function getPodsEmptyState(source: OverviewSource | undefined) {
   if (source === undefined || source.state === 'notServed')
-    return { title: 'This cluster does not serve Pods', meaning: 'unknown' as const }
+    return { title: 'This cluster does not serve Pods', tone: 'unknown' as const }
   const detail = 'Every container has CPU and memory requests and a memory limit.'
   if (source.state === 'live' && source.error === null)
-    return { title: 'No Pods are missing requests or limits', detail, meaning: 'good' as const }
+    return { title: 'No Pods are missing requests or limits', detail, tone: 'good' as const }
   const title =
     source.state === 'live'
       ? 'No Pods are missing requests or limits among those that could be read'
       : 'No Pods were missing requests or limits at the last update'
-  return { title, detail, meaning: 'unknown' as const }
+  return { title, detail, tone: 'unknown' as const }
 }

@@ -67,7 +67,7 @@ export function ConflictList({ conflicts, showObjectNames, onDecide, ref }: Conf
             <li key={key} className={styles.conflict}>
               <span className={styles.state}>
                 {decision === null ? (
-                  <Chip meaning="warning">conflict</Chip>
+                  <Chip tone="warning">conflict</Chip>
                 ) : (
                   <Chip>{decisionLabels[decision].state}</Chip>
                 )}

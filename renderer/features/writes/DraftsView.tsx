@@ -11,7 +11,7 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
   const name = useContextEntry(context)?.label ?? context
   if (value === null)
     return error === null ? null : (
-      <EmptyState meaning="bad" title="Could not load drafts" detail={error.message} />
+      <EmptyState tone="bad" title="Could not load drafts" detail={error.message} />
     )
   const drafts = value.filter(draft => draft.context === context)
   const createDraft = () => {
@@ -42,7 +42,7 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
                 <td>{draft.isOnDisk ? 'Disk' : 'Memory only (contains Secret values)'}</td>
                 <td>
                   {draft.state === 'sent' ? (
-                    <Chip meaning="warning">{draft.outcome ?? 'Sent, result unknown'}</Chip>
+                    <Chip tone="warning">{draft.outcome ?? 'Sent, result unknown'}</Chip>
                   ) : (
                     'Not applied'
                   )}

@@ -73,7 +73,7 @@ function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunR
         <span>Dry run result</span>
         <span className="spacer" />
         {[...states].map(([text, group]) => (
-          <Chip key={text} meaning={group[0]?.meaning}>
+          <Chip key={text} tone={group[0]?.tone}>
             {mainStep === null ? `${text}: ${group.length}` : text}
           </Chip>
         ))}

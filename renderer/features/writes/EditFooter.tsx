@@ -29,7 +29,7 @@ export function EditFooter({
   const { isBusy } = planner
   const isDisabled = draft.isSending || text.trim() === ''
   return (
-    <footer className={styles.footer} data-context-colour={entry?.color ?? 11}>
+    <footer className={styles.footer} data-context-color={entry?.color ?? 11}>
       <span className={styles.stripe} />
       <span>
         Context: <ContextName entry={entry} />

@@ -52,9 +52,9 @@ export function EditHeader({ draftState, planner }: EditHeaderProps) {
 }
 
 function SaveStatus({ draftState: { draft, isSaved, saveError } }: Pick<EditHeaderProps, 'draftState'>) {
-  if (saveError !== null) return <Chip meaning="bad">{`Draft not saved: ${saveError}`}</Chip>
+  if (saveError !== null) return <Chip tone="bad">{`Draft not saved: ${saveError}`}</Chip>
   if (draft?.isSending === true) return <Chip>Applying…</Chip>
   if (!isSaved) return <Chip>Saving…</Chip>
-  if (draft?.isOnDisk === false) return <Chip meaning="warning">Memory only (contains Secret values)</Chip>
-  return <Chip meaning="good">Draft saved</Chip>
+  if (draft?.isOnDisk === false) return <Chip tone="warning">Memory only (contains Secret values)</Chip>
+  return <Chip tone="good">Draft saved</Chip>
 }

@@ -18,27 +18,27 @@ export function EditNotices({ draft, liveMerge, error, isReadOnly }: EditNotices
   return (
     <>
       {isReadOnly && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           This context is read-only. You can edit and save the draft, but not apply it.
         </Banner>
       )}
       {draft?.isSending === false && (draft.state === 'sent' || draft.outcome !== undefined) && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           {draft.outcome ??
             'The request to apply this draft got no response. Checking whether the draft was applied…'}
         </Banner>
       )}
       {draft?.liveState === 'gone' && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           The object was deleted from the cluster. Applying this draft will recreate it.
         </Banner>
       )}
       {draft?.liveState === 'failed' && (
-        <Banner meaning="bad">{`Could not load the live object: ${draft.liveError?.message ?? ''}`}</Banner>
+        <Banner tone="bad">{`Could not load the live object: ${draft.liveError?.message ?? ''}`}</Banner>
       )}
-      {error !== null && <Banner meaning="bad">{error}</Banner>}
+      {error !== null && <Banner tone="bad">{error}</Banner>}
       {liveMerge.error !== null && (
-        <Banner meaning="bad">{`Could not merge live changes: ${liveMerge.error}`}</Banner>
+        <Banner tone="bad">{`Could not merge live changes: ${liveMerge.error}`}</Banner>
       )}
       {liveMerge.mergedChanges.length > 0 && (
         <p className={styles.note} role="status">
@@ -67,7 +67,7 @@ function MergeConflict({
   const author = managers.filter(name => name !== '').join(', ') || 'another client'
   return (
     <Banner
-      meaning="warning"
+      tone="warning"
       actions={
         <>
           <Button label={`Keep draft value: ${field}`} onPress={() => liveMerge.resolve(conflict, 'mine')}>

@@ -50,7 +50,7 @@ export function HistoryView({ context }: { readonly context: ContextId }) {
         <Pagination from={from} total={total} onChange={setFrom} />
       </div>
       {error !== null && (
-        <EmptyState meaning="bad" title="Could not load the change history" detail={error.message} />
+        <EmptyState tone="bad" title="Could not load the change history" detail={error.message} />
       )}
       {value !== null && value.entries.length === 0 && (
         <EmptyState
@@ -108,7 +108,7 @@ function HistoryRow({ entry }: { readonly entry: WriteHistoryEntry }) {
         </td>
         <td title={entry.contextName}>{label}</td>
         <td>
-          <Chip meaning={outcomes[entry.outcome]}>{entry.outcome}</Chip>
+          <Chip tone={outcomes[entry.outcome]}>{entry.outcome}</Chip>
         </td>
         <td className={styles.text}>
           {fields.slice(0, 3).join(', ')}

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
+import { StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Impact, ImpactCause, ImpactEffect, ImpactObject, Plan } from '#shared/ipc/index.ts'
@@ -20,7 +20,7 @@ interface Links {
   readonly onLeave: (() => void) | undefined
 }
 
-const meanings = { danger: 'bad', warning: 'warning', unknown: 'unknown', info: null } as const
+const tones = { danger: 'bad', warning: 'warning', unknown: 'unknown', info: null } as const
 const maxVisibleCauses = 3
 const maxVisibleLines = 4
 const maxVisibleExamples = 4
@@ -39,7 +39,7 @@ export function ImpactSection({ plan, steps, onLeave }: ImpactSectionProps): Rea
   if (error !== null)
     return (
       <section className={styles.impact} aria-label="Impact">
-        <Row meaning="unknown" headline="Impact unknown">
+        <Row tone="unknown" headline="Impact unknown">
           {error.message}
         </Row>
       </section>
@@ -55,10 +55,10 @@ export function ImpactSection({ plan, steps, onLeave }: ImpactSectionProps): Rea
         {effects.map(effect => (
           <Effect key={effect.id} effect={effect} links={links} />
         ))}
-        {isEmpty && gaps.length === 0 && <Row meaning={null} headline="No existing objects are affected" />}
+        {isEmpty && gaps.length === 0 && <Row tone={null} headline="No existing objects are affected" />}
         {gaps.length > 0 && (
           <Row
-            meaning="unknown"
+            tone="unknown"
             headline={
               isEmpty && assumptions.length > 0
                 ? 'No impact found, but the check is incomplete'
@@ -81,7 +81,7 @@ export function ImpactSection({ plan, steps, onLeave }: ImpactSectionProps): Rea
 
 function Progress({ impact: { checked, total } }: { readonly impact: Impact }): ReactNode {
   return (
-    <Row meaning="unknown" headline="Checking impact…">
+    <Row tone="unknown" headline="Checking impact…">
       {total > 0 && (
         <div className={styles.progress} aria-live="off">
           <progress aria-label="Objects checked" value={checked} max={total} />
@@ -93,15 +93,15 @@ function Progress({ impact: { checked, total } }: { readonly impact: Impact }): 
 }
 
 interface RowProps {
-  readonly meaning: Meaning | null
+  readonly tone: Tone | null
   readonly headline: string
   readonly children?: ReactNode
 }
 
-function Row({ meaning, headline, children }: RowProps): ReactNode {
+function Row({ tone, headline, children }: RowProps): ReactNode {
   return (
-    <div className={styles.row} data-meaning={meaning}>
-      <span className={styles.mark}>{meaning === null ? '–' : <StatusIcon meaning={meaning} />}</span>
+    <div className={styles.row} data-tone={tone}>
+      <span className={styles.mark}>{tone === null ? '–' : <StatusIcon tone={tone} />}</span>
       <div>
         <p className={styles.headline}>{headline}</p>
         {children}
@@ -152,7 +152,7 @@ function Effect({ effect, links }: { readonly effect: ImpactEffect; readonly lin
     <Cause key={`${cause.source} ${cause.message}`} cause={cause} links={links} />
   ))
   return (
-    <Row meaning={meanings[severity]} headline={headline}>
+    <Row tone={tones[severity]} headline={headline}>
       <div aria-live="off">
         {rows.slice(0, maxVisibleCauses)}
         <ShowMore count={causes.length + omittedCauses - maxVisibleCauses} noun="cause">

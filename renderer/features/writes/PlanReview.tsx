@@ -63,7 +63,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       onClose={onClose}
       actions={
         <>
-          <span className={styles.target} data-context-colour={entry?.color ?? 11}>
+          <span className={styles.target} data-context-color={entry?.color ?? 11}>
             <span className={styles.stripe} />
             Context: <ContextName entry={entry} />
           </span>
@@ -79,12 +79,12 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
     >
       <div ref={content} className={styles.review} tabIndex={-1}>
         {isReadOnly && (
-          <Banner meaning="bad">
+          <Banner tone="bad">
             {entry?.writeBlock ??
               `${name} is read-only. To apply changes, turn off read-only mode in the context settings.`}
           </Banner>
         )}
-        {error !== null && <Banner meaning="bad">{error}</Banner>}
+        {error !== null && <Banner tone="bad">{error}</Banner>}
         <ImpactSection plan={plan} steps={selected} onLeave={onClose} />
         <Consequences consequences={plan.consequences} />
         <Steps

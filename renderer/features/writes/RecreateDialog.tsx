@@ -37,7 +37,7 @@ export function RecreateDialog({ context, plan, draftState, onCreate, onClose }:
   }, [isSent, isDeleted, onCreate, onClose])
   if (isSent)
     return (
-      <Banner meaning="unknown" actions={<Button onPress={onClose}>Stop waiting</Button>}>
+      <Banner tone="unknown" actions={<Button onPress={onClose}>Stop waiting</Button>}>
         Waiting for the object to be deleted. You will then review the draft as a new object.
       </Banner>
     )
@@ -65,8 +65,8 @@ export function RecreateDialog({ context, plan, draftState, onCreate, onClose }:
       }}
     >
       <div className={styles.detail}>
-        {warning !== null && <Banner meaning="bad">{warning}</Banner>}
-        {error !== null && <Banner meaning="bad">{error}</Banner>}
+        {warning !== null && <Banner tone="bad">{warning}</Banner>}
+        {error !== null && <Banner tone="bad">{error}</Banner>}
         <p>
           {`To change immutable fields (${(step?.immutable ?? []).map(({ field }) => field).join(', ')}), you must recreate the object:`}
         </p>

@@ -10,11 +10,11 @@ import styles from './Writes.module.css'
 
 /** Shows the result of one request, with an Undo button. */
 export function RunResult({ run, step }: { readonly run: Run; readonly step: RunStep }) {
-  const { text, meaning } = stepPhaseLabels[step.phase]
+  const { text, tone } = stepPhaseLabels[step.phase]
   const { entry, ref } = step
   return (
     <li className={styles.result}>
-      <Chip meaning={meaning}>{text}</Chip>
+      <Chip tone={tone}>{text}</Chip>
       <div className={styles.resultText}>
         {ref === null ? (
           visibleText(step.title)

@@ -71,7 +71,7 @@ function StepNotes({ step, links, isSidePane }: StepDetailProps) {
   return (
     <>
       {problem !== undefined && (
-        <Banner meaning="bad">
+        <Banner tone="bad">
           {position === undefined ? '' : `Line ${position.line}: `}
           <LinkedMessage {...links} namespace={namespace} text={formatProblem(problem)} />
         </Banner>
@@ -79,35 +79,35 @@ function StepNotes({ step, links, isSidePane }: StepDetailProps) {
       {problem === undefined &&
         !isSidePane &&
         [...Map.groupBy(conflicts, ({ managers }) => managers.join(', '))].map(([managers, group]) => (
-          <Banner key={managers} meaning="warning">
+          <Banner key={managers} tone="warning">
             {`Takes ownership of ${group.map(({ field }) => field).join(', ')} from ${managers}.`}
           </Banner>
         ))}
       {pods !== undefined && pods.outlook !== 'allowed' && (
-        <Banner meaning={pods.outlook === 'denied' ? 'bad' : 'unknown'}>
+        <Banner tone={pods.outlook === 'denied' ? 'bad' : 'unknown'}>
           {`${podResults[pods.outlook].sentence} ${pods.cause}`}
         </Banner>
       )}
       {immutable.map(({ field, before, dependsOn }) => (
         <div key={field} className={styles.change}>
           <Values field={field} before={before} after={dependsOn} />
-          <Chip meaning="bad">immutable</Chip>
+          <Chip tone="bad">immutable</Chip>
         </div>
       ))}
       {step.isStatusIgnored && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           This request does not change <code>status</code>, because status is a subresource. To change the
           status, select “Update status…” in the editor. A controller may later overwrite the status that you
           set.
         </Banner>
       )}
       {warnings.map(warning => (
-        <Banner key={warning} meaning="warning">
+        <Banner key={warning} tone="warning">
           {warning}
         </Banner>
       ))}
       {!isPreviewed && !step.isDryRunRejected && problem === undefined && step.dependsOn.length === 0 && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           This request does not support dry run, so its result cannot be previewed.
         </Banner>
       )}
@@ -123,7 +123,7 @@ function ChangeList({ changes }: { readonly changes: readonly AttributedChange[]
         {changes.slice(0, maxChanges).map(change => (
           <li key={`${change.kind} ${change.field}`} className={styles.change}>
             <Values {...change} />
-            <Chip meaning={causeMeanings[change.cause.by]} title={formatCause(change.cause)}>
+            <Chip tone={causeTones[change.cause.by]} title={formatCause(change.cause)}>
               {formatCause(change.cause)}
             </Chip>
           </li>
@@ -138,7 +138,7 @@ function ChangeList({ changes }: { readonly changes: readonly AttributedChange[]
   )
 }
 
-const causeMeanings = {
+const causeTones = {
   mine: undefined,
   defaulting: undefined,
   admission: 'warning',

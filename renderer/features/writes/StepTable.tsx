@@ -144,9 +144,9 @@ function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps
               {step.changes.length > 0 && (
                 <span className={styles.muted}>{pluralize(step.changes.length, 'change')}</span>
               )}
-              {removals > 0 && <Chip meaning="warning">{pluralize(removals, 'removal')}</Chip>}
+              {removals > 0 && <Chip tone="warning">{pluralize(removals, 'removal')}</Chip>}
               <Chip
-                meaning={state.meaning}
+                tone={state.tone}
                 title={step.problem?.message ?? describeBlocker(blockers.get(step.index))}
               >
                 {state.text}

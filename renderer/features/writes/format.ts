@@ -1,4 +1,4 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import { podResults } from '#shared/admission/trace/headline.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ChangeCause, PlanStep, StepPhase } from '#shared/ipc/index.ts'
@@ -27,16 +27,16 @@ export function formatConflictValue(value: string | undefined): string {
 }
 
 export const stepPhaseLabels: Readonly<
-  Record<StepPhase, { readonly text: string; readonly meaning: Meaning | undefined }>
+  Record<StepPhase, { readonly text: string; readonly tone: Tone | undefined }>
 > = {
-  waiting: { text: 'pending', meaning: undefined },
-  sending: { text: 'in progress', meaning: undefined },
-  done: { text: 'done', meaning: 'good' },
-  unchanged: { text: 'unchanged', meaning: undefined },
-  failed: { text: 'failed', meaning: 'bad' },
-  held: { text: 'blocked', meaning: 'warning' },
-  unknown: { text: 'result unknown', meaning: 'unknown' },
-  skipped: { text: 'skipped', meaning: undefined },
+  waiting: { text: 'pending', tone: undefined },
+  sending: { text: 'in progress', tone: undefined },
+  done: { text: 'done', tone: 'good' },
+  unchanged: { text: 'unchanged', tone: undefined },
+  failed: { text: 'failed', tone: 'bad' },
+  held: { text: 'blocked', tone: 'warning' },
+  unknown: { text: 'result unknown', tone: 'unknown' },
+  skipped: { text: 'skipped', tone: undefined },
 }
 
 /** Appends any causes that the message does not already contain. */
@@ -48,18 +48,18 @@ export function formatProblem({ message, causes = [] }: AppErrorBody): string {
 export function getStepStatus(
   step: PlanStep,
   blockers: ReadonlyMap<number, PlanStep> = new Map(),
-): { readonly text: string; readonly meaning: Meaning | undefined } {
-  if (step.immutable.length > 0) return { text: 'immutable field', meaning: 'bad' }
-  if (step.problem !== undefined) return { text: 'rejected', meaning: 'bad' }
-  if (blockers.has(step.index)) return { text: 'blocked', meaning: 'warning' }
+): { readonly text: string; readonly tone: Tone | undefined } {
+  if (step.immutable.length > 0) return { text: 'immutable field', tone: 'bad' }
+  if (step.problem !== undefined) return { text: 'rejected', tone: 'bad' }
+  if (blockers.has(step.index)) return { text: 'blocked', tone: 'warning' }
   const outlook = step.pods?.outlook ?? 'allowed'
-  if (outlook === 'denied') return { text: podResults.denied.label, meaning: 'bad' }
-  if (step.conflicts.length > 0) return { text: 'takes ownership', meaning: 'warning' }
-  if (!step.isPreviewed && step.dependsOn.length > 0) return { text: 'has dependencies', meaning: undefined }
-  if (!step.isPreviewed) return { text: 'no dry run', meaning: 'unknown' }
-  if (step.isStatusIgnored) return { text: 'status ignored', meaning: 'warning' }
-  if (step.isUnchanged) return { text: 'unchanged', meaning: undefined }
-  if (step.warnings.length > 0) return { text: 'warnings', meaning: 'warning' }
-  if (outlook !== 'allowed') return { text: `accepted · ${podResults[outlook].label}`, meaning: 'unknown' }
-  return { text: 'accepted', meaning: 'good' }
+  if (outlook === 'denied') return { text: podResults.denied.label, tone: 'bad' }
+  if (step.conflicts.length > 0) return { text: 'takes ownership', tone: 'warning' }
+  if (!step.isPreviewed && step.dependsOn.length > 0) return { text: 'has dependencies', tone: undefined }
+  if (!step.isPreviewed) return { text: 'no dry run', tone: 'unknown' }
+  if (step.isStatusIgnored) return { text: 'status ignored', tone: 'warning' }
+  if (step.isUnchanged) return { text: 'unchanged', tone: undefined }
+  if (step.warnings.length > 0) return { text: 'warnings', tone: 'warning' }
+  if (outlook !== 'allowed') return { text: `accepted · ${podResults[outlook].label}`, tone: 'unknown' }
+  return { text: 'accepted', tone: 'good' }
 }

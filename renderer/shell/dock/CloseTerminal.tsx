@@ -69,7 +69,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
     >
       {errorText !== '' && (
         <div role="alert">
-          <Banner meaning="bad">{errorText}</Banner>
+          <Banner tone="bad">{errorText}</Banner>
         </div>
       )}
       {isRunning && (

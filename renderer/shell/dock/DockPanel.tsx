@@ -123,7 +123,7 @@ function WhenConnected({
   if (entry === null)
     return (
       <EmptyState
-        meaning="warning"
+        tone="warning"
         title="Context not found"
         detail={`Context ${context} is no longer in any kubeconfig.`}
       />

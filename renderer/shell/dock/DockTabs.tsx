@@ -76,7 +76,7 @@ function Tab({ tab, isSelected, onSelect, onClose }: TabProps) {
     <div
       className={`${styles.tab} ${isSelected ? styles.active : ''}`}
       role="presentation"
-      data-context-colour={tab.context === null ? undefined : (entry?.color ?? 0)}
+      data-context-color={tab.context === null ? undefined : (entry?.color ?? 0)}
     >
       <button
         type="button"
@@ -102,7 +102,7 @@ function Tab({ tab, isSelected, onSelect, onClose }: TabProps) {
             {name}
           </span>
         )}
-        {tab.status !== undefined && <StatusIcon meaning={tab.status.meaning} />}
+        {tab.status !== undefined && <StatusIcon tone={tab.status.tone} />}
         {tab.hasUnread && <span className={styles.activityDot} />}
       </button>
       <button

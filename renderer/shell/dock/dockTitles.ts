@@ -1,5 +1,5 @@
 import type { DockItem } from '#renderer/components/panels/dockItems.ts'
-import type { IconName, Meaning } from '#renderer/components/ui/index.ts'
+import type { IconName, Tone } from '#renderer/components/ui/index.ts'
 import type { Terminal, Transfer } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
@@ -10,7 +10,7 @@ export interface DockTitle {
   /** Null for tabs that span all contexts. */
   readonly context: ContextId | null
   /** A terminal's exit status. Absent while it is running. */
-  readonly status?: { readonly meaning: Meaning; readonly label: string }
+  readonly status?: { readonly tone: Tone; readonly label: string }
 }
 
 export function getDockTitle(
@@ -49,12 +49,12 @@ function getExitStatus({ phase, exitCode = 0 }: Terminal): NonNullable<DockTitle
       return null
     case 'ended':
       return exitCode === 0
-        ? { meaning: 'good', label: 'exited' }
-        : { meaning: 'warning', label: `exited with code ${exitCode}` }
+        ? { tone: 'good', label: 'exited' }
+        : { tone: 'warning', label: `exited with code ${exitCode}` }
     case 'lost':
-      return { meaning: 'bad', label: 'connection lost' }
+      return { tone: 'bad', label: 'connection lost' }
     case 'failed':
-      return { meaning: 'bad', label: 'failed' }
+      return { tone: 'bad', label: 'failed' }
   }
 }
 

@@ -8,7 +8,7 @@ import { once } from '#shared/async/index.ts'
 import { compareNames, getListError, identityOf, itemsOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { gatekeeper } from './gatekeeper/engine.ts'
 import { kyverno } from './kyverno/engine.ts'
-import { rolesOf } from './kyverno/roles.ts'
+import { findUserRoles } from './kyverno/roles.ts'
 import { requestSubject } from './matcher.ts'
 import type {
   EngineCheck,
@@ -126,7 +126,7 @@ export function evaluateEngines(
   cluster: ClusterState,
   { select = () => true, point = 'admission', ...options }: EvaluateOptions = {},
 ): readonly EngineResult[] {
-  const roles = once(() => options.roles ?? rolesOf(original.user, cluster))
+  const roles = once(() => options.roles ?? findUserRoles(original.user, cluster))
   const results: EngineResult[] = []
   let request = original
   let subject = requestSubject(request, cluster, roles)

@@ -10,9 +10,9 @@ import {
   findTypeNameErrors,
   JsonPatchValue,
   ObjectValue,
-  patchJson,
   type RequestAttributes,
   toGoFields,
+  toPatchJson,
 } from '#shared/cel/kubernetes/index.ts'
 import { isJsonObject, type Json, type JsonObject } from '#shared/kube/index.ts'
 import { type EvaluationContext, TracedGroup } from './evaluate.ts'
@@ -116,7 +116,7 @@ function toPatchOperation(value: Value): Record<string, Json> | string | ServerP
   if (value.value === undefined) return operation
   const misplaced = value.value instanceof ObjectValue ? findTypeNameErrors(value.value) : []
   if (misplaced.length > 0) return `type mismatch: ${misplaced.join('\n')}`
-  const json = patchJson(value.value)
+  const json = toPatchJson(value.value)
   if (json instanceof ServerPanic) return json
   if (json instanceof CelError)
     return `JSONPath valueExpression evaluated to a type that could not marshal to JSON: ${json.message}`

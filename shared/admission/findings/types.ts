@@ -89,12 +89,12 @@ export interface FindingRow extends Finding {
   readonly members: readonly Finding[]
 }
 
-export function foldFindings(findings: readonly Finding[]): readonly FindingRow[] {
+export function groupFindings(findings: readonly Finding[]): readonly FindingRow[] {
   const groups = Map.groupBy(findings, ({ id, severity, title }) => `${id} ${severity} ${title}`)
   return [...groups.values()].flatMap(members => members.slice(0, 1).map(first => ({ ...first, members })))
 }
 
-export function meaningOfFinding({
+export function toneOfFinding({
   id,
   severity,
 }: Pick<EntryFinding, 'id' | 'severity'>): 'bad' | 'warning' | 'unknown' {

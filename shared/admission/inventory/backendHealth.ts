@@ -57,7 +57,7 @@ export function checkBackendHealth(
     address: path.address,
     endpoint: endpointVerdict(path),
     certificate: skipsVerification
-      ? { meaning: 'warning', label: 'not verified' }
+      ? { tone: 'warning', label: 'not verified' }
       : certificateVerdict(target, bundle, sources.now, canBeInjectedLater),
     certificates: bundle?.certificates ?? [],
     problems: [

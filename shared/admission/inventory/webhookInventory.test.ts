@@ -52,8 +52,8 @@ it('reports the endpoints of a healthy webhook and no problems', () => {
   const entry = inspectWebhook({})
   expect(entry).toMatchObject({
     problems: [],
-    certificate: { meaning: 'good', label: '300 d' },
-    endpoint: { meaning: 'good', label: '2/2 hook' },
+    certificate: { tone: 'good', label: '300 d' },
+    endpoint: { tone: 'good', label: '2/2 hook' },
     ruleSummary: 'create pods',
     scopeSummary: 'namespaces with team=shop',
     path: { address: 'https://hook.acme.svc:443', serverName: 'hook.acme.svc' },
@@ -155,10 +155,10 @@ describe('CA bundle', () => {
       'good',
       '90 d',
     ],
-  ])('%s', (_name, decoded, expected, meaning, label) => {
+  ])('%s', (_name, decoded, expected, tone, label) => {
     const entry = inspectWebhook({}, { decode: () => decoded })
     expect(problemIds(entry)).toEqual(expected)
-    expect(entry?.certificate).toEqual({ meaning, label })
+    expect(entry?.certificate).toEqual({ tone, label })
   })
 
   it('is needed for a Service, not for a URL', () => {

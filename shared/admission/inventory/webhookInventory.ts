@@ -40,7 +40,7 @@ import {
 
 /** A status label for display in a chip. */
 export interface Verdict {
-  readonly meaning: 'good' | 'warning' | 'bad' | 'unknown'
+  readonly tone: 'good' | 'warning' | 'bad' | 'unknown'
   readonly label: string
 }
 
@@ -168,8 +168,8 @@ function webhookEntry(
 
 // Downgrades an error to a warning if no problem has high severity, as with failurePolicy Ignore.
 function capVerdict(verdict: Verdict, problems: readonly EntryFinding[]): Verdict {
-  const shouldKeep = verdict.meaning !== 'bad' || problems.some(({ severity }) => severity === 'high')
-  return shouldKeep ? verdict : { ...verdict, meaning: 'warning' }
+  const shouldKeep = verdict.tone !== 'bad' || problems.some(({ severity }) => severity === 'high')
+  return shouldKeep ? verdict : { ...verdict, tone: 'warning' }
 }
 
 // A webhook that matches no requests cannot cause a high-severity problem.
@@ -201,25 +201,25 @@ export function certificateVerdict(
   const expiry = getBundleExpiry(bundle)
   switch (getBundleState(bundle, now)) {
     case 'missing':
-      if (webhook.client.type === 'url') return { meaning: 'unknown', label: 'system CAs' }
-      if (canBeInjectedLater) return { meaning: 'unknown', label: 'not in snapshot' }
+      if (webhook.client.type === 'url') return { tone: 'unknown', label: 'system CAs' }
+      if (canBeInjectedLater) return { tone: 'unknown', label: 'not in snapshot' }
       return webhook.caInjector === ''
-        ? { meaning: 'bad', label: 'no CA' }
-        : { meaning: 'warning', label: `waiting for ${webhook.caInjector}` }
+        ? { tone: 'bad', label: 'no CA' }
+        : { tone: 'warning', label: `waiting for ${webhook.caInjector}` }
     case 'undecodable':
-      return { meaning: 'bad', label: 'invalid' }
+      return { tone: 'bad', label: 'invalid' }
     case 'expired':
-      return { meaning: 'bad', label: `expired ${formatTimeUntil(now, expiry)}` }
+      return { tone: 'bad', label: `expired ${formatTimeUntil(now, expiry)}` }
     case 'notYetValid':
-      return { meaning: 'bad', label: 'not yet valid' }
+      return { tone: 'bad', label: 'not yet valid' }
     case 'notAuthority':
-      return { meaning: 'warning', label: `not a CA · ${formatTimeUntil(expiry, now)}` }
+      return { tone: 'warning', label: `not a CA · ${formatTimeUntil(expiry, now)}` }
     case 'expiresWithinWeek':
-      return { meaning: 'bad', label: formatTimeUntil(expiry, now) }
+      return { tone: 'bad', label: formatTimeUntil(expiry, now) }
     case 'expiresWithinMonth':
-      return { meaning: 'warning', label: formatTimeUntil(expiry, now) }
+      return { tone: 'warning', label: formatTimeUntil(expiry, now) }
     case 'valid':
-      return { meaning: 'good', label: formatTimeUntil(expiry, now) }
+      return { tone: 'good', label: formatTimeUntil(expiry, now) }
   }
 }
 
@@ -227,19 +227,19 @@ export function endpointVerdict(path: CallPath): Verdict {
   const { service } = path
   if (service === null) {
     return path.address === ''
-      ? { meaning: 'bad', label: 'no Service or URL' }
-      : { meaning: 'unknown', label: path.serverName }
+      ? { tone: 'bad', label: 'no Service or URL' }
+      : { tone: 'unknown', label: path.serverName }
   }
   const { name } = service.ref
-  if (service.state === 'loading') return { meaning: 'unknown', label: `${name} …` }
+  if (service.state === 'loading') return { tone: 'unknown', label: `${name} …` }
   if (service.state === 'unreadable')
-    return { meaning: 'unknown', label: isNotInSnapshot(service.error) ? 'not in snapshot' : 'unknown' }
-  if (service.state === 'missing') return { meaning: 'bad', label: 'no Service' }
-  if (service.servicePort === null) return { meaning: 'bad', label: `no port ${service.port}` }
-  if (service.externalName !== '') return { meaning: 'unknown', label: service.externalName }
-  if (service.slicesState === 'unreadable') return { meaning: 'unknown', label: `${name} ?` }
-  if (service.slicesState === 'loading') return { meaning: 'unknown', label: `${name} …` }
-  if (service.ready === 0) return { meaning: 'bad', label: `0/${service.total} ${name}` }
-  const meaning = service.ready < service.total ? 'warning' : 'good'
-  return { meaning, label: `${service.ready}/${service.total} ${name}` }
+    return { tone: 'unknown', label: isNotInSnapshot(service.error) ? 'not in snapshot' : 'unknown' }
+  if (service.state === 'missing') return { tone: 'bad', label: 'no Service' }
+  if (service.servicePort === null) return { tone: 'bad', label: `no port ${service.port}` }
+  if (service.externalName !== '') return { tone: 'unknown', label: service.externalName }
+  if (service.slicesState === 'unreadable') return { tone: 'unknown', label: `${name} ?` }
+  if (service.slicesState === 'loading') return { tone: 'unknown', label: `${name} …` }
+  if (service.ready === 0) return { tone: 'bad', label: `0/${service.total} ${name}` }
+  const tone = service.ready < service.total ? 'warning' : 'good'
+  return { tone, label: `${service.ready}/${service.total} ${name}` }
 }

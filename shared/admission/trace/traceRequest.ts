@@ -1,5 +1,5 @@
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
-import { lastGates, mutatingGates, validatingGates } from '#shared/apiserver/plugins/chain.ts'
+import { finalPlugins, mutatingPlugins, validatingPlugins } from '#shared/apiserver/plugins/chain.ts'
 import { getPluginAssumptions } from '#shared/apiserver/plugins/unsimulatedPlugins.ts'
 import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { runConversion } from './conversionStep.ts'
@@ -46,10 +46,10 @@ export function traceRequest(
   checkMutatedMetadata(run, decoded)
   prepareObject(run)
   validateObject(run)
-  runPlugins(validatingGates, run, 0)
+  runPlugins(validatingPlugins, run, 0)
   runValidatingPolicies(run)
   runValidatingWebhooks(run)
-  runPlugins(lastGates, run, 0)
+  runPlugins(finalPlugins, run, 0)
   runConversion(run)
   storeObject(run)
   for (const assumption of getPluginAssumptions(request)) run.assume(assumption)
@@ -82,11 +82,11 @@ function rejectDryRunConnect(run: Run): boolean {
 /** If a webhook or policy changes the object, the whole chain runs exactly once more. */
 function runMutatingChain(run: Run): void {
   const passes = createPasses()
-  runPlugins(mutatingGates, run, 0, true)
+  runPlugins(mutatingPlugins, run, 0, true)
   runMutatingPolicies(run, passes, 0)
   runMutatingWebhooks(run, passes, 0)
   if (!passes.needsSecondPass || run.ended !== null) return
-  runPlugins(mutatingGates, run, 1, true)
+  runPlugins(mutatingPlugins, run, 1, true)
   if (run.ended === null) runMutatingPolicies(run, passes, 1)
   if (run.ended === null) runMutatingWebhooks(run, passes, 1)
 }

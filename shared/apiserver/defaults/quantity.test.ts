@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
 import { parseQuantity, roundToMilli } from '#shared/quantity/parse.ts'
 import {
-  type Amount,
-  addAmounts,
+  addQuantities,
   compareScaled as compareAmounts,
-  printAmount,
+  printQuantity,
+  type Quantity,
 } from '#shared/quantity/quantity.ts'
 import { reportBudget } from '#test/support/budget.ts'
 
 const canonicalize = (text: string) => {
   const quantity = parseQuantity(text)
-  return quantity === null ? null : printAmount(quantity)
+  return quantity === null ? null : printQuantity(quantity)
 }
 const parse = (text: string) => parseQuantity(text)!
 
@@ -49,13 +49,13 @@ it('rounds up to 1n and caps binary quantities at the int64 maximum', () => {
 })
 
 it('rounds resource list values up to milli units', () => {
-  expect(printAmount(roundToMilli(parse('1500u')))).toBe('2m')
-  expect(printAmount(roundToMilli(parse('-100u')))).toBe('-1m')
-  expect(printAmount(roundToMilli(parse('1.500')))).toBe('1.500')
+  expect(printQuantity(roundToMilli(parse('1500u')))).toBe('2m')
+  expect(printQuantity(roundToMilli(parse('-100u')))).toBe('-1m')
+  expect(printQuantity(roundToMilli(parse('1.500')))).toBe('1.500')
 })
 
 it('adds and compares quantities with different suffixes', () => {
-  expect(printAmount(addAmounts(parse('1Gi'), parse('512Mi')) as Amount)).toBe('1536Mi')
+  expect(printQuantity(addQuantities(parse('1Gi'), parse('512Mi')) as Quantity)).toBe('1536Mi')
   expect(compareAmounts(parse('1'), parse('1000m'))).toBe(0)
   expect(compareAmounts(parse('1Ki'), parse('1k'))).toBe(1)
 })

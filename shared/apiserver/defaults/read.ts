@@ -1,7 +1,7 @@
 import { getBase64Error } from '#shared/apiserver/go/index.ts'
 import type { Json, JsonObject } from '#shared/kube/index.ts'
 import { parseQuantity, roundToMilli } from '#shared/quantity/parse.ts'
-import { printAmount } from '#shared/quantity/quantity.ts'
+import { printQuantity } from '#shared/quantity/quantity.ts'
 import { type GoType, getStruct, type Struct } from './table.ts'
 import { canonicalTime } from './time.ts'
 
@@ -113,7 +113,7 @@ function readQuantity(value: Json, inMilli = false): string {
       "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
     )
   }
-  return printAmount(inMilli ? roundToMilli(quantity) : quantity)
+  return printQuantity(inMilli ? roundToMilli(quantity) : quantity)
 }
 
 function readMap(value: JsonObject, element: GoType, location: FieldLocation): Fields {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
-import { authorizationQuestions, authorizationStep, authorize } from './authorization.ts'
+import { authorizationStep, authorize, getAuthorizationChecks } from './authorization.ts'
 
 const deployment = (overrides: Partial<TraceRequest> = {}): TraceRequest =>
   createRequest(
@@ -47,7 +47,7 @@ describe('authorization checks for a request', () => {
       [['delete', 'x', 'x']],
     ],
   ])('%s', (_, request, expected) => {
-    const checks = authorizationQuestions(request).map(query =>
+    const checks = getAuthorizationChecks(request).map(query =>
       query.kind === 'resource' ? [query.verb, query.resource.name, query.resource.namespace] : [],
     )
     expect(checks).toEqual(expected)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createClusterState, createRequest } from '#test/support/admission/pluginCluster.ts'
-import { lastGates, mutatingGates, validatingGates } from './chain.ts'
+import { finalPlugins, mutatingPlugins, validatingPlugins } from './chain.ts'
 import { getPluginAssumptions } from './unsimulatedPlugins.ts'
 
 const order = [
@@ -12,9 +12,9 @@ const order = [
 
 describe('admission plugin chain', () => {
   it.each([
-    ['mutating', mutatingGates],
-    ['validating', validatingGates],
-    ['final', lastGates],
+    ['mutating', mutatingPlugins],
+    ['validating', validatingPlugins],
+    ['final', finalPlugins],
   ])('runs %s plugins in API server order', (_, plugins) => {
     const positions = plugins.map(plugin => order.indexOf(plugin.name))
     expect(positions).not.toContain(-1)
@@ -30,7 +30,7 @@ describe('admission plugin chain', () => {
       { metadata: { labels: [] }, spec: { containers: [null, 1, []], volumes: {} } },
     ],
   ])('does not throw on %s', (_, object) => {
-    const all = [...mutatingGates, ...validatingGates, ...lastGates]
+    const all = [...mutatingPlugins, ...validatingPlugins, ...finalPlugins]
     const resources = [
       ['', 'pods'],
       ['', 'nodes'],

@@ -15,7 +15,7 @@ import { resourceQuota } from './quota/resourceQuota.ts'
  * Mutating plugins in server order. All run before mutating policies and webhooks. Upstream: kubernetes,
  * pkg/kubeapiserver/options/plugins.go.
  */
-export const mutatingGates: readonly AdmissionPlugin[] = [
+export const mutatingPlugins: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
   limitDefaults,
   serviceAccount,
@@ -32,7 +32,7 @@ export const mutatingGates: readonly AdmissionPlugin[] = [
  * Validating plugins that run before validating policies and webhooks, in server order. The RBAC escalation
  * check is part of storage rather than a plugin, and runs first.
  */
-export const validatingGates: readonly AdmissionPlugin[] = [
+export const validatingPlugins: readonly AdmissionPlugin[] = [
   escalation,
   limitBounds,
   serviceAccountSecrets,
@@ -43,4 +43,4 @@ export const validatingGates: readonly AdmissionPlugin[] = [
 ]
 
 /** Plugins that validate after validating policies and webhooks. */
-export const lastGates: readonly AdmissionPlugin[] = [resourceQuota]
+export const finalPlugins: readonly AdmissionPlugin[] = [resourceQuota]

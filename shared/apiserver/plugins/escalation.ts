@@ -1,7 +1,7 @@
 import { sameJson } from '#shared/apiserver/go/index.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { fieldsOf, isSet, type JsonObject, objectOf, ownValue, stringOf, textAt } from '#shared/kube/index.ts'
-import type { AuthorizationQuestion } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery } from '#shared/rbac/request.ts'
 import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
 import {
   authorizeRequest,
@@ -142,7 +142,7 @@ function createAuthorizationQuery(
   request: TraceRequest,
   verb: string,
   target: { readonly group: string; readonly resource: string; readonly name: string },
-): AuthorizationQuestion {
+): AuthorizationQuery {
   const rest = { subresource: '', namespace: request.namespace, fieldSelector: '', labelSelector: '' }
   return { kind: 'resource', subject: request.user, verb, resource: { ...target, ...rest } }
 }

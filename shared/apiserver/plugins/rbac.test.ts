@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { authorizerFromRbac, decideByRbac, ruleAllows } from '#shared/rbac/authorize.ts'
-import type { AuthorizationQuestion, ResourceAttributes } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery, ResourceAttributes } from '#shared/rbac/request.ts'
 import { createClusterState, loading, unreadable } from '#test/support/admission/pluginCluster.ts'
 
 const ada = { username: 'ada', groups: ['devs'] }
 
-function resourceQuery(verb: string, overrides: Partial<ResourceAttributes> = {}): AuthorizationQuestion {
+function resourceQuery(verb: string, overrides: Partial<ResourceAttributes> = {}): AuthorizationQuery {
   const resource = { group: '', resource: 'pods', subresource: '', namespace: 'shop', name: '' }
   return {
     kind: 'resource',
@@ -15,7 +15,7 @@ function resourceQuery(verb: string, overrides: Partial<ResourceAttributes> = {}
   }
 }
 
-const pathQuery = (text: string): AuthorizationQuestion => ({
+const pathQuery = (text: string): AuthorizationQuery => ({
   kind: 'path',
   subject: ada,
   verb: 'get',

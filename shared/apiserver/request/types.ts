@@ -1,7 +1,7 @@
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { GroupVersionKind, JsonObject, ObjectListState, ObjectQuery } from '#shared/kube/index.ts'
-import type { AuthorizationLookup, AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
+import type { AuthorizationLookup, AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
 import type { ServedResources } from './served.ts'
 
 /** An API request to trace through admission. */
@@ -59,7 +59,7 @@ export interface ClusterState {
 export type Dependency =
   | { readonly type: 'objects'; readonly query: ObjectQuery }
   | { readonly type: 'schema'; readonly kind: GroupVersionKind }
-  | { readonly type: 'authorization'; readonly query: AuthorizationQuestion }
+  | { readonly type: 'authorization'; readonly query: AuthorizationQuery }
 
 export interface WebhookCall {
   readonly phase: 'mutating' | 'validating'

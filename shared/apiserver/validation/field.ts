@@ -6,7 +6,7 @@ import {
   required,
 } from '#shared/apiserver/schema/problem.ts'
 import { at, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube/index.ts'
-import type { Amount } from '#shared/quantity/quantity.ts'
+import type { Quantity } from '#shared/quantity/quantity.ts'
 import { toQuantity } from '#shared/quantity/resourceList.ts'
 
 /** What the rules know about the request besides the object. */
@@ -60,7 +60,7 @@ export class Field {
     return typeof this.value === 'number' || typeof this.value === 'bigint' ? Number(this.value) : Number.NaN
   }
 
-  get quantity(): Amount | null {
+  get quantity(): Quantity | null {
     return toQuantity(this.value)
   }
 

@@ -1,4 +1,4 @@
-import { isFourInSix, parseAddress, printAddress } from '#shared/ip/address.ts'
+import { isIpv4Mapped, parseAddress, printAddress } from '#shared/ip/address.ts'
 
 /**
  * Warns about non-canonical IP addresses. IPv4 octets with leading zeros are read as decimal. Source:
@@ -8,8 +8,8 @@ export function addressWarnings(text: string, path: string): readonly string[] {
   const normalized = /^\d+(?:\.\d+){3}$/.test(text) ? text.split('.').map(Number).join('.') : text
   const address = parseAddress(normalized)
   if (typeof address === 'string') return []
-  if (normalized !== text || isFourInSix(address)) {
-    const suggestion = isFourInSix(address) ? address.bytes.slice(-4).join('.') : normalized
+  if (normalized !== text || isIpv4Mapped(address)) {
+    const suggestion = isIpv4Mapped(address) ? address.bytes.slice(-4).join('.') : normalized
     return [
       `${path}: non-standard IP address ${JSON.stringify(text)} is invalid: use ${JSON.stringify(suggestion)}`,
     ]

@@ -1,19 +1,24 @@
 import { type Fields, fieldsOf, ownValue } from '#shared/kube/index.ts'
-import { type Amount, parseAmount, printAmount, roundedUp } from '#shared/quantity/quantity.ts'
+import {
+  parseExactQuantity,
+  printQuantity,
+  type Quantity,
+  roundQuantityUp,
+} from '#shared/quantity/quantity.ts'
 
 /** Warns about a quantity that is not a whole number of bytes. */
 export function fractionWarnings(list: unknown, resource: string, path: string): readonly string[] {
   const value = ownValue(fieldsOf(list), resource)
   if (typeof value !== 'string' && typeof value !== 'number') return []
-  const quantity = parseAmount(String(value))
+  const quantity = parseExactQuantity(String(value))
   if (typeof quantity === 'string' || isInteger(quantity)) return []
-  const text = JSON.stringify(printAmount(quantity))
+  const text = JSON.stringify(printQuantity(quantity))
   return [`${path}[${resource}]: fractional byte value ${text} is invalid, must be an integer`]
 }
 
 /** Rounds up to milli-units first. */
-function isInteger(quantity: Amount): boolean {
-  const { unscaled, exponent } = roundedUp(quantity, -3)
+function isInteger(quantity: Quantity): boolean {
+  const { unscaled, exponent } = roundQuantityUp(quantity, -3)
   return exponent >= 0 || unscaled % 10n ** BigInt(-exponent) === 0n
 }
 

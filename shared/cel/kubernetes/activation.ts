@@ -1,6 +1,6 @@
 import type { GroupVersionKind } from '#shared/kube/index.ts'
 import type { AuthorizationLookup, ResourceAttributes, Subject } from '#shared/rbac/request.ts'
-import { authorizerOf, resourceCheckOf } from '../libraries/authorizer.ts'
+import { createAuthorizer, createResourceCheck } from '../libraries/authorizer.ts'
 import type { Activation } from '../run/frame.ts'
 import { fromJson } from '../values/json.ts'
 import type { Result, Value } from '../values/value.ts'
@@ -141,11 +141,11 @@ function resolveVariable(name: string, input: AdmissionInput): Result | undefine
     case 'namespaceObject':
       return fromJson(namespaceObject == null ? null : namespaceJson(namespaceObject))
     case 'authorizer':
-      return authorize === null ? undefined : authorizerOf(request.user, authorize)
+      return authorize === null ? undefined : createAuthorizer(request.user, authorize)
     case 'authorizer.requestResource':
       return authorize === null
         ? undefined
-        : resourceCheckOf(request.user, authorize, toResourceAttributes(request))
+        : createResourceCheck(request.user, authorize, toResourceAttributes(request))
     default:
       return input.extras?.get(name)
   }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { AuthorizationQuestion } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery } from '#shared/rbac/request.ts'
 import { AuthorizationCache, toAccessReviewSpec } from './index.ts'
 
 const ada = { username: 'ada', groups: ['devs'], extra: new Map([['scopes', ['a']]]) }
-const path: AuthorizationQuestion = { kind: 'path', subject: ada, verb: 'get', path: '/healthz' }
-const resource: AuthorizationQuestion = {
+const path: AuthorizationQuery = { kind: 'path', subject: ada, verb: 'get', path: '/healthz' }
+const resource: AuthorizationQuery = {
   kind: 'resource',
   subject: { username: 'ada', uid: '7', groups: [] },
   verb: 'list',
@@ -21,13 +21,13 @@ const resource: AuthorizationQuestion = {
 
 describe('AuthorizationCache', () => {
   it('returns a decision only for an identical query', () => {
-    const answers = new AuthorizationCache()
-    const answer = { decision: 'allow', reason: 'it may' } as const
-    answers.add(path, answer)
-    expect(answers.lookUp({ ...path, subject: { ...ada } })).toBe(answer)
-    expect(answers.lookUp({ ...path, verb: 'post' })).toBeUndefined()
-    expect(answers.lookUp({ ...path, subject: { ...ada, groups: [] } })).toBeUndefined()
-    expect(answers.lookUp(resource)).toBeUndefined()
+    const cache = new AuthorizationCache()
+    const decision = { decision: 'allow', reason: 'it may' } as const
+    cache.add(path, decision)
+    expect(cache.lookUp({ ...path, subject: { ...ada } })).toBe(decision)
+    expect(cache.lookUp({ ...path, verb: 'post' })).toBeUndefined()
+    expect(cache.lookUp({ ...path, subject: { ...ada, groups: [] } })).toBeUndefined()
+    expect(cache.lookUp(resource)).toBeUndefined()
   })
 })
 

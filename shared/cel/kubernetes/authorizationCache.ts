@@ -1,7 +1,7 @@
 import type {
-  AuthorizationAnswer,
   AuthorizationLookup,
-  AuthorizationQuestion,
+  AuthorizationQuery,
+  AuthorizationResult,
   ResourceAttributes,
 } from '#shared/rbac/request.ts'
 
@@ -10,15 +10,15 @@ import type {
  * missing decision, resolve it with a SubjectAccessReview or RBAC, `add` it and evaluate again.
  */
 export class AuthorizationCache {
-  readonly #decisions = new Map<string, AuthorizationAnswer>()
+  readonly #decisions = new Map<string, AuthorizationResult>()
 
   readonly lookUp: AuthorizationLookup = query => this.#decisions.get(keyOf(query))
 
-  add(query: AuthorizationQuestion, decision: AuthorizationAnswer): void {
+  add(query: AuthorizationQuery, decision: AuthorizationResult): void {
     this.#decisions.set(keyOf(query), decision)
   }
 
-  remove(query: AuthorizationQuestion): void {
+  remove(query: AuthorizationQuery): void {
     this.#decisions.delete(keyOf(query))
   }
 }
@@ -28,14 +28,14 @@ const attributeNames = [
   ...(['fieldSelector', 'labelSelector'] as const),
 ]
 
-function keyOf(query: AuthorizationQuestion): string {
+function keyOf(query: AuthorizationQuery): string {
   const { username, uid, groups, extra } = query.subject
   const target = query.kind === 'path' ? [query.path] : attributeNames.map(name => query.resource[name])
   return JSON.stringify([query.kind, query.verb, target, username, uid, groups, [...(extra ?? [])]])
 }
 
 /** Builds the equivalent SubjectAccessReview spec. */
-export function toAccessReviewSpec(query: AuthorizationQuestion): Readonly<Record<string, unknown>> {
+export function toAccessReviewSpec(query: AuthorizationQuery): Readonly<Record<string, unknown>> {
   const { username, uid, groups, extra } = query.subject
   return {
     user: username,

@@ -1,6 +1,6 @@
-import type { AuthorizationQuestion } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery } from '#shared/rbac/request.ts'
 import { type Compiled, perExpressionLimit } from '../environment.ts'
-import { UnansweredQuestion } from '../libraries/authorizer.ts'
+import { PendingAuthorizationError } from '../libraries/authorizer.ts'
 import type { Observed } from '../run/frame.ts'
 import { CelError, type Value } from '../values/value.ts'
 import { type AdmissionInput, admissionActivation } from './activation.ts'
@@ -37,7 +37,7 @@ export type Outcome =
   /** No further expressions in the group are evaluated. */
   | { readonly kind: 'outOfBudget'; readonly message: string }
   /** An authorizer decision is missing. Resolve it and evaluate the group again. */
-  | { readonly kind: 'unanswered'; readonly query: AuthorizationQuestion }
+  | { readonly kind: 'unanswered'; readonly query: AuthorizationQuery }
 
 export interface GroupOptions {
   readonly input: AdmissionInput
@@ -79,7 +79,7 @@ export class EvaluationGroup {
     try {
       return this.#run(compiled)
     } catch (error) {
-      if (error instanceof UnansweredQuestion) return { kind: 'unanswered', query: error.question }
+      if (error instanceof PendingAuthorizationError) return { kind: 'unanswered', query: error.query }
       throw error
     }
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { listFunctions } from './functions.ts'
 
-const find = (minor: number, name: string) => listFunctions(minor).find(one => one.name === name)
+const find = (minor: number, name: string) => listFunctions(minor).find(entry => entry.name === name)
 
 describe('listFunctions', () => {
   it.each([
@@ -13,7 +13,9 @@ describe('listFunctions', () => {
     ['isSorted', 26, true],
     ['has', 26, true],
     ['transformList', 31, false],
-  ])('%s in 1.%i: %s', (name, minor, isThere) => expect(find(minor, name) !== undefined).toBe(isThere))
+  ])('%s in 1.%i: %s', (name, minor, isAvailable) =>
+    expect(find(minor, name) !== undefined).toBe(isAvailable),
+  )
 
   it('includes receivers and the signature', () => {
     expect(find(36, 'startsWith')).toEqual({

@@ -5,14 +5,14 @@ import { ListValue } from '../values/value.ts'
 import {
   type AdmissionInput,
   budgets,
+  createTypeProvider,
   EvaluationGroup,
   findTypeNameErrors,
   JsonPatchValue,
   ObjectValue,
   PolicyCompiler,
-  patchJson,
-  providerOf,
   toGoFields,
+  toPatchJson,
   usableMinor,
 } from './index.ts'
 
@@ -40,11 +40,11 @@ const input: AdmissionInput = {
   authorize: () => undefined,
 }
 
-const policyOf = (options: { readonly hasParams?: boolean } = {}): PolicyCompiler =>
+const createCompiler = (options: { readonly hasParams?: boolean } = {}): PolicyCompiler =>
   new PolicyCompiler({ minor: 36, hasParams: options.hasParams ?? true })
 
-function group(policy: PolicyCompiler, changes: Partial<AdmissionInput> = {}, budget = 10_000_000) {
-  return new EvaluationGroup({ input: { ...input, ...changes }, variables: policy.variables, budget })
+function createGroup(policy: PolicyCompiler, overrides: Partial<AdmissionInput> = {}, budget = 10_000_000) {
+  return new EvaluationGroup({ input: { ...input, ...overrides }, variables: policy.variables, budget })
 }
 
 describe('PolicyCompiler', () => {
@@ -55,8 +55,8 @@ describe('PolicyCompiler', () => {
     ['auditAnnotation', '1', 'must evaluate to one of [string null_type] but got int'],
     ['applyConfiguration', 'Object.spec{}', 'must evaluate to Object but got Object.spec'],
     ['jsonPatch', '[1]', 'must evaluate to list(JSONPatch) but got list(int)'],
-  ] as const)('rejects %s %s: %s', (place, expression, message) => {
-    expect(policyOf().compile(place, expression).message).toBe(message)
+  ] as const)('rejects %s %s: %s', (role, expression, message) => {
+    expect(createCompiler().compile(role, expression).message).toBe(message)
   })
 
   it.each([
@@ -70,20 +70,20 @@ describe('PolicyCompiler', () => {
     ['newPolicyMatchCondition', 'variables.x', "reference to 'variables'"],
     ['validation', 'Object{} == Object{}', "reference to 'Object'"],
     ['validation', "jsonpatch.escapeKey('a') == ''", "reference to 'jsonpatch'"],
-  ] as const)('reports an undeclared reference in %s %s', (place, expression, part) => {
-    expect(policyOf().compile(place, expression).message).toContain(part)
+  ] as const)('reports an undeclared reference in %s %s', (role, expression, part) => {
+    expect(createCompiler().compile(role, expression).message).toContain(part)
   })
 
   it('allows params in match conditions, and variables only in stored ones', () => {
-    const policy = policyOf()
+    const policy = createCompiler()
     policy.addVariable('x', '1')
     expect(policy.compile('newPolicyMatchCondition', 'params == null').message).toBe('')
     expect(policy.compile('policyMatchCondition', 'variables.x == 1').message).toBe('')
   })
 
   it('declares params only if the policy has a paramKind', () => {
-    expect(policyOf().compile('validation', 'params == null').message).toBe('')
-    expect(policyOf({ hasParams: false }).compile('validation', 'params == null').message).toContain(
+    expect(createCompiler().compile('validation', 'params == null').message).toBe('')
+    expect(createCompiler({ hasParams: false }).compile('validation', 'params == null').message).toContain(
       "reference to 'params'",
     )
   })
@@ -94,7 +94,7 @@ describe('PolicyCompiler', () => {
 
   it('type-checks against a schema if one is provided', () => {
     const structs = new Map([['T', new Map([['spec', types.int]])]])
-    const typed = { provider: providerOf(structs), object: types.struct('T') }
+    const typed = { provider: createTypeProvider(structs), object: types.struct('T') }
     const policy = new PolicyCompiler({ minor: 36, hasParams: false, typed })
     expect(policy.compile('validation', 'object.nope == 1').message).toContain("undefined field 'nope'")
     expect(policy.compile('validation', 'object.spec == 1').message).toBe('')
@@ -107,57 +107,59 @@ describe('PolicyCompiler', () => {
 
 describe('variables', () => {
   it('are evaluated once and charged to the first expression that uses them', () => {
-    const policy = policyOf()
+    const policy = createCompiler()
     policy.addVariable('sum', 'object.spec.list.map(x, x * 2).sum()')
-    const uses = policy.compile('validation', 'variables.sum == 12')
-    const both = group(policy)
-    const [first, second] = [both.evaluate(uses), both.evaluate(uses)]
+    const usesSum = policy.compile('validation', 'variables.sum == 12')
+    const sharedGroup = createGroup(policy)
+    const [first, second] = [sharedGroup.evaluate(usesSum), sharedGroup.evaluate(usesSum)]
     if (first.kind !== 'value' || second.kind !== 'value') return expect.unreachable()
     expect([first.value, second.value]).toEqual([true, true])
     expect(first.cost).toBeGreaterThan(second.cost)
-    expect(both.remaining).toBe(10_000_000 - first.cost - second.cost)
+    expect(sharedGroup.remaining).toBe(10_000_000 - first.cost - second.cost)
   })
 
   it('fail only the expressions that depend on them', () => {
-    const policy = policyOf()
+    const policy = createCompiler()
     policy.addVariable('bad', '1 / 0')
-    const outcome = group(policy).evaluate(policy.compile('validation', 'variables.bad == 1'))
+    const outcome = createGroup(policy).evaluate(policy.compile('validation', 'variables.bad == 1'))
     expect(outcome).toMatchObject({
       kind: 'error',
       message:
         'expression \'variables.bad == 1\' resulted in error: composited variable "bad" fails to evaluate: division by zero',
     })
-    expect(group(policy).evaluate(policy.compile('validation', 'variables.bad == 1 || true'))).toMatchObject({
+    expect(
+      createGroup(policy).evaluate(policy.compile('validation', 'variables.bad == 1 || true')),
+    ).toMatchObject({
       kind: 'value',
       value: true,
     })
   })
 
   it('cannot be used before they are declared', () => {
-    const policy = policyOf()
+    const policy = createCompiler()
     expect(policy.addVariable('early', 'variables.late').message).toContain("undefined field 'late'")
   })
 })
 
 describe('EvaluationGroup', () => {
   it('stops when the cost budget is exhausted', () => {
-    const policy = policyOf()
-    const dear = policy.compile('validation', 'lists.range(1000).size() == 1000')
-    const poor = group(policy, {}, 1500)
-    expect(poor.evaluate(dear).kind).toBe('value')
-    expect(poor.evaluate(dear)).toEqual({
+    const policy = createCompiler()
+    const expensive = policy.compile('validation', 'lists.range(1000).size() == 1000')
+    const limitedGroup = createGroup(policy, {}, 1500)
+    expect(limitedGroup.evaluate(expensive).kind).toBe('value')
+    expect(limitedGroup.evaluate(expensive)).toEqual({
       kind: 'outOfBudget',
       message: 'validation failed due to running out of cost budget, no further validation rules will be run',
     })
-    expect(poor.evaluate(policy.compile('validation', 'true')).kind).toBe('outOfBudget')
+    expect(limitedGroup.evaluate(policy.compile('validation', 'true')).kind).toBe('outOfBudget')
     expect(budgets.matchConditions).toBe(2_500_000)
   })
 
   it('reports the authorization check that it needs', () => {
-    const policy = policyOf()
+    const policy = createCompiler()
     const expression = "authorizer.requestResource.check('get').allowed()"
     const compiled = policy.compile('validation', expression)
-    const outcome = group(policy).evaluate(compiled)
+    const outcome = createGroup(policy).evaluate(compiled)
     if (outcome.kind !== 'unanswered') return expect.unreachable()
     expect(outcome.query).toMatchObject({
       kind: 'resource',
@@ -165,31 +167,33 @@ describe('EvaluationGroup', () => {
       subject: { username: 'ada' },
       resource: { group: 'apps', resource: 'deployments', namespace: 'shop', name: 'web' },
     })
-    const answered = group(policy, { authorize: () => ({ decision: 'allow', reason: '' }) })
-    expect(answered.evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
+    const authorized = createGroup(policy, { authorize: () => ({ decision: 'allow', reason: '' }) })
+    expect(authorized.evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
   })
 
   it('uses null for a missing namespace and omits unset request fields', () => {
-    const policy = policyOf()
+    const policy = createCompiler()
     const compiled = policy.compile('validation', 'namespaceObject == null && !has(request.subResource)')
-    expect(group(policy).evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
+    expect(createGroup(policy).evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
   })
 
   it('tolerates malformed objects and special keys', () => {
-    const policy = policyOf()
+    const policy = createCompiler()
     const object = JSON.parse('{"__proto__": {"x": 1}, "constructor": 2}')
     const compiled = policy.compile('validation', "has(object.constructor) && object['__proto__'].x == 1")
-    expect(group(policy, { object }).evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
+    expect(createGroup(policy, { object }).evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
     const absent = policy.compile('validation', 'has(object.toString)')
-    expect(group(policy, { object }).evaluate(absent)).toMatchObject({ kind: 'value', value: false })
-    expect(group(policy, { object: 5, namespaceObject: 'x' }).evaluate(absent).kind).not.toBe('outOfBudget')
+    expect(createGroup(policy, { object }).evaluate(absent)).toMatchObject({ kind: 'value', value: false })
+    expect(createGroup(policy, { object: 5, namespaceObject: 'x' }).evaluate(absent).kind).not.toBe(
+      'outOfBudget',
+    )
   })
 })
 
 describe('patches', () => {
-  function patch(place: 'applyConfiguration' | 'jsonPatch', expression: string) {
-    const policy = policyOf()
-    const outcome = group(policy).evaluate(policy.compile(place, expression))
+  function patch(role: 'applyConfiguration' | 'jsonPatch', expression: string) {
+    const policy = createCompiler()
+    const outcome = createGroup(policy).evaluate(policy.compile(role, expression))
     if (outcome.kind !== 'value') throw new Error(JSON.stringify(outcome))
     return outcome.value
   }
@@ -203,7 +207,7 @@ describe('patches', () => {
     expect(toGoFields(value)).toEqual({
       spec: { replicas: 8, names: ['a'], big: 9007199254740993n },
     })
-    expect(patchJson(value)).toEqual({ spec: { replicas: 8, names: ['a'], big: 9007199254740992 } })
+    expect(toPatchJson(value)).toEqual({ spec: { replicas: 8, names: ['a'], big: 9007199254740992 } })
   })
 
   it('report type names that do not match their fields', () => {

@@ -6,7 +6,13 @@ import type { Library } from '../libraries/define.ts'
 import { kubernetesLibraries, patchLibrary } from '../libraries/index.ts'
 import { CelError } from '../values/value.ts'
 import { constructPatch, jsonPatchType, objectType, patchTypes } from './patchTypes.ts'
-import { admissionStructs, firstOf, namespaceType, providerOf, requestType } from './structs.ts'
+import {
+  admissionStructs,
+  combineProviders,
+  createTypeProvider,
+  namespaceType,
+  requestType,
+} from './structs.ts'
 import { DeclaredVariables, variablesType } from './variables.ts'
 
 /** An expression's role determines its available variables and required result type. */
@@ -131,7 +137,7 @@ export class PolicyCompiler {
       minor,
       variables,
       libraries: dialect?.libraries ?? (rules.hasPatchTypes ? patchLibraries : kubernetesLibraries),
-      provider: firstOf(
+      provider: combineProviders(
         ...(rules.hasPatchTypes ? [patchTypes] : []),
         this.#variables,
         admissionTypes,
@@ -147,5 +153,5 @@ export class PolicyCompiler {
   }
 }
 
-const admissionTypes = providerOf(admissionStructs)
+const admissionTypes = createTypeProvider(admissionStructs)
 const patchLibraries = [...kubernetesLibraries, patchLibrary]

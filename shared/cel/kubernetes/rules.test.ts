@@ -24,7 +24,7 @@ describe('field name escaping', () => {
   })
 })
 
-function rulesOf(schema: unknown, hasOptionalOldSelf = false): RuleCompiler {
+function createCompiler(schema: unknown, hasOptionalOldSelf = false): RuleCompiler {
   return new RuleCompiler({ minor: 36, schema, isRoot: false, hasOptionalOldSelf })
 }
 
@@ -34,36 +34,36 @@ function evaluate(rules: RuleCompiler, expression: string, input: { self: unknow
   return rule === null ? null : rules.evaluate(rule, input).result
 }
 
-const number = { type: 'object', properties: { i: { type: 'integer' } } }
+const integerObjectSchema = { type: 'object', properties: { i: { type: 'integer' } } }
 
 describe('rules', () => {
   it('must be bools, and their messages strings', () => {
-    const rules = rulesOf(number)
+    const rules = createCompiler(integerObjectSchema)
     expect(rules.rule('self.i')?.error).toBe('cel expression must evaluate to a bool')
     expect(rules.message('self.i')?.error).toBe('messageExpression must evaluate to a string')
     expect(rules.message('self.nope')?.error).toMatch(/^messageExpression compilation failed: /)
   })
 
   it('report whether they use oldSelf', () => {
-    const rules = rulesOf(number)
+    const rules = createCompiler(integerObjectSchema)
     expect(rules.rule('self.i > 1')?.usesOldSelf).toBe(false)
     expect(rules.rule('[1].all(x, self.i > oldSelf.i)')?.usesOldSelf).toBe(true)
   })
 
   it('support optionalOldSelf', () => {
-    const rules = rulesOf(number, true)
-    const grows = 'oldSelf.i.optMap(old, self.i > old).orValue(true)'
-    expect(evaluate(rules, grows, { self: { i: 1 } })).toBe(true)
-    expect(evaluate(rules, grows, { self: { i: 1 }, oldSelf: { i: 2 } })).toBe(false)
+    const rules = createCompiler(integerObjectSchema, true)
+    const mustIncrease = 'oldSelf.i.optMap(old, self.i > old).orValue(true)'
+    expect(evaluate(rules, mustIncrease, { self: { i: 1 } })).toBe(true)
+    expect(evaluate(rules, mustIncrease, { self: { i: 1 }, oldSelf: { i: 2 } })).toBe(false)
   })
 
   it('are unavailable for untyped schemas', () => {
-    expect(rulesOf({ 'x-kubernetes-preserve-unknown-fields': true }).rule('true')).toBeNull()
-    expect(rulesOf({ type: 'array', items: {} }).rule('true')).toBeNull()
+    expect(createCompiler({ 'x-kubernetes-preserve-unknown-fields': true }).rule('true')).toBeNull()
+    expect(createCompiler({ type: 'array', items: {} }).rule('true')).toBeNull()
   })
 
   it('return an error for data that does not match the schema', () => {
-    const rules = rulesOf({ type: 'array', items: { type: 'string' } })
+    const rules = createCompiler({ type: 'array', items: { type: 'string' } })
     const result = evaluate(rules, "self == ['a']", { self: [null] })
     expect((result as CelError).message).toBe('invalid data, got null for schema with nullable=false')
     expect(evaluate(rules, "self.exists(x, x == 'b')", { self: [null, 'b'] })).toBe(true)

@@ -6,7 +6,7 @@ import { CelError, OptionalValue, type Result } from '../values/value.ts'
 import { type ResolveReference, readSchema, type Schema, withResourceFields } from './schema.ts'
 import { type DeclaredSchema, declareSchema } from './schemaTypes.ts'
 import { typedValue } from './schemaValues.ts'
-import { providerOf } from './structs.ts'
+import { createTypeProvider } from './structs.ts'
 
 /** The total CEL cost allowed for all rules of one custom resource. */
 export const rulesBudget = 10_000_000
@@ -112,6 +112,6 @@ function ruleEnvironment(minor: number, declared: DeclaredSchema, hasOptionalOld
     ]),
     libraries: kubernetesLibraries,
     // Since 1.31, reserved words can be used as field names without escaping.
-    provider: providerOf(declared.structs, minor >= 31),
+    provider: createTypeProvider(declared.structs, minor >= 31),
   })
 }

@@ -16,29 +16,29 @@ export interface DeclaredSchema {
  */
 export function declareSchema(schema: Schema, name: string, isRoot: boolean): DeclaredSchema | null {
   const structs = new Map<string, ReadonlyMap<string, Type>>()
-  const type = declared(schema, name, isRoot, structs)
+  const type = declareType(schema, name, isRoot, structs)
   return type === null ? null : { type, structs }
 }
 
-function declared(
-  given: Schema,
+function declareType(
+  original: Schema,
   name: string,
   isRoot: boolean,
   structs: Map<string, ReadonlyMap<string, Type>>,
 ): Type | null {
-  if (given.isIntOrString) return types.dyn
-  const schema = isRoot ? withResourceFields(given) : given
+  if (original.isIntOrString) return types.dyn
+  const schema = isRoot ? withResourceFields(original) : original
   switch (schema.type) {
     case 'array': {
       const { items } = schema
       const element =
-        items === null ? null : declared(items, `${name}.@idx`, items.isEmbeddedResource, structs)
+        items === null ? null : declareType(items, `${name}.@idx`, items.isEmbeddedResource, structs)
       return element === null ? null : types.list(element)
     }
     case 'object':
-      return object(schema, name, structs)
+      return declareObject(schema, name, structs)
     case 'string':
-      return textTypes.get(schema.format) ?? types.string
+      return stringFormatTypes.get(schema.format) ?? types.string
     case 'boolean':
       return types.bool
     case 'number':
@@ -50,27 +50,27 @@ function declared(
   }
 }
 
-const textTypes: ReadonlyMap<string, Type> = new Map<string, Type>([
+const stringFormatTypes: ReadonlyMap<string, Type> = new Map<string, Type>([
   ['byte', types.bytes],
   ['duration', types.duration],
   ['date', types.timestamp],
   ['date-time', types.timestamp],
 ])
 
-function object(
+function declareObject(
   { additional, properties }: Schema,
   name: string,
   structs: Map<string, ReadonlyMap<string, Type>>,
 ): Type | null {
   if (additional !== null) {
-    const value = declared(additional, `${name}.@elem`, additional.isEmbeddedResource, structs)
+    const value = declareType(additional, `${name}.@elem`, additional.isEmbeddedResource, structs)
     return value === null ? null : types.map(types.string, value)
   }
   const fields = new Map<string, Type>()
   for (const [property, schema] of properties ?? []) {
     const escaped = escapeName(property)
     if (escaped === null) continue
-    const type = declared(schema, `${name}.${escaped}`, schema.isEmbeddedResource, structs)
+    const type = declareType(schema, `${name}.${escaped}`, schema.isEmbeddedResource, structs)
     if (type !== null) fields.set(escaped, type)
   }
   structs.set(name, fields)

@@ -24,7 +24,7 @@ export function typedValue(json: unknown, schema: Schema): Result {
     return schema.isNullable ? null : new CelError('invalid data, got null for schema with nullable=false')
   if (schema.isIntOrString) {
     if (typeof json === 'string') return json
-    return wholeNumber(json) ?? invalid('expected XIntOrString value to be either a string or integer')
+    return toInteger(json) ?? invalid('expected XIntOrString value to be either a string or integer')
   }
   switch (schema.type) {
     case 'object':
@@ -34,13 +34,13 @@ export function typedValue(json: unknown, schema: Schema): Result {
     case 'array':
       return typedList(json, schema)
     case 'string':
-      return typeof json === 'string' ? typedText(json, schema.format) : expected('string', json)
+      return typeof json === 'string' ? typedString(json, schema.format) : typeMismatch('string', json)
     case 'number':
-      return typeof json === 'number' || typeof json === 'bigint' ? Number(json) : expected('float', json)
+      return typeof json === 'number' || typeof json === 'bigint' ? Number(json) : typeMismatch('float', json)
     case 'integer':
-      return wholeNumber(json) ?? expected('int', json)
+      return toInteger(json) ?? typeMismatch('int', json)
     case 'boolean':
-      return typeof json === 'boolean' ? json : expected('bool', json)
+      return typeof json === 'boolean' ? json : typeMismatch('bool', json)
     default:
       return new CelError(
         `invalid type, expected object, array, number, integer, boolean or string, or no type with x-kubernetes-int-or-string or x-kubernetes-preserve-unknown-fields is true, got ${schema.type}`,
@@ -48,29 +48,30 @@ export function typedValue(json: unknown, schema: Schema): Result {
   }
 }
 
-const invalid = (why: string): CelError => new CelError(`invalid data, ${why}`)
+const invalid = (detail: string): CelError => new CelError(`invalid data, ${detail}`)
 
-const expected = (what: string, json: unknown): CelError => invalid(`expected ${what}, got ${goType(json)}`)
+const typeMismatch = (typeName: string, json: unknown): CelError =>
+  invalid(`expected ${typeName}, got ${goType(json)}`)
 
 function goType(json: unknown): string {
   if (typeof json === 'string') return 'string'
   if (typeof json === 'boolean') return 'bool'
   if (Array.isArray(json)) return '[]interface {}'
   if (typeof json === 'object') return 'map[string]interface {}'
-  return wholeNumber(json) === null ? 'float64' : 'int64'
+  return toInteger(json) === null ? 'float64' : 'int64'
 }
 
-function wholeNumber(json: unknown): bigint | null {
+function toInteger(json: unknown): bigint | null {
   if (typeof json === 'bigint') return json
   return typeof json === 'number' && Number.isInteger(json) && Math.abs(json) < 2 ** 63 ? BigInt(json) : null
 }
 
 type JsonObject = Readonly<Record<string, unknown>>
 
-function typedText(text: string, format: string): Result {
+function typedString(text: string, format: string): Result {
   switch (format) {
     case 'duration':
-      return duration(text)
+      return toDuration(text)
     case 'date': {
       const time = /^\d{4}-\d{2}-\d{2}$/.test(text) ? parseTimestamp(`${text}T00:00:00Z`) : null
       return time ?? new CelError(`Invalid date formatted string ${text}`)
@@ -84,7 +85,7 @@ function typedText(text: string, format: string): Result {
       )
     }
     case 'byte':
-      return bytes(text)
+      return decodeBytes(text)
     default:
       return text
   }
@@ -103,7 +104,7 @@ const durationUnits: readonly (readonly [nanoseconds: bigint, names: readonly st
 ]
 
 /** Parses a Go duration or text such as `2 days`. */
-function duration(text: string): Result {
+function toDuration(text: string): Result {
   const exact = parseDuration(text)
   if (exact !== null) return exact
   let total: bigint | null = null
@@ -119,14 +120,16 @@ function duration(text: string): Result {
 }
 
 /** The API server decodes URL-safe base64 here, although it encodes standard base64. */
-function bytes(text: string): Result {
-  const bare = text.replace(/[\r\n]/g, '')
-  const at = bare.search(/[^A-Za-z0-9\-_=]/)
-  if (at >= 0 || bare.length % 4 !== 0 || !/^[^=]*={0,2}$/.test(bare)) {
-    const place = at >= 0 ? at : bare.length - (bare.length % 4)
-    return new CelError(`Invalid byte formatted string ${text}: illegal base64 data at input byte ${place}`)
+function decodeBytes(text: string): Result {
+  const stripped = text.replace(/[\r\n]/g, '')
+  const invalidIndex = stripped.search(/[^A-Za-z0-9\-_=]/)
+  if (invalidIndex >= 0 || stripped.length % 4 !== 0 || !/^[^=]*={0,2}$/.test(stripped)) {
+    const position = invalidIndex >= 0 ? invalidIndex : stripped.length - (stripped.length % 4)
+    return new CelError(
+      `Invalid byte formatted string ${text}: illegal base64 data at input byte ${position}`,
+    )
   }
-  const standard = bare.replaceAll('-', '+').replaceAll('_', '/')
+  const standard = stripped.replaceAll('-', '+').replaceAll('_', '/')
   return Uint8Array.from(atob(standard), character => character.charCodeAt(0))
 }
 
@@ -134,7 +137,7 @@ function bytes(text: string): Result {
 export class SchemaMap extends MapValue {
   readonly json: JsonObject
   readonly #schema: Schema
-  readonly #known = new Map<string, Result>()
+  readonly #cache = new Map<string, Result>()
 
   constructor(json: JsonObject, schema: Schema) {
     super()
@@ -157,14 +160,14 @@ export class SchemaMap extends MapValue {
     const isStruct = this.#schema.properties !== null
     const name = isStruct ? unescapeName(key) : key
     if (name === null || !Object.hasOwn(this.json, name)) return undefined
-    const known = this.#known.get(name)
-    if (known !== undefined) return known
+    const cached = this.#cache.get(name)
+    if (cached !== undefined) return cached
     const json = this.json[name]
     const schema = this.#schemaOf(name)
     // A null object field counts as absent, but a null map entry does not.
     if (schema === undefined || (isStruct && json === null)) return undefined
     const value = typedValue(json, schema)
-    this.#known.set(name, value)
+    this.#cache.set(name, value)
     return value
   }
 
@@ -241,14 +244,14 @@ class SchemaList extends ListValue {
     return value
   }
 
-  equals(other: ListValue, equal: (one: Value, other: Value) => boolean): boolean {
+  equals(other: ListValue, equal: (value: Value, other: Value) => boolean): boolean {
     if (this.size !== other.size) return false
     const identity = this.#identity
     if (identity === null) return [...this].every((value, index) => equal(value, other.at(index)))
-    const own = new Map([...this].map(value => [identity(value), value] as const))
+    const byKey = new Map([...this].map(value => [identity(value), value] as const))
     for (const value of other) {
-      const mine = own.get(identity(value))
-      if (mine === undefined || !equal(mine, value)) return false
+      const match = byKey.get(identity(value))
+      if (match === undefined || !equal(match, value)) return false
     }
     return true
   }
@@ -258,13 +261,13 @@ class SchemaList extends ListValue {
     const identity = this.#identity
     if (identity === null) return new SchemaList([...this.#elements, ...added], identity)
     const elements = [...this.#elements]
-    const places = new Map([...this].map((value, index) => [identity(value), index] as const))
+    const positions = new Map([...this].map((value, index) => [identity(value), index] as const))
     for (const element of added) {
       const key = identity(element())
-      const place = places.get(key)
+      const position = positions.get(key)
       // For equal keys, the right element replaces the left one.
-      if (place !== undefined) elements[place] = element
-      else places.set(key, elements.push(element) - 1)
+      if (position !== undefined) elements[position] = element
+      else positions.set(key, elements.push(element) - 1)
     }
     return new SchemaList(elements, identity)
   }

@@ -5,15 +5,15 @@ import { type Type, types } from '../check/types.ts'
 export type Structs = ReadonlyMap<string, ReadonlyMap<string, Type>>
 
 const { bool, dyn, int, string, timestamp } = types
-const texts = types.list(string)
+const stringList = types.list(string)
 
 const fields = (entries: Readonly<Record<string, Type>>): ReadonlyMap<string, Type> =>
   new Map(Object.entries(entries))
 
-const named = (name: string): Type => types.struct(`kubernetes.${name}`)
+const kubernetesType = (name: string): Type => types.struct(`kubernetes.${name}`)
 
-export const requestType = named('AdmissionRequest')
-export const namespaceType = named('Namespace')
+export const requestType = kubernetesType('AdmissionRequest')
+export const namespaceType = kubernetesType('Namespace')
 
 /**
  * Types of `request` and `namespaceObject`. As upstream, the namespace declares `UID` and timestamps that do
@@ -24,21 +24,21 @@ export const admissionStructs: Structs = new Map([
   ['kubernetes.GroupVersionResource', fields({ group: string, version: string, resource: string })],
   [
     'kubernetes.UserInfo',
-    fields({ username: string, uid: string, groups: texts, extra: types.map(string, texts) }),
+    fields({ username: string, uid: string, groups: stringList, extra: types.map(string, stringList) }),
   ],
   [
     'kubernetes.AdmissionRequest',
     fields({
-      kind: named('GroupVersionKind'),
-      resource: named('GroupVersionResource'),
+      kind: kubernetesType('GroupVersionKind'),
+      resource: kubernetesType('GroupVersionResource'),
       subResource: string,
-      requestKind: named('GroupVersionKind'),
-      requestResource: named('GroupVersionResource'),
+      requestKind: kubernetesType('GroupVersionKind'),
+      requestResource: kubernetesType('GroupVersionResource'),
       requestSubResource: string,
       name: string,
       namespace: string,
       operation: string,
-      userInfo: named('UserInfo'),
+      userInfo: kubernetesType('UserInfo'),
       dryRun: bool,
       options: dyn,
     }),
@@ -46,9 +46,9 @@ export const admissionStructs: Structs = new Map([
   [
     'kubernetes.Namespace',
     fields({
-      metadata: named('NamespaceMetadata'),
-      spec: named('NamespaceSpec'),
-      status: named('NamespaceStatus'),
+      metadata: kubernetesType('NamespaceMetadata'),
+      spec: kubernetesType('NamespaceSpec'),
+      status: kubernetesType('NamespaceStatus'),
     }),
   ],
   [
@@ -65,13 +65,13 @@ export const admissionStructs: Structs = new Map([
       deletionTimestamp: timestamp,
       generation: int,
       resourceVersion: string,
-      finalizers: texts,
+      finalizers: stringList,
     }),
   ],
-  ['kubernetes.NamespaceSpec', fields({ finalizers: texts })],
+  ['kubernetes.NamespaceSpec', fields({ finalizers: stringList })],
   [
     'kubernetes.NamespaceStatus',
-    fields({ conditions: types.list(named('NamespaceCondition')), phase: string }),
+    fields({ conditions: types.list(kubernetesType('NamespaceCondition')), phase: string }),
   ],
   [
     'kubernetes.NamespaceCondition',
@@ -85,31 +85,31 @@ export const reservedWords: ReadonlySet<string> = new Set([
   ...['if', 'import', 'let', 'loop', 'package', 'namespace', 'return', 'var', 'void', 'while'],
 ])
 
-export function providerOf(structs: Structs, recognizesReserved = false): TypeProvider {
+export function createTypeProvider(structs: Structs, recognizesReserved = false): TypeProvider {
   return {
     findStruct: name => (structs.has(name) ? types.struct(name) : undefined),
     findField: (struct, field) => {
-      const own = structs.get(struct)
+      const structFields = structs.get(struct)
       return (
-        own?.get(field) ??
-        (recognizesReserved && reservedWords.has(field) ? own?.get(`__${field}__`) : undefined)
+        structFields?.get(field) ??
+        (recognizesReserved && reservedWords.has(field) ? structFields?.get(`__${field}__`) : undefined)
       )
     },
   }
 }
 
 /** Returns a provider that uses the first match. */
-export function firstOf(...providers: readonly TypeProvider[]): TypeProvider {
+export function combineProviders(...providers: readonly TypeProvider[]): TypeProvider {
   return {
-    findStruct: name => first(providers, provider => provider.findStruct(name)),
-    findField: (struct, field) => first(providers, provider => provider.findField(struct, field)),
+    findStruct: name => findFirst(providers, provider => provider.findStruct(name)),
+    findField: (struct, field) => findFirst(providers, provider => provider.findField(struct, field)),
   }
 }
 
-function first<Found>(
+function findFirst<T>(
   providers: readonly TypeProvider[],
-  find: (provider: TypeProvider) => Found | undefined,
-): Found | undefined {
+  find: (provider: TypeProvider) => T | undefined,
+): T | undefined {
   for (const provider of providers) {
     const found = find(provider)
     if (found !== undefined) return found

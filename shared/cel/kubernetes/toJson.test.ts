@@ -6,8 +6,8 @@ import {
   JsonPatchValue,
   ObjectValue,
   PolicyCompiler,
-  patchJson,
   toGoFields,
+  toPatchJson,
 } from './index.ts'
 
 // The expected values are responses from a Kubernetes 1.36 API server.
@@ -21,11 +21,11 @@ const request = {
 } as const
 const object = { list: [1, 2], nested: [[1], { a: [null] }], map: { a: { b: null } }, nil: null }
 
-function evaluated(expression: string, objectHere: unknown = object): Value {
+function evaluate(expression: string, inputObject: unknown = object): Value {
   const policy = new PolicyCompiler({ minor: 36, hasParams: false })
   const compiled = policy.compile('jsonPatch', `[JSONPatch{op: 'add', path: '/x', value: ${expression}}]`)
   const input = {
-    ...{ object: objectHere, oldObject: null, params: null, request, namespaceObject: null },
+    ...{ object: inputObject, oldObject: null, params: null, request, namespaceObject: null },
     authorize: () => undefined,
   }
   const group = new EvaluationGroup({ input, variables: policy.variables, budget: 10_000_000 })
@@ -37,15 +37,15 @@ function evaluated(expression: string, objectHere: unknown = object): Value {
 }
 
 /** Returns the JSON text, the error prefixed with `!`, or `panic`. */
-function patched(expression: string): string {
-  const json = patchJson(evaluated(expression))
+function toPatchText(expression: string): string {
+  const json = toPatchJson(evaluate(expression))
   if (json instanceof ServerPanic) return 'panic'
   return json instanceof CelError ? `!${json.message}` : JSON.stringify(json)
 }
 
 const invalid = (type: string): string => `!proto: invalid type: ${type}`
-const written = invalid('[]ref.Val')
-const entry = invalid('map[ref.Val]ref.Val')
+const listLiteralError = invalid('[]ref.Val')
+const mapLiteralError = invalid('map[ref.Val]ref.Val')
 
 describe('a patch value at the top level, in an object field and in a nested list', () => {
   it.each([
@@ -65,16 +65,16 @@ describe('a patch value at the top level, in an object field and in a nested lis
     ['type(1)', "!type conversion not supported for 'type'", '{"a":"int"}', '{"a":["int"]}'],
     ['optional.none()', '!optional.none() dereference', '{"a":null}', '{"a":[null]}'],
     ["optional.of(duration('1s'))", '"1s"', invalid('time.Duration'), invalid('time.Duration')],
-    ['[1]', '[1]', '{"a":[1]}', written],
-    ['[[1]]', '[[1]]', written, written],
-    ['[1].map(x, [x])', '[[1]]', written, written],
-    ["{'k': 1}", '{"k":1}', '{"a":{"k":1}}', entry],
-    ["{'k': {'l': 1}}", '{"k":{"l":1}}', entry, entry],
+    ['[1]', '[1]', '{"a":[1]}', listLiteralError],
+    ['[[1]]', '[[1]]', listLiteralError, listLiteralError],
+    ['[1].map(x, [x])', '[[1]]', listLiteralError, listLiteralError],
+    ["{'k': 1}", '{"k":1}', '{"a":{"k":1}}', mapLiteralError],
+    ["{'k': {'l': 1}}", '{"k":{"l":1}}', mapLiteralError, mapLiteralError],
     ["'a,b'.split(',')", '["a","b"]', invalid('[]string'), invalid('[]string')],
-    ["'a,b'.split(',').map(x, x)", '["a","b"]', '{"a":["a","b"]}', written],
+    ["'a,b'.split(',').map(x, x)", '["a","b"]', '{"a":["a","b"]}', listLiteralError],
     ['[1] + [2]', '[1,2]', '{"a":[1,2]}', '{"a":[[1,2]]}'],
     ['lists.range(1) + [2]', '[0,2]', '{"a":[0,2]}', '{"a":[[0,2]]}'],
-    ['[[1]] + [[2]]', '[[1],[2]]', written, written],
+    ['[[1]] + [[2]]', '[[1],[2]]', listLiteralError, listLiteralError],
     ['object.list', '[1,2]', '{"a":[1,2]}', '{"a":[[1,2]]}'],
     ['object.nested', '[[1],{"a":[null]}]', '{"a":[[1],{"a":[null]}]}', '{"a":[[[1],{"a":[null]}]]}'],
     ['object.map', '{"a":{"b":null}}', '{"a":{"a":{"b":null}}}', '{"a":[{"a":{"b":null}}]}'],
@@ -82,21 +82,21 @@ describe('a patch value at the top level, in an object field and in a nested lis
       '{1: 2}',
       "!unsupported type conversion from 'int' to string",
       `!fail to convert field "a": map key '\\x01' is of type types.Int, not string`,
-      entry,
+      mapLiteralError,
     ],
     [
       '{true: 2}',
       "!type conversion error from bool to 'string'",
       '!fail to convert field "a": map key %!q(types.Bool=true) is of type types.Bool, not string',
-      entry,
+      mapLiteralError,
     ],
     [
       "{duration('1s'): 2}",
       "!type conversion error from 'Duration' to 'string'",
       '!fail to convert field "a": map key "1s" is of type types.Duration, not string',
-      entry,
+      mapLiteralError,
     ],
-    ['{type(1): 2}', "!type conversion not supported for 'type'", '{"a":{"int":2}}', entry],
+    ['{type(1): 2}', "!type conversion not supported for 'type'", '{"a":{"int":2}}', mapLiteralError],
     [
       "quantity('1Gi')",
       "!type conversion error from 'Quantity' to '*structpb.Value'",
@@ -122,9 +122,9 @@ describe('a patch value at the top level, in an object field and in a nested lis
       '!json: error calling MarshalJSON for type *structpb.Struct: proto: google.protobuf.Value.number_value: invalid -Inf value',
     ],
   ])('%s', (expression, alone, inField, inList) => {
-    expect(patched(expression)).toBe(alone)
-    expect(patched(`Object{a: ${expression}}`)).toBe(inField)
-    expect(patched(`Object{a: [dyn(${expression})]}`)).toBe(inList)
+    expect(toPatchText(expression)).toBe(alone)
+    expect(toPatchText(`Object{a: ${expression}}`)).toBe(inField)
+    expect(toPatchText(`Object{a: [dyn(${expression})]}`)).toBe(inList)
   })
 })
 
@@ -141,7 +141,7 @@ describe('concatenated lists', () => {
     ['[dyn(authorizer)] + [1]', '!no such overload'],
     ['[[Object.a{}]] + [[Object.a{}]]', 'panic'],
     ['[Object.a{}] + []', 'panic'],
-  ])('%s', (expression, expected) => expect(patched(expression)).toBe(expected))
+  ])('%s', (expression, expected) => expect(toPatchText(expression)).toBe(expected))
 })
 
 describe('API server panics', () => {
@@ -155,12 +155,12 @@ describe('API server panics', () => {
       "Object{a: duration('1s'), b: {1: 2}}",
       '!fail to convert field "b": map key \'\\x01\' is of type types.Int, not string',
     ],
-  ])('%s', (expression, expected) => expect(patched(expression)).toBe(expected))
+  ])('%s', (expression, expected) => expect(toPatchText(expression)).toBe(expected))
 })
 
 describe('a field of an apply configuration', () => {
-  const held = (expression: string): unknown => {
-    const value = evaluated(`Object{a: ${expression}}`)
+  const fieldValue = (expression: string): unknown => {
+    const value = evaluate(`Object{a: ${expression}}`)
     if (!(value instanceof ObjectValue)) return expect.unreachable()
     const fields = toGoFields(value)
     return fields instanceof CelError ? fields.message : fields.a
@@ -183,15 +183,15 @@ describe('a field of an apply configuration', () => {
     ["[{'l': 'm'}]", 'map[ref.Val]ref.Val', 'map[l:m]', 'map[ref.Val]ref.Val{"l":"m"}'],
     ["url('http://a/')", '*url.URL', 'http://a/', '(*url.URL)(0xc000000000)'],
   ])('%s', (expression, type, plain, literal) => {
-    const value = held(expression)
+    const value = fieldValue(expression)
     const foreign = Array.isArray(value) ? value[0] : value
     if (!(foreign instanceof ForeignValue)) return expect.unreachable()
     expect([foreign.type, String(foreign), foreign.literal]).toEqual([type, plain, literal])
   })
 
   it('converts JSON-compatible values to plain JSON', () => {
-    expect(held('[dyn(1), object.list]')).toEqual([1, [1, 2]])
-    expect(held('9007199254740993')).toBe(9007199254740993n)
+    expect(fieldValue('[dyn(1), object.list]')).toEqual([1, [1, 2]])
+    expect(fieldValue('9007199254740993')).toBe(9007199254740993n)
   })
 })
 
@@ -199,5 +199,5 @@ it('handles very deeply nested objects', () => {
   let deep: unknown = 1
   for (let level = 0; level < 20_000; level += 1) deep = { a: [deep] }
   for (const expression of ['object', 'Object{a: object}', '[object] + [object]'])
-    expect(patchJson(evaluated(expression, deep))).not.toBeInstanceOf(CelError)
+    expect(toPatchJson(evaluate(expression, deep))).not.toBeInstanceOf(CelError)
 })

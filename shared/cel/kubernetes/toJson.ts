@@ -24,126 +24,140 @@ import { JsonPatchValue, ObjectValue } from './patchTypes.ts'
  * unless the list was concatenated. Some builds print a non-breaking space after `proto:`. Source:
  * kubernetes/kubernetes#142181; cel-go, `ConvertToNative`; apiserver, pkg/cel/mutation/dynamic/objects.go.
  */
-export function patchJson(value: Value): Json | Fault {
-  const json = converted(value)
-  if (isFault(json)) return json
-  const odd = notFinite(json)
-  if (odd === null) return json
+export function toPatchJson(value: Value): Json | ConversionError {
+  const json = convertValue(value)
+  if (isConversionError(json)) return json
+  const nonFinite = findNonFinite(json)
+  if (nonFinite === null) return json
   const type = unwrapOptional(value) instanceof ObjectValue ? 'Struct' : 'Value'
   return new CelError(
-    `json: error calling MarshalJSON for type *structpb.${type}: proto: google.protobuf.Value.number_value: invalid ${odd} value`,
+    `json: error calling MarshalJSON for type *structpb.${type}: proto: google.protobuf.Value.number_value: invalid ${nonFinite} value`,
   )
 }
 
-type Fault = CelError | ServerPanic
+type ConversionError = CelError | ServerPanic
 
-const isFault = (json: Json | Fault): json is Fault => json instanceof CelError || json instanceof ServerPanic
+const isConversionError = (json: Json | ConversionError): json is ConversionError =>
+  json instanceof CelError || json instanceof ServerPanic
 
 /** Returns Go's name for the first NaN or infinite number, or null. */
-function notFinite(json: Json): string | null {
+function findNonFinite(json: Json): string | null {
   if (typeof json === 'number' && !Number.isFinite(json))
     return Number.isNaN(json) ? 'NaN' : json > 0 ? '+Inf' : '-Inf'
   if (typeof json !== 'object' || json === null) return null
-  for (const part of Array.isArray(json) ? json : Object.values(json)) {
-    const odd = notFinite(part)
-    if (odd !== null) return odd
+  for (const child of Array.isArray(json) ? json : Object.values(json)) {
+    const nonFinite = findNonFinite(child)
+    if (nonFinite !== null) return nonFinite
   }
   return null
 }
 
-const target = '*structpb.Value'
+const targetType = '*structpb.Value'
 
-function converted(value: Value): Json | Fault {
+function convertValue(value: Value): Json | ConversionError {
   if (value === null || typeof value === 'boolean' || typeof value === 'string' || typeof value === 'number')
     return value
-  if (typeof value === 'bigint') return whole(value)
-  if (value instanceof UintValue) return whole(value.value)
+  if (typeof value === 'bigint') return convertInteger(value)
+  if (value instanceof UintValue) return convertInteger(value.value)
   if (value instanceof Uint8Array) return base64(value)
   if (value instanceof TimestampValue) return printTimestamp(value)
   if (value instanceof DurationValue) return printDuration(value)
   if (value instanceof ListValue)
-    return value.isNative || value instanceof ConcatList ? again(toGoValue(value)) : listed(value, item)
-  if (value instanceof MapValue) return value.isNative ? again(toGoValue(value)) : entries(value)
-  if (value instanceof OptionalValue && value.value !== undefined) return converted(value.value)
-  if (!(value instanceof ObjectValue)) return new CelError(faultOf(value, target))
+    return value.isNative || value instanceof ConcatList
+      ? reconvert(toGoValue(value))
+      : convertList(value, convertItem)
+  if (value instanceof MapValue) return value.isNative ? reconvert(toGoValue(value)) : convertMap(value)
+  if (value instanceof OptionalValue && value.value !== undefined) return convertValue(value.value)
+  if (!(value instanceof ObjectValue)) return new CelError(formatConversionError(value, targetType))
   const fields = toGoFields(value)
-  return fields instanceof CelError ? fields : named(fields, part)
+  return fields instanceof CelError ? fields : convertFields(fields, convertObjectField)
 }
 
 /** Integers that a double cannot represent exactly become strings. */
-const whole = (value: bigint): Json => (Number.isSafeInteger(Number(value)) ? Number(value) : String(value))
+const convertInteger = (value: bigint): Json =>
+  Number.isSafeInteger(Number(value)) ? Number(value) : String(value)
 
 const base64 = (bytes: Uint8Array): string =>
   btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))
 
 /** Stops at the first error. */
-function listed<T>(values: Iterable<T>, convert: (value: T) => Json | Fault): readonly Json[] | Fault {
+function convertList<T>(
+  values: Iterable<T>,
+  convert: (value: T) => Json | ConversionError,
+): readonly Json[] | ConversionError {
   const items: Json[] = []
   for (const value of values) {
     const json = convert(value)
-    if (isFault(json)) return json
+    if (isConversionError(json)) return json
     items.push(json)
   }
   return items
 }
 
-function named(fields: GoFields, convert: (value: GoValue) => Json | Fault): JsonObject | Fault {
-  const made: Record<string, Json> = Object.create(null)
+function convertFields(
+  fields: GoFields,
+  convert: (value: GoValue) => Json | ConversionError,
+): JsonObject | ConversionError {
+  const result: Record<string, Json> = Object.create(null)
   for (const [name, value] of Object.entries(fields)) {
     const json = convert(value)
-    if (isFault(json)) return json
-    made[name] = json
+    if (isConversionError(json)) return json
+    result[name] = json
   }
-  return made
+  return result
 }
 
 /** A conversion error takes precedence over the panic. */
-function item(value: Value): Json | Fault {
-  const json = converted(value)
-  return !isFault(json) && unwrapOptional(value) instanceof ObjectValue
+function convertItem(value: Value): Json | ConversionError {
+  const json = convertValue(value)
+  return !isConversionError(json) && unwrapOptional(value) instanceof ObjectValue
     ? new ServerPanic('reflect.Set: value of type *structpb.Struct is not assignable to type *structpb.Value')
     : json
 }
 
-function entries(map: MapValue): Json | Fault {
+function convertMap(map: MapValue): Json | ConversionError {
   const fields: Record<string, Json> = Object.create(null)
   for (const key of map.keys()) {
-    const bare = unwrapOptional(key)
-    if (typeof bare !== 'string') return new CelError(faultOf(bare, 'string'))
-    const json = item(map.get(key) ?? null)
-    if (isFault(json)) return json
-    fields[bare] = json
+    const unwrappedKey = unwrapOptional(key)
+    if (typeof unwrappedKey !== 'string') return new CelError(formatConversionError(unwrappedKey, 'string'))
+    const json = convertItem(map.get(key) ?? null)
+    if (isConversionError(json)) return json
+    fields[unwrappedKey] = json
   }
   return fields
 }
 
 /** Inside an object, integers become doubles even if they lose precision. */
-function part(value: GoValue): Json | Fault {
-  if (typeof value === 'bigint') return Number(value)
-  if (typeof value !== 'object' || value === null) return value
-  if (value instanceof ForeignValue) {
-    const { value: held } = value
+function convertObjectField(goValue: GoValue): Json | ConversionError {
+  if (typeof goValue === 'bigint') return Number(goValue)
+  if (typeof goValue !== 'object' || goValue === null) return goValue
+  if (goValue instanceof ForeignValue) {
+    const { value: held } = goValue
     if (held instanceof Uint8Array) return base64(held)
-    return held instanceof UintValue ? Number(held.value) : new CelError(`proto: invalid type: ${value.type}`)
+    return held instanceof UintValue
+      ? Number(held.value)
+      : new CelError(`proto: invalid type: ${goValue.type}`)
   }
-  return isList(value) ? listed(value, part) : named(value, part)
+  return isList(goValue)
+    ? convertList(goValue, convertObjectField)
+    : convertFields(goValue, convertObjectField)
 }
 
 const isList = (value: GoFields | readonly GoValue[]): value is readonly GoValue[] => Array.isArray(value)
 
 /** Values from concatenated lists or the request are re-wrapped as CEL, so objects become maps. */
-function again(value: GoValue): Json | Fault {
-  if (typeof value === 'bigint') return whole(value)
+function reconvert(value: GoValue): Json | ConversionError {
+  if (typeof value === 'bigint') return convertInteger(value)
   if (typeof value !== 'object' || value === null) return value
-  if (value instanceof ForeignValue) return foreign(value)
-  return isList(value) ? listed(value, again) : named(value, again)
+  if (value instanceof ForeignValue) return convertForeign(value)
+  return isList(value) ? convertList(value, reconvert) : convertFields(value, reconvert)
 }
 
-function foreign({ type, value }: ForeignValue): Json | Fault {
+function convertForeign({ type, value }: ForeignValue): Json | ConversionError {
   if (value instanceof CelError) return value
   return shortNames.has(typeNameOf(value)) && type !== 'cel.Format'
     ? new CelError(`unsupported conversion to ref.Val: (${type})${showValue(value)}`)
-    : converted(value)
+    : convertValue(value)
 }
 
 /** The type names that library values use in conversion errors. */
@@ -157,7 +171,7 @@ const shortNames: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Returns the error message for a failed conversion to a Go type. */
-function faultOf(value: Value, to: string): string {
+function formatConversionError(value: Value, to: string): string {
   if (value instanceof TypeValue) return "type conversion not supported for 'type'"
   if (value instanceof OptionalValue) return 'optional.none() dereference'
   if (value instanceof JsonPatchValue) return `cannot convert to native type: ${to}`
@@ -165,10 +179,10 @@ function faultOf(value: Value, to: string): string {
   const type = typeNameOf(value)
   if (type === 'int' || type === 'uint') return `unsupported type conversion from '${type}' to ${to}`
   if (type === 'kubernetes.variables') return `disallowed conversion from "${type}" to ""`
-  return `type conversion error from ${sourceOf(value, type)} to '${to}'`
+  return `type conversion error from ${formatSourceType(value, type)} to '${to}'`
 }
 
-function sourceOf(value: Value, type: string): string {
+function formatSourceType(value: Value, type: string): string {
   if (value instanceof DurationValue) return "'Duration'"
   if (value instanceof TimestampValue) return "'Timestamp'"
   if (value instanceof Uint8Array) return 'Bytes'

@@ -35,20 +35,20 @@ export class DeclaredVariables implements TypeProvider {
   }
 }
 
-const kept = new Set<Type['kind']>([
+const primitiveKinds = new Set<Type['kind']>([
   ...(['bool', 'bytes', 'double', 'duration', 'int', 'null'] as const),
   ...(['string', 'timestamp', 'uint'] as const),
 ])
 
 /** Primitive types, and lists and maps of them, are preserved. Other types become `dyn`. */
 function declaredType({ issues, type }: Compiled): Type {
-  return issues.length > 0 ? types.dyn : withoutOthers(type)
+  return issues.length > 0 ? types.dyn : widenType(type)
 }
 
-function withoutOthers(type: Type): Type {
-  if (kept.has(type.kind)) return type
-  if (type.kind === 'list') return types.list(withoutOthers(type.element))
-  if (type.kind === 'map') return types.map(withoutOthers(type.key), withoutOthers(type.value))
+function widenType(type: Type): Type {
+  if (primitiveKinds.has(type.kind)) return type
+  if (type.kind === 'list') return types.list(widenType(type.element))
+  if (type.kind === 'map') return types.map(widenType(type.key), widenType(type.value))
   return types.dyn
 }
 
@@ -57,7 +57,7 @@ export class LazyVariables extends OpaqueValue {
   readonly type = variablesType
   readonly #declared: DeclaredVariables
   readonly #evaluate: (compiled: Compiled) => Evaluation
-  readonly #known = new Map<string, Result>()
+  readonly #cache = new Map<string, Result>()
   #cost = 0
 
   constructor(declared: DeclaredVariables, evaluate: (compiled: Compiled) => Evaluation) {
@@ -81,19 +81,19 @@ export class LazyVariables extends OpaqueValue {
   override field(name: string): Result | undefined {
     const compiled = this.#declared.find(name)
     if (compiled === undefined) return undefined
-    const known = this.#known.get(name)
-    if (known !== undefined) return known
-    const value = this.#valueOf(name, compiled)
-    this.#known.set(name, value)
+    const cached = this.#cache.get(name)
+    if (cached !== undefined) return cached
+    const value = this.#evaluateVariable(name, compiled)
+    this.#cache.set(name, value)
     return value
   }
 
-  #valueOf(name: string, compiled: Compiled): Result {
-    const faulty = `composited variable "${name}" fails`
-    if (compiled.issues.length > 0) return new CelError(`${faulty} to compile: ${compiled.message}`)
+  #evaluateVariable(name: string, compiled: Compiled): Result {
+    const prefix = `composited variable "${name}" fails`
+    if (compiled.issues.length > 0) return new CelError(`${prefix} to compile: ${compiled.message}`)
     const { result, cost } = this.#evaluate(compiled)
     this.#cost += cost
-    return result instanceof CelError ? new CelError(`${faulty} to evaluate: ${result.message}`) : result
+    return result instanceof CelError ? new CelError(`${prefix} to evaluate: ${result.message}`) : result
   }
 
   /** Returns and resets the accumulated cost. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery, AuthorizationResult } from '#shared/rbac/request.ts'
 import { Environment } from '../environment.ts'
 import { CelError } from '../values/value.ts'
-import { authorizerOf, authorizerType, UnansweredQuestion } from './authorizer.ts'
+import { authorizerType, createAuthorizer, PendingAuthorizationError } from './authorizer.ts'
 import { kubernetesLibraries } from './index.ts'
 
 const environment = new Environment({
@@ -16,18 +16,18 @@ const ada = { username: 'ada', groups: ['devs'] }
 
 function evaluate(
   expression: string,
-  answer: (question: AuthorizationQuestion) => AuthorizationAnswer | undefined,
+  answer: (question: AuthorizationQuery) => AuthorizationResult | undefined,
 ) {
   const compiled = environment.compile(expression)
   expect(compiled.message).toBe('')
   return compiled.evaluate({
-    activation: { resolve: name => (name === 'authorizer' ? authorizerOf(ada, answer) : undefined) },
+    activation: { resolve: name => (name === 'authorizer' ? createAuthorizer(ada, answer) : undefined) },
   })
 }
 
 describe('the authorizer', () => {
   it('asks for a resource with all that the expression said of it', () => {
-    const asked: AuthorizationQuestion[] = []
+    const asked: AuthorizationQuery[] = []
     const { result, cost } = evaluate(
       "authorizer.group('apps').resource('deployments').subresource('scale').namespace('shop').name('web').fieldSelector('a=b').labelSelector('c').check('get').reason()",
       question => {
@@ -49,7 +49,7 @@ describe('the authorizer', () => {
   })
 
   it('asks as a service account with the groups that the server gives one', () => {
-    const asked: AuthorizationQuestion[] = []
+    const asked: AuthorizationQuery[] = []
     evaluate("authorizer.serviceAccount('shop', 'bot').path('/healthz').check('get').allowed()", question => {
       asked.push(question)
       return { decision: 'allow', reason: '' }
@@ -62,7 +62,7 @@ describe('the authorizer', () => {
 
   it('calls no opinion not allowed, and tells what failed', () => {
     const failing = "authorizer.path('/x').check('get')"
-    const answer: AuthorizationAnswer = { decision: 'noOpinion', reason: '', error: 'it broke' }
+    const answer: AuthorizationResult = { decision: 'noOpinion', reason: '', error: 'it broke' }
     expect(evaluate(`${failing}.allowed()`, () => answer).result).toBe(false)
     expect(evaluate(`${failing}.errored()`, () => answer).result).toBe(true)
     expect(evaluate(`${failing}.error()`, () => answer).result).toBe('it broke')
@@ -74,14 +74,18 @@ describe('the authorizer', () => {
       evaluate(expression, () => undefined)
       expect.unreachable()
     } catch (error) {
-      expect(error).toBeInstanceOf(UnansweredQuestion)
-      expect((error as UnansweredQuestion).question).toMatchObject({ kind: 'path', verb: 'get', path: '/x' })
+      expect(error).toBeInstanceOf(PendingAuthorizationError)
+      expect((error as PendingAuthorizationError).query).toMatchObject({
+        kind: 'path',
+        verb: 'get',
+        path: '/x',
+      })
     }
   })
 
   it('can pay for two checks an expression', () => {
     const check = "authorizer.path('/x').check('get').allowed()"
-    const allow = (): AuthorizationAnswer => ({ decision: 'allow', reason: '' })
+    const allow = (): AuthorizationResult => ({ decision: 'allow', reason: '' })
     expect(evaluate(`${check} && ${check}`, allow).result).toBe(true)
     const third = evaluate(`${check} && ${check} && ${check}`, allow).result
     expect(third).toBeInstanceOf(CelError)

@@ -1,8 +1,8 @@
 import { serviceAccountGroups, serviceAccountUsername } from '#shared/kube/index.ts'
 import type {
-  AuthorizationAnswer,
   AuthorizationLookup,
-  AuthorizationQuestion,
+  AuthorizationQuery,
+  AuthorizationResult,
   ResourceAttributes,
   Subject,
 } from '#shared/rbac/request.ts'
@@ -10,28 +10,28 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { traversalFactor } from '../run/sizes.ts'
 import { CelError, OpaqueValue, type Result, type Value } from '../values/value.ts'
-import { nominal, plainSize } from './costs.ts'
+import { plainSize, unitCost } from './costs.ts'
 import { member } from './define.ts'
-import { dnsLabelFaults, dnsSubdomainFaults } from './formats.ts'
+import { validateDnsLabel, validateDnsSubdomain } from './formats.ts'
 
 /** Aborts an evaluation that needs a missing decision. Resolve the query and evaluate again. */
-export class UnansweredQuestion extends Error {
-  readonly question: AuthorizationQuestion
+export class PendingAuthorizationError extends Error {
+  readonly query: AuthorizationQuery
 
-  constructor(question: AuthorizationQuestion) {
+  constructor(query: AuthorizationQuery) {
     super('an authorization question has no answer yet')
     this.name = 'UnansweredQuestion'
-    this.question = question
+    this.query = query
   }
 }
 
-const named = (name: string) => types.struct(`kubernetes.authorization.${name}`)
+const authorizationType = (name: string) => types.struct(`kubernetes.authorization.${name}`)
 
-export const authorizerType = named('Authorizer')
-export const resourceCheckType = named('ResourceCheck')
-const pathCheckType = named('PathCheck')
-const groupCheckType = named('GroupCheck')
-const decisionType = named('Decision')
+export const authorizerType = authorizationType('Authorizer')
+export const resourceCheckType = authorizationType('ResourceCheck')
+const pathCheckType = authorizationType('PathCheck')
+const groupCheckType = authorizationType('GroupCheck')
+const decisionType = authorizationType('Decision')
 
 /** As in the API server, these values cannot be compared. */
 abstract class AuthorizationValue extends OpaqueValue {
@@ -63,12 +63,12 @@ class AuthorizerValue extends AuthorizationValue {
 /** A partially built authorization check. */
 abstract class Check<T> extends AuthorizationValue {
   readonly authorizer: AuthorizerValue
-  readonly asked: T
+  readonly target: T
 
-  constructor(authorizer: AuthorizerValue, asked: T) {
+  constructor(authorizer: AuthorizerValue, target: T) {
     super()
     this.authorizer = authorizer
-    this.asked = asked
+    this.target = target
   }
 }
 
@@ -84,26 +84,26 @@ class ResourceCheck extends Check<ResourceAttributes> {
   readonly type = resourceCheckType
 
   with(change: Partial<ResourceAttributes>): ResourceCheck {
-    return new ResourceCheck(this.authorizer, { ...this.asked, ...change })
+    return new ResourceCheck(this.authorizer, { ...this.target, ...change })
   }
 }
 
 class Decision extends AuthorizationValue {
   readonly type = decisionType
-  readonly answer: AuthorizationAnswer
+  readonly authorization: AuthorizationResult
 
-  constructor(answer: AuthorizationAnswer) {
+  constructor(authorization: AuthorizationResult) {
     super()
-    this.answer = answer
+    this.authorization = authorization
   }
 }
 
 /** The value of `authorizer`. */
-export const authorizerOf = (subject: Subject, lookUp: AuthorizationLookup): Value =>
+export const createAuthorizer = (subject: Subject, lookUp: AuthorizationLookup): Value =>
   new AuthorizerValue(subject, lookUp)
 
 /** The value of `authorizer.requestResource`. */
-export const resourceCheckOf = (
+export const createResourceCheck = (
   subject: Subject,
   lookUp: AuthorizationLookup,
   resource: Omit<ResourceAttributes, 'fieldSelector' | 'labelSelector'>,
@@ -114,44 +114,52 @@ export const resourceCheckOf = (
     labelSelector: '',
   })
 
-function ask({ lookUp }: AuthorizerValue, question: AuthorizationQuestion): Result {
-  const answer = lookUp(question)
-  if (answer === undefined) throw new UnansweredQuestion(question)
-  return new Decision(answer)
+function runCheck({ lookUp }: AuthorizerValue, query: AuthorizationQuery): Result {
+  const authorization = lookUp(query)
+  if (authorization === undefined) throw new PendingAuthorizationError(query)
+  return new Decision(authorization)
 }
 
 function serviceAccount({ lookUp }: AuthorizerValue, namespace: string, name: string): Result {
-  if (dnsSubdomainFaults(name).length > 0) return new CelError('Invalid service account name')
-  if (dnsLabelFaults(namespace).length > 0) return new CelError('Invalid service account namespace')
+  if (validateDnsSubdomain(name).length > 0) return new CelError('Invalid service account name')
+  if (validateDnsLabel(namespace).length > 0) return new CelError('Invalid service account namespace')
   const user = { username: serviceAccountUsername(namespace, name), groups: serviceAccountGroups(namespace) }
   return new AuthorizerValue(user, lookUp)
 }
 
-function resource({ authorizer, asked: group }: GroupCheck, name: string): Result {
+function resource({ authorizer, target: group }: GroupCheck, name: string): Result {
   if (name.trim() === '') return new CelError('resource must not be empty')
   const rest = { subresource: '', namespace: '', name: '', fieldSelector: '', labelSelector: '' }
   return new ResourceCheck(authorizer, { group, resource: name, ...rest })
 }
 
 /** Declares a builder method that sets one resource attribute. */
-const narrowing = (name: 'subresource' | 'namespace' | 'name'): FunctionDefinition =>
+const attributeSetter = (name: 'subresource' | 'namespace' | 'name'): FunctionDefinition =>
   member(
     name,
     `resourcecheck_${name}`,
     [resourceCheckType, types.string],
     resourceCheckType,
     (check: ResourceCheck, text: string) => check.with({ [name]: text }),
-    nominal,
+    unitCost,
   )
 
-const reading = (
+const decisionGetter = (
   name: string,
   result: typeof types.bool | typeof types.string,
-  read: (answer: AuthorizationAnswer) => Value,
-) => member(name, `decision_${name}`, [decisionType], result, ({ answer }: Decision) => read(answer), nominal)
+  read: (authorization: AuthorizationResult) => Value,
+) =>
+  member(
+    name,
+    `decision_${name}`,
+    [decisionType],
+    result,
+    ({ authorization }: Decision) => read(authorization),
+    unitCost,
+  )
 
 /** An expression's cost limit allows only two checks. */
-const checking = { cost: () => 350_000, costByName: true } as const
+const checkCost = { cost: () => 350_000, costByName: true } as const
 
 export const authorizerFunctions: readonly FunctionDefinition[] = [
   member(
@@ -161,7 +169,7 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
     pathCheckType,
     (authorizer: AuthorizerValue, path: string) =>
       path.trim() === '' ? new CelError('path must not be empty') : new PathCheck(authorizer, path),
-    nominal,
+    unitCost,
   ),
   member(
     'group',
@@ -169,7 +177,7 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
     [authorizerType, types.string],
     groupCheckType,
     (authorizer: AuthorizerValue, group: string) => new GroupCheck(authorizer, group),
-    nominal,
+    unitCost,
   ),
   member(
     'serviceAccount',
@@ -177,7 +185,7 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
     [authorizerType, types.string, types.string],
     authorizerType,
     serviceAccount,
-    nominal,
+    unitCost,
   ),
   member(
     'resource',
@@ -185,37 +193,37 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
     [groupCheckType, types.string],
     resourceCheckType,
     resource,
-    nominal,
+    unitCost,
   ),
-  narrowing('subresource'),
-  narrowing('namespace'),
-  narrowing('name'),
+  attributeSetter('subresource'),
+  attributeSetter('namespace'),
+  attributeSetter('name'),
   member(
     'check',
     'pathcheck_check',
     [pathCheckType, types.string],
     decisionType,
-    ({ authorizer, asked: path }: PathCheck, verb: string) =>
-      ask(authorizer, { kind: 'path', subject: authorizer.subject, verb, path }),
-    checking,
+    ({ authorizer, target: path }: PathCheck, verb: string) =>
+      runCheck(authorizer, { kind: 'path', subject: authorizer.subject, verb, path }),
+    checkCost,
   ),
   member(
     'check',
     'resourcecheck_check',
     [resourceCheckType, types.string],
     decisionType,
-    ({ authorizer, asked: attributes }: ResourceCheck, verb: string) =>
-      ask(authorizer, { kind: 'resource', subject: authorizer.subject, verb, resource: attributes }),
-    checking,
+    ({ authorizer, target: attributes }: ResourceCheck, verb: string) =>
+      runCheck(authorizer, { kind: 'resource', subject: authorizer.subject, verb, resource: attributes }),
+    checkCost,
   ),
-  reading('errored', types.bool, ({ error }) => error !== undefined),
-  reading('error', types.string, ({ error }) => error ?? ''),
-  reading('allowed', types.bool, ({ decision }) => decision === 'allow'),
-  reading('reason', types.string, ({ reason }) => reason),
+  decisionGetter('errored', types.bool, ({ error }) => error !== undefined),
+  decisionGetter('error', types.string, ({ error }) => error ?? ''),
+  decisionGetter('allowed', types.bool, ({ decision }) => decision === 'allow'),
+  decisionGetter('reason', types.string, ({ reason }) => reason),
 ]
 
 /** Selector parsing costs one traversal, plus one requirement per two characters. */
-const selecting = {
+const selectorCost = {
   cost: ([, selector]: readonly Result[]): number => {
     const size = plainSize(selector)
     return 10 + Math.ceil(size * traversalFactor) + Math.ceil(size / 2) * 50
@@ -230,7 +238,7 @@ const selector = (name: 'fieldSelector' | 'labelSelector'): FunctionDefinition =
     [resourceCheckType, types.string],
     resourceCheckType,
     (check: ResourceCheck, text: string) => check.with({ [name]: text }),
-    selecting,
+    selectorCost,
   )
 
 export const selectorFunctions: readonly FunctionDefinition[] = [

@@ -4,9 +4,9 @@ import { ArrayList, concatLists, equalInOrder } from '../values/containers.ts'
 import { CelError, ListValue, type Result, typeNameOf, type Value } from '../values/value.ts'
 import { plainSize } from './costs.ts'
 import { global, member } from './define.ts'
-import { Membership } from './membership.ts'
 import { comparableTypes, compareValues, isComparable } from './order.ts'
-import { withoutTrait } from './traits.ts'
+import { missingTraitError } from './traits.ts'
+import { ValueSet } from './valueSet.ts'
 
 /** The internal function that the `sortBy` macro expands to. Expressions cannot call it directly. */
 export const sortByAssociatedKeys = '@sortByAssociatedKeys'
@@ -27,8 +27,8 @@ class RangeList extends ListValue {
     return BigInt(index)
   }
 
-  equals(other: ListValue, same: (one: Value, other: Value) => boolean): boolean {
-    return equalInOrder(this, other, same)
+  equals(other: ListValue, isEqual: (value: Value, other: Value) => boolean): boolean {
+    return equalInOrder(this, other, isEqual)
   }
 
   plus(other: ListValue): ListValue | CelError {
@@ -37,17 +37,17 @@ class RangeList extends ListValue {
 }
 
 function slice(values: ListValue, start: bigint, end: bigint): Result {
-  const fault = (why: string): CelError => new CelError(`cannot slice(${start}, ${end}), ${why}`)
-  if (start < 0n || end < 0n) return fault('negative indexes not supported')
-  if (start > end) return fault('start index must be less than or equal to end index')
-  if (values.size < end) return fault(`list is length ${values.size}`)
+  const sliceError = (detail: string): CelError => new CelError(`cannot slice(${start}, ${end}), ${detail}`)
+  if (start < 0n || end < 0n) return sliceError('negative indexes not supported')
+  if (start > end) return sliceError('start index must be less than or equal to end index')
+  if (values.size < end) return sliceError(`list is length ${values.size}`)
   return new ArrayList([...values].slice(Number(start), Number(end)))
 }
 
 function flatten(values: ListValue, depth = 1n): Result {
   if (depth < 0n) return new CelError('level must be non-negative')
   const flat: Value[] = []
-  gather(values, depth, flat)
+  flattenInto(values, depth, flat)
   return new ArrayList(flat)
 }
 
@@ -60,24 +60,24 @@ function flattenAny(args: readonly Value[]): Result {
   return new CelError(`no such overload: ${type}.flatten(${rest.join(', ')})`)
 }
 
-function gather(values: ListValue, depth: bigint, into: Value[]): void {
+function flattenInto(values: ListValue, depth: bigint, result: Value[]): void {
   for (const value of values)
-    if (value instanceof ListValue && depth > 0n) gather(value, depth - 1n, into)
-    else into.push(value)
+    if (value instanceof ListValue && depth > 0n) flattenInto(value, depth - 1n, result)
+    else result.push(value)
 }
 
 /** Keeps the first occurrence of each value. */
 function distinct(values: ListValue): Result {
-  const known = new Membership()
-  const kept: Value[] = []
+  const seen = new ValueSet()
+  const unique: Value[] = []
   for (const value of values) {
-    const isKnown = known.has(value)
-    if (isKnown instanceof CelError) return isKnown
-    if (isKnown) continue
-    known.add(value)
-    kept.push(value)
+    const isDuplicate = seen.has(value)
+    if (isDuplicate instanceof CelError) return isDuplicate
+    if (isDuplicate) continue
+    seen.add(value)
+    unique.push(value)
   }
-  return new ArrayList(kept)
+  return new ArrayList(unique)
 }
 
 function sortBy(values: ListValue, keys: ListValue): Result {
@@ -86,13 +86,13 @@ function sortBy(values: ListValue, keys: ListValue): Result {
       `@sortByAssociatedKeys() expected a list of the same size as the associated keys list, but got ${values.size} and ${keys.size} elements respectively`,
     )
   if (values.size === 0) return values
-  const order = [...keys]
-  const [first = null] = order
+  const keyValues = [...keys]
+  const [first = null] = keyValues
   if (!isComparable(first)) return new CelError('list elements must be comparable')
-  if (order.some(key => typeNameOf(key) !== typeNameOf(first)))
+  if (keyValues.some(key => typeNameOf(key) !== typeNameOf(first)))
     return new CelError('list elements must have the same type')
-  const indices = order.map((_, index) => index)
-  indices.sort((one, other) => compareValues(order[one] ?? null, order[other] ?? null) || 0)
+  const indices = keyValues.map((_, index) => index)
+  indices.sort((a, b) => compareValues(keyValues[a] ?? null, keyValues[b] ?? null) || 0)
   return new ArrayList(indices.map(index => values.at(index)))
 }
 
@@ -102,23 +102,23 @@ const sortAny =
   (args: readonly Value[]): Result => {
     const [values = null, keys = values] = args
     if (values instanceof ListValue && keys instanceof ListValue) return sortBy(values, keys)
-    return withoutTrait(name, values)
+    return missingTraitError(name, values)
   }
 
 /** The cost of building a list of `size` elements at `factor` per element. */
-const allocating = (factor: number, size: number): number =>
+const allocationCost = (factor: number, size: number): number =>
   Number(BigInt.asUintN(64, BigInt(Math.trunc(size * factor)) + 11n))
 
-const resultSize: Cost = (_, result) => allocating(1, plainSize(result))
+const resultSizeCost: Cost = (_, result) => allocationCost(1, plainSize(result))
 
-const flattened: Cost = ([values, depth]) =>
-  allocating(typeof depth === 'bigint' ? Number(depth) : 1, plainSize(values))
+const flattenCost: Cost = ([values, depth]) =>
+  allocationCost(typeof depth === 'bigint' ? Number(depth) : 1, plainSize(values))
 
-function eachWithEach(values: Result | undefined): number {
+function pairwiseCost(values: Result | undefined): number {
   const size = plainSize(values)
   const first = values instanceof ListValue && values.size > 0 ? values.at(0) : null
-  const isLong = typeof first === 'string' || first instanceof Uint8Array
-  return allocating(isLong ? 2.1 : 2, size * size)
+  const isVariableLength = typeof first === 'string' || first instanceof Uint8Array
+  return allocationCost(isVariableLength ? 2.1 : 2, size * size)
 }
 
 /** cel-go's lists extension, version 3. Costs are per overload. */
@@ -129,48 +129,48 @@ export const celListFunctions: readonly FunctionDefinition[] = [
     [types.int],
     types.list(types.int),
     (size: bigint) => new RangeList(Math.max(0, Number(size))),
-    { cost: resultSize },
+    { cost: resultSizeCost },
   ),
-  member('slice', 'list_slice', [list, types.int, types.int], list, slice, { cost: resultSize }),
+  member('slice', 'list_slice', [list, types.int, types.int], list, slice, { cost: resultSizeCost }),
   {
-    ...member('flatten', 'list_flatten', [types.list(list)], list, flatten, { cost: flattened }),
+    ...member('flatten', 'list_flatten', [types.list(list)], list, flatten, { cost: flattenCost }),
     singleton: flattenAny,
   },
   {
-    ...member('flatten', 'list_flatten_int', [anyList, types.int], anyList, flatten, { cost: flattened }),
+    ...member('flatten', 'list_flatten_int', [anyList, types.int], anyList, flatten, { cost: flattenCost }),
     singleton: flattenAny,
   },
-  member('distinct', 'list_distinct', [list], list, distinct, { cost: ([values]) => eachWithEach(values) }),
+  member('distinct', 'list_distinct', [list], list, distinct, { cost: ([values]) => pairwiseCost(values) }),
   member(
     'reverse',
     'list_reverse',
     [list],
     list,
     (values: ListValue) => new ArrayList([...values].reverse()),
-    { cost: resultSize },
+    { cost: resultSizeCost },
   ),
   ...comparableTypes.map(
-    ([word, type]): FunctionDefinition => ({
+    ([typeName, type]): FunctionDefinition => ({
       ...member(
         'sort',
-        `list_${word}_sort`,
+        `list_${typeName}_sort`,
         [types.list(type)],
         types.list(type),
         (values: ListValue) => sortBy(values, values),
-        { cost: ([values]) => eachWithEach(values) },
+        { cost: ([values]) => pairwiseCost(values) },
       ),
       singleton: sortAny('sort'),
     }),
   ),
   ...comparableTypes.map(
-    ([word, type]): FunctionDefinition => ({
+    ([typeName, type]): FunctionDefinition => ({
       ...member(
         sortByAssociatedKeys,
-        `list_${word}_sortByAssociatedKeys`,
+        `list_${typeName}_sortByAssociatedKeys`,
         [list, types.list(type)],
         list,
         sortBy,
-        { cost: ([, keys]) => eachWithEach(keys) },
+        { cost: ([, keys]) => pairwiseCost(keys) },
       ),
       singleton: sortAny(sortByAssociatedKeys),
     }),

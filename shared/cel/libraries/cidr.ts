@@ -1,5 +1,5 @@
 import {
-  isFourInSix,
+  isIpv4Mapped,
   isSameAddress,
   maskAddress,
   type Network,
@@ -11,9 +11,9 @@ import { types } from '../check/types.ts'
 import type { Cost, FunctionDefinition } from '../run/functions.ts'
 import { traversalFactor } from '../run/sizes.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { nominal, oneTraversal, plainSize } from './costs.ts'
+import { oneTraversal, plainSize, unitCost } from './costs.ts'
 import { global, member } from './define.ts'
-import { IpValue, ipType, readIp } from './ip.ts'
+import { IpValue, ipType, parseIp } from './ip.ts'
 
 export const cidrType = types.opaque('net.CIDR')
 const { bool, int, string } = types
@@ -45,50 +45,53 @@ class CidrValue extends OpaqueValue {
   }
 }
 
-const failed = 'network address parse error during conversion from string: '
+const errorPrefix = 'network address parse error during conversion from string: '
 
 function readCidr(text: string): CidrValue | CelError {
   const network = parseNetwork(text)
   // The API server repeats the prefix.
-  if (typeof network === 'string') return new CelError(failed + failed + network)
-  if (isFourInSix(network.address))
-    return new CelError(`${failed}IPv4-mapped IPv6 address ${quoteGo(text)} is not allowed`)
+  if (typeof network === 'string') return new CelError(errorPrefix + errorPrefix + network)
+  if (isIpv4Mapped(network.address))
+    return new CelError(`${errorPrefix}IPv4-mapped IPv6 address ${quoteGo(text)} is not allowed`)
   return new CidrValue(network)
 }
 
-function hasIp({ network: { address, bits } }: CidrValue, { address: other }: IpValue): boolean {
+function containsIp({ network: { address, bits } }: CidrValue, { address: other }: IpValue): boolean {
   return isSameAddress(maskAddress(address, bits), maskAddress(other, bits))
 }
 
-function hasCidr({ network: { address, bits } }: CidrValue, { network: other }: CidrValue): boolean {
+function containsCidr({ network: { address, bits } }: CidrValue, { network: other }: CidrValue): boolean {
   return bits <= other.bits && isSameAddress(maskAddress(address, bits), maskAddress(other.address, bits))
 }
 
-function hasIpOf(cidr: CidrValue, text: string): Result {
-  const ip = readIp(text)
+function containsIpString(cidr: CidrValue, text: string): Result {
+  const ip = parseIp(text)
   // The API server discards the parse error.
-  return ip instanceof CelError ? new CelError('no such overload') : hasIp(cidr, ip)
+  return ip instanceof CelError ? new CelError('no such overload') : containsIp(cidr, ip)
 }
 
-function hasCidrOf(cidr: CidrValue, text: string): Result {
+function containsCidrString(cidr: CidrValue, text: string): Result {
   const other = readCidr(text)
-  return other instanceof CelError ? other : hasCidr(cidr, other)
+  return other instanceof CelError ? other : containsCidr(cidr, other)
 }
 
 /** The cost of comparing both addresses, plus parsing if the argument is a string. */
 const containsIpCost =
-  (readsText: boolean): Cost =>
+  (parsesString: boolean): Cost =>
   ([cidr, other]) =>
-    compared(plainSize(cidr)) + (readsText ? traversed(plainSize(other)) : 0)
+    comparisonCost(plainSize(cidr)) + (parsesString ? traversalCost(plainSize(other)) : 0)
 
 /** Like `containsIpCost`, plus masking the other network. */
 const containsCidrCost =
-  (readsText: boolean): Cost =>
+  (parsesString: boolean): Cost =>
   ([cidr, other]) =>
-    compared(plainSize(cidr)) + traversed(plainSize(cidr)) + 1 + (readsText ? traversed(plainSize(other)) : 0)
+    comparisonCost(plainSize(cidr)) +
+    traversalCost(plainSize(cidr)) +
+    1 +
+    (parsesString ? traversalCost(plainSize(other)) : 0)
 
-const traversed = (size: number): number => Math.ceil(size * traversalFactor)
-const compared = (size: number): number => traversed(2 * size)
+const traversalCost = (size: number): number => Math.ceil(size * traversalFactor)
+const comparisonCost = (size: number): number => traversalCost(2 * size)
 
 export const cidrFunctions: readonly FunctionDefinition[] = [
   global('cidr', 'string_to_cidr', [string], cidrType, readCidr, oneTraversal),
@@ -101,17 +104,17 @@ export const cidrFunctions: readonly FunctionDefinition[] = [
     oneTraversal,
   ),
   // As upstream, the non-string overloads come last and provide the by-name cost.
-  member('containsIP', 'cidr_contains_ip_string', [cidrType, string], bool, hasIpOf, {
+  member('containsIP', 'cidr_contains_ip_string', [cidrType, string], bool, containsIpString, {
     cost: containsIpCost(true),
   }),
-  member('containsIP', 'cidr_contains_ip_ip', [cidrType, ipType], bool, hasIp, {
+  member('containsIP', 'cidr_contains_ip_ip', [cidrType, ipType], bool, containsIp, {
     cost: containsIpCost(false),
     costByName: true,
   }),
-  member('containsCIDR', 'cidr_contains_cidr_string', [cidrType, string], bool, hasCidrOf, {
+  member('containsCIDR', 'cidr_contains_cidr_string', [cidrType, string], bool, containsCidrString, {
     cost: containsCidrCost(true),
   }),
-  member('containsCIDR', 'cidr_contains_cidr', [cidrType, cidrType], bool, hasCidr, {
+  member('containsCIDR', 'cidr_contains_cidr', [cidrType, cidrType], bool, containsCidr, {
     cost: containsCidrCost(false),
     costByName: true,
   }),
@@ -121,7 +124,7 @@ export const cidrFunctions: readonly FunctionDefinition[] = [
     [cidrType],
     ipType,
     ({ network }: CidrValue) => new IpValue(network.address),
-    nominal,
+    unitCost,
   ),
   member(
     'prefixLength',
@@ -129,7 +132,7 @@ export const cidrFunctions: readonly FunctionDefinition[] = [
     [cidrType],
     int,
     ({ network }: CidrValue) => BigInt(network.bits),
-    nominal,
+    unitCost,
   ),
   member(
     'masked',
@@ -138,7 +141,7 @@ export const cidrFunctions: readonly FunctionDefinition[] = [
     cidrType,
     ({ network: { address, bits } }: CidrValue) =>
       new CidrValue({ address: maskAddress(address, bits), bits }),
-    nominal,
+    unitCost,
   ),
   global('string', 'cidr_to_string', [cidrType], string, (cidr: CidrValue) => cidr.toString()),
 ]

@@ -7,14 +7,14 @@ import { global, type Library } from './define.ts'
 const [K, V] = [types.param('K'), types.param('V')]
 const mapKV = types.map(K, V)
 
-function insertAll(map: MapValue, more: MapValue): Result {
-  let gathered = map
-  for (const key of more.keys()) {
-    const inserted = insertEntry(gathered, key, more.get(key) ?? null)
+function insertAll(map: MapValue, entries: MapValue): Result {
+  let result = map
+  for (const key of entries.keys()) {
+    const inserted = insertEntry(result, key, entries.get(key) ?? null)
     if (isError(inserted)) return inserted
-    gathered = inserted
+    result = inserted
   }
-  return gathered
+  return result
 }
 
 /** Internal functions that two-variable macros use to build maps. */

@@ -23,19 +23,19 @@ import {
   type Value,
 } from '../values/value.ts'
 import { A, B, global, member } from './define.ts'
-import { withoutTrait } from './traits.ts'
+import { missingTraitError } from './traits.ts'
 
 const { bool, bytes, double, duration, dyn, int, string, timestamp, uint } = types
 
-const traversal: Cost = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
+const traversalCost: Cost = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
 
-const failed = (from: string, to: string): CelError =>
+const conversionError = (from: string, to: string): CelError =>
   new CelError(`type conversion error from '${from}' to '${to}'`)
 
-function parsed(text: string, pattern: RegExp, isWithin: (value: bigint) => boolean): bigint | null {
+function parseBigInt(text: string, pattern: RegExp, isInRange: (value: bigint) => boolean): bigint | null {
   if (!pattern.test(text)) return null
   const value = BigInt(text.replace(/^\+/, ''))
-  return isWithin(value) ? value : null
+  return isInRange(value) ? value : null
 }
 
 const isInt = (value: bigint): boolean => BigInt.asIntN(64, value) === value
@@ -43,14 +43,14 @@ const isUint = (value: bigint): boolean => BigInt.asUintN(64, value) === value
 
 function stringToInt(text: string): Result {
   const digits = /^[+-]?\d+$/.test(text) ? text : null
-  const value = digits === null ? null : parsed(digits.replace('-', ''), /^\+?\d+$/, () => true)
+  const value = digits === null ? null : parseBigInt(digits.replace('-', ''), /^\+?\d+$/, () => true)
   const signed = value === null ? null : text.startsWith('-') ? -value : value
-  return signed !== null && isInt(signed) ? signed : failed('string', 'int')
+  return signed !== null && isInt(signed) ? signed : conversionError('string', 'int')
 }
 
 function stringToUint(text: string): Result {
-  const value = parsed(text, /^\d+$/, isUint)
-  return value === null ? failed('string', 'uint') : new UintValue(value)
+  const value = parseBigInt(text, /^\d+$/, isUint)
+  return value === null ? conversionError('string', 'uint') : new UintValue(value)
 }
 
 function doubleToInt(value: number): Result {
@@ -67,17 +67,18 @@ function doubleToUint(value: number): Result {
 /** Go float syntax, which allows underscores between digits and hex floats with a binary exponent. */
 const decimal = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/
 const hexadecimal = /^([+-]?)0[xX]([0-9a-fA-F]*)\.?([0-9a-fA-F]*)[pP]([+-]?\d+)$/
-const parted = /(?<=[0-9a-fA-FxX])_(?=[0-9a-fA-F])/g
+const digitSeparator = /(?<=[0-9a-fA-FxX])_(?=[0-9a-fA-F])/g
 
 function stringToDouble(text: string): Result {
-  const word = /^([+-]?)(inf(?:inity)?|nan)$/i.exec(text)
-  if (word !== null) {
-    if (/nan/i.test(word[2] ?? '')) return word[1] === '' ? Number.NaN : failed('string', 'double')
-    return word[1] === '-' ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
+  const special = /^([+-]?)(inf(?:inity)?|nan)$/i.exec(text)
+  if (special !== null) {
+    if (/nan/i.test(special[2] ?? ''))
+      return special[1] === '' ? Number.NaN : conversionError('string', 'double')
+    return special[1] === '-' ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
   }
-  const plain = text.replaceAll(parted, '')
-  const value = decimal.test(plain) ? Number(plain) : fromHexadecimal(plain)
-  return Number.isFinite(value) ? value : failed('string', 'double')
+  const normalized = text.replaceAll(digitSeparator, '')
+  const value = decimal.test(normalized) ? Number(normalized) : fromHexadecimal(normalized)
+  return Number.isFinite(value) ? value : conversionError('string', 'double')
 }
 
 function fromHexadecimal(text: string): number {
@@ -87,7 +88,7 @@ function fromHexadecimal(text: string): number {
   return (sign === '-' ? -digits : digits) * 2 ** (Number(power) - 4 * fraction.length)
 }
 
-const truths = new Map([
+const booleanStrings = new Map([
   ...['1', 't', 'T', 'TRUE', 'true', 'True'].map(text => [text, true] as const),
   ...['0', 'f', 'F', 'FALSE', 'false', 'False'].map(text => [text, false] as const),
 ])
@@ -96,38 +97,40 @@ function bytesToString(value: Uint8Array): Result {
   return decodeUtf8(value) ?? new CelError('invalid UTF-8 in bytes, cannot convert to string')
 }
 
-const same = (value: Value): Value => value
+const identity = (value: Value): Value => value
 
 export const conversionLibrary: readonly FunctionDefinition[] = [
   global('type', 'type', [A], types.type(A), (value: Value) => new TypeValue(typeNameOf(value))),
-  global('dyn', 'to_dyn', [A], dyn, same),
-  global('bool', 'bool_to_bool', [bool], bool, same),
+  global('dyn', 'to_dyn', [A], dyn, identity),
+  global('bool', 'bool_to_bool', [bool], bool, identity),
   global(
     'bool',
     'string_to_bool',
     [string],
     bool,
-    (text: string) => truths.get(text) ?? failed('string', 'bool'),
+    (text: string) => booleanStrings.get(text) ?? conversionError('string', 'bool'),
   ),
-  global('bytes', 'bytes_to_bytes', [bytes], bytes, same),
+  global('bytes', 'bytes_to_bytes', [bytes], bytes, identity),
   global('bytes', 'string_to_bytes', [string], bytes, (text: string) => new TextEncoder().encode(text), {
-    cost: traversal,
+    cost: traversalCost,
   }),
-  global('double', 'double_to_double', [double], double, same),
+  global('double', 'double_to_double', [double], double, identity),
   global('double', 'int64_to_double', [int], double, (value: bigint) => Number(value)),
   global('double', 'string_to_double', [string], double, stringToDouble),
   global('double', 'uint64_to_double', [uint], double, ({ value }: UintValue) => Number(value)),
-  global('duration', 'duration_to_duration', [duration], duration, same),
+  global('duration', 'duration_to_duration', [duration], duration, identity),
   // This overload is declared but always fails at run time.
-  global('duration', 'int64_to_duration', [int], duration, () => failed('int', 'google.protobuf.Duration')),
+  global('duration', 'int64_to_duration', [int], duration, () =>
+    conversionError('int', 'google.protobuf.Duration'),
+  ),
   global(
     'duration',
     'string_to_duration',
     [string],
     duration,
-    (text: string) => parseDuration(text) ?? failed('string', 'google.protobuf.Duration'),
+    (text: string) => parseDuration(text) ?? conversionError('string', 'google.protobuf.Duration'),
   ),
-  global('int', 'int64_to_int64', [int], int, same),
+  global('int', 'int64_to_int64', [int], int, identity),
   global('int', 'double_to_int64', [double], int, doubleToInt),
   global('int', 'duration_to_int64', [duration], int, ({ nanoseconds }: DurationValue) => nanoseconds),
   global('int', 'string_to_int64', [string], int, stringToInt),
@@ -137,15 +140,15 @@ export const conversionLibrary: readonly FunctionDefinition[] = [
   global('int', 'uint64_to_int64', [uint], int, ({ value }: UintValue) =>
     isInt(value) ? value : new CelError('integer overflow'),
   ),
-  global('string', 'string_to_string', [string], string, same),
+  global('string', 'string_to_string', [string], string, identity),
   global('string', 'bool_to_string', [bool], string, (value: boolean) => String(value)),
-  global('string', 'bytes_to_string', [bytes], string, bytesToString, { cost: traversal }),
+  global('string', 'bytes_to_string', [bytes], string, bytesToString, { cost: traversalCost }),
   global('string', 'double_to_string', [double], string, printDouble),
   global('string', 'duration_to_string', [duration], string, printDuration),
   global('string', 'int64_to_string', [int], string, (value: bigint) => String(value)),
   global('string', 'timestamp_to_string', [timestamp], string, printTimestamp),
   global('string', 'uint64_to_string', [uint], string, ({ value }: UintValue) => String(value)),
-  global('timestamp', 'timestamp_to_timestamp', [timestamp], timestamp, same),
+  global('timestamp', 'timestamp_to_timestamp', [timestamp], timestamp, identity),
   global('timestamp', 'int64_to_timestamp', [int], timestamp, (value: bigint) =>
     createTimestamp(value * 1_000_000_000n),
   ),
@@ -154,15 +157,15 @@ export const conversionLibrary: readonly FunctionDefinition[] = [
     'string_to_timestamp',
     [string],
     timestamp,
-    (text: string) => parseTimestamp(text) ?? failed('string', 'google.protobuf.Timestamp'),
+    (text: string) => parseTimestamp(text) ?? conversionError('string', 'google.protobuf.Timestamp'),
   ),
-  global('uint', 'uint64_to_uint64', [uint], uint, same),
+  global('uint', 'uint64_to_uint64', [uint], uint, identity),
   global('uint', 'double_to_uint64', [double], uint, doubleToUint),
   global('uint', 'int64_to_uint64', [int], uint, (value: bigint) =>
     isUint(value) ? new UintValue(value) : new CelError('unsigned integer overflow'),
   ),
   global('uint', 'string_to_uint64', [string], uint, stringToUint),
-  ...sizes(),
+  ...sizeOverloads(),
 ]
 
 function floorSeconds(nanoseconds: bigint): bigint {
@@ -175,10 +178,10 @@ function sizeOfValue(value: Value): Result {
   if (value instanceof Uint8Array) return BigInt(value.length)
   return value instanceof ListValue || value instanceof MapValue
     ? BigInt(value.size)
-    : withoutTrait('size', value)
+    : missingTraitError('size', value)
 }
 
-function sizes(): readonly FunctionDefinition[] {
+function sizeOverloads(): readonly FunctionDefinition[] {
   const extra = { singleton: ([value = null]: readonly Value[]) => sizeOfValue(value) }
   const kinds = [
     ['bytes', bytes],

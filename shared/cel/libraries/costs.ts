@@ -12,31 +12,31 @@ export function plainSize(value: Result | undefined): number {
   return value instanceof OptionalValue ? 1 : sizeOf(value)
 }
 
-const traversed = (size: number): number => Math.ceil(size * traversalFactor)
+const traversalCost = (size: number): number => Math.ceil(size * traversalFactor)
 
-export const nominal = { cost: (): number => 1, costByName: true } as const
+export const unitCost = { cost: (): number => 1, costByName: true } as const
 
 /** The cost of reading the first argument. */
 export const oneTraversal = {
-  cost: ([first]: readonly Result[]): number => traversed(plainSize(first)),
+  cost: ([first]: readonly Result[]): number => traversalCost(plainSize(first)),
   costByName: true,
 } as const
 
 /** The cost of reading the first argument and writing a result of the same size. */
 export const twoTraversals = {
-  cost: ([first]: readonly Result[]): number => traversed(plainSize(first) * 2),
+  cost: ([first]: readonly Result[]): number => traversalCost(plainSize(first) * 2),
   costByName: true,
 } as const
 
 /** The cost of building the result. */
 export const resultTraversal = {
-  cost: (_: readonly Result[], result: Result): number => traversed(plainSize(result) * 2),
+  cost: (_: readonly Result[], result: Result): number => traversalCost(plainSize(result) * 2),
   costByName: true,
 } as const
 
 /** The cost of a regex match. The added 1 keeps it nonzero for an empty string. */
 export function patternCost(textSize: number, patternSize: number): number {
-  return traversed(1 + textSize) * Math.ceil(patternSize * patternFactor)
+  return traversalCost(1 + textSize) * Math.ceil(patternSize * patternFactor)
 }
 
 export const patternSearch = {

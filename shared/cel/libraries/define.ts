@@ -27,7 +27,10 @@ export interface Library {
 export const A = types.param('A')
 export const B = types.param('B')
 
-type Extra = Pick<FunctionDefinition, 'cost' | 'costByName' | 'singleton' | 'isUnguarded' | 'patternAt'>
+type OverloadOptions = Pick<
+  FunctionDefinition,
+  'cost' | 'costByName' | 'singleton' | 'isUnguarded' | 'patternAt'
+>
 
 /** Defines a global function. The evaluator checks argument types before invoking `call`. */
 export function global<Arguments extends readonly (Value | undefined)[]>(
@@ -36,7 +39,7 @@ export function global<Arguments extends readonly (Value | undefined)[]>(
   args: readonly Type[],
   result: Type,
   call: (...args: Arguments) => Result,
-  extra: Extra = {},
+  options: OverloadOptions = {},
 ): FunctionDefinition {
   return {
     name,
@@ -45,7 +48,7 @@ export function global<Arguments extends readonly (Value | undefined)[]>(
     args,
     result,
     call: values => call(...(values as readonly unknown[] as Arguments)),
-    ...extra,
+    ...options,
   }
 }
 
@@ -56,7 +59,7 @@ export function member<Arguments extends readonly (Value | undefined)[]>(
   args: readonly Type[],
   result: Type,
   call: (...args: Arguments) => Result,
-  extra: Extra = {},
+  options: OverloadOptions = {},
 ): FunctionDefinition {
-  return { ...global(name, id, args, result, call, extra), member: true }
+  return { ...global(name, id, args, result, call, options), member: true }
 }

@@ -2,7 +2,7 @@ import { types } from '../check/types.ts'
 import type { Cost, FunctionDefinition } from '../run/functions.ts'
 import { StringList } from '../values/containers.ts'
 import { OpaqueValue, OptionalValue, type Result } from '../values/value.ts'
-import { nominal, patternCost, plainSize } from './costs.ts'
+import { patternCost, plainSize, unitCost } from './costs.ts'
 import { global, member } from './define.ts'
 import { type Format, formats } from './formats.ts'
 
@@ -29,8 +29,8 @@ class FormatValue extends OpaqueValue {
 
 /** Returns `optional.none()` for valid text, or the list of errors. */
 function validate({ format }: FormatValue, text: string): Result {
-  const faults = format.faults(text)
-  return faults.length === 0 ? OptionalValue.none : OptionalValue.of(new StringList(faults))
+  const errors = format.validate(text)
+  return errors.length === 0 ? OptionalValue.none : OptionalValue.of(new StringList(errors))
 }
 
 /** Every format is charged as a regex match of its nominal pattern size. */
@@ -51,7 +51,7 @@ export const formatFunctions: readonly FunctionDefinition[] = [
       const format = formats.get(name)
       return format === undefined ? OptionalValue.none : OptionalValue.of(new FormatValue(format))
     },
-    nominal,
+    unitCost,
   ),
   member('validate', 'format-validate', [formatType, string], types.optional(types.list(string)), validate, {
     cost: validateCost,

@@ -7,23 +7,23 @@ export interface Clause {
   readonly precision: number | null
 }
 
-export interface Placed {
+export interface IndexedClause {
   readonly clause: Clause
   /** The index of the clause's argument. */
   readonly index: number
 }
 
-const hexFault = 'only integers, byte buffers, and strings can be formatted as hex'
+const hexTypeError = 'only integers, byte buffers, and strings can be formatted as hex'
 
 /** Error messages for an argument of the wrong type. */
-export const clauseFaults: Readonly<Record<Clause['verb'], string>> = {
+export const clauseTypeErrors: Readonly<Record<Clause['verb'], string>> = {
   s: 'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps',
   d: 'decimal clause can only be used on integers',
   f: 'fixed-point clause can only be used on doubles',
   e: 'scientific clause can only be used on doubles',
   b: 'only integers and bools can be formatted as binary',
-  x: hexFault,
-  X: hexFault,
+  x: hexTypeError,
+  X: hexTypeError,
   o: 'octal clause can only be used on integers',
 }
 
@@ -33,51 +33,51 @@ export const clauseFaults: Readonly<Record<Clause['verb'], string>> = {
  */
 export function* readTemplate(
   template: string,
-  size: number,
-  looks: 'whenCompiled' | 'whenRun',
-): Generator<string | Placed | CelError> {
-  let [at, index] = [0, 0]
-  while (at < template.length) {
-    const percent = template.indexOf('%', at)
-    if (percent < 0) return yield template.slice(at)
-    yield template.slice(at, percent)
+  argumentCount: number,
+  phase: 'whenCompiled' | 'whenRun',
+): Generator<string | IndexedClause | CelError> {
+  let [offset, index] = [0, 0]
+  while (offset < template.length) {
+    const percent = template.indexOf('%', offset)
+    if (percent < 0) return yield template.slice(offset)
+    yield template.slice(offset, percent)
     if (template.charAt(percent + 1) === '%') {
       yield '%'
-      at = percent + 2
+      offset = percent + 2
       continue
     }
-    const ended = percent + 1 >= template.length ? new CelError('unexpected end of string') : null
-    const lacking = index >= size ? new CelError(`index ${index} out of range`) : null
-    const fault = looks === 'whenRun' ? (lacking ?? ended) : (ended ?? lacking)
-    if (fault !== null) return yield fault
-    const read = readClause(template.slice(percent + 1))
-    if (typeof read === 'string') return yield new CelError(`could not parse formatting clause: ${read}`)
-    yield { clause: read.clause, index }
+    const endError = percent + 1 >= template.length ? new CelError('unexpected end of string') : null
+    const argumentError = index >= argumentCount ? new CelError(`index ${index} out of range`) : null
+    const error = phase === 'whenRun' ? (argumentError ?? endError) : (endError ?? argumentError)
+    if (error !== null) return yield error
+    const parsed = readClause(template.slice(percent + 1))
+    if (typeof parsed === 'string') return yield new CelError(`could not parse formatting clause: ${parsed}`)
+    yield { clause: parsed.clause, index }
     index += 1
-    at = percent + 1 + read.length
+    offset = percent + 1 + parsed.length
   }
 }
 
 /** Returns an error message if the clause is invalid. */
 function readClause(text: string): { readonly clause: Clause; readonly length: number } | string {
   const digits = /^\.([0-9]*)/.exec(text)?.[1]
-  const behind = digits === undefined ? 0 : digits.length + 1
-  const wrongPrecision = (why: string): string => `error while parsing precision: ${why}`
-  if (digits !== undefined && behind >= text.length)
-    return wrongPrecision('could not find end of precision specifier')
+  const verbOffset = digits === undefined ? 0 : digits.length + 1
+  const precisionError = (detail: string): string => `error while parsing precision: ${detail}`
+  if (digits !== undefined && verbOffset >= text.length)
+    return precisionError('could not find end of precision specifier')
   const precision = digits === undefined ? null : Number(digits)
-  const fault =
+  const error =
     digits === '' ? 'invalid syntax' : precision !== null && precision > 2 ** 63 ? 'value out of range' : null
-  if (fault !== null)
-    return wrongPrecision(
-      `error while converting precision to integer: strconv.Atoi: parsing "${digits}": ${fault}`,
+  if (error !== null)
+    return precisionError(
+      `error while converting precision to integer: strconv.Atoi: parsing "${digits}": ${error}`,
     )
-  const verb = text.charAt(behind)
-  if (isVerb(verb)) return { clause: { verb, precision }, length: behind + 1 }
+  const verb = text.charAt(verbOffset)
+  if (isVerb(verb)) return { clause: { verb, precision }, length: verbOffset + 1 }
   // For a multibyte character, the API server reports only the first byte.
-  const [byte = 0] = new TextEncoder().encode(text.slice(behind, behind + 2))
+  const [byte = 0] = new TextEncoder().encode(text.slice(verbOffset, verbOffset + 2))
   return `unrecognized formatting clause "${String.fromCharCode(byte)}"`
 }
 
 const isVerb = (text: string): text is Clause['verb'] =>
-  text !== '' && text in clauseFaults && text.length === 1
+  text !== '' && text in clauseTypeErrors && text.length === 1

@@ -1,9 +1,9 @@
-import { type Address, isFourInSix, isSameAddress, parseAddress, printAddress } from '#shared/ip/address.ts'
+import { type Address, isIpv4Mapped, isSameAddress, parseAddress, printAddress } from '#shared/ip/address.ts'
 import { quoteGo } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { nominal, oneTraversal, twoTraversals } from './costs.ts'
+import { oneTraversal, twoTraversals, unitCost } from './costs.ts'
 import { global, member } from './define.ts'
 
 export const ipType = types.opaque('net.IP')
@@ -32,17 +32,17 @@ export class IpValue extends OpaqueValue {
 }
 
 /** Rejects addresses with a zone and IPv4-mapped IPv6 addresses. */
-export function readIp(text: string): IpValue | CelError {
+export function parseIp(text: string): IpValue | CelError {
   const address = parseAddress(text)
   if (typeof address === 'string')
     return new CelError(`IP Address ${quoteGo(text)} parse error during conversion from string: ${address}`)
   if (address.zone !== '') return new CelError(`IP address ${quoteGo(text)} with zone value is not allowed`)
-  if (isFourInSix(address)) return new CelError(`IPv4-mapped IPv6 address ${quoteGo(text)} is not allowed`)
+  if (isIpv4Mapped(address)) return new CelError(`IPv4-mapped IPv6 address ${quoteGo(text)} is not allowed`)
   return new IpValue(address)
 }
 
 function isCanonical(text: string): Result {
-  const ip = readIp(text)
+  const ip = parseIp(text)
   return ip instanceof CelError ? ip : ip.toString() === text
 }
 
@@ -77,12 +77,16 @@ function isGlobalUnicast(address: Address): boolean {
   )
 }
 
-const asks = (name: string, id: string, holds: (address: Address) => boolean): FunctionDefinition =>
-  member(name, id, [ipType], bool, ({ address }: IpValue) => holds(address), nominal)
+const definePredicate = (
+  name: string,
+  id: string,
+  predicate: (address: Address) => boolean,
+): FunctionDefinition =>
+  member(name, id, [ipType], bool, ({ address }: IpValue) => predicate(address), unitCost)
 
 export const ipFunctions: readonly FunctionDefinition[] = [
-  global('ip', 'string_to_ip', [string], ipType, readIp, oneTraversal),
-  global('isIP', 'is_ip', [string], bool, (text: string) => readIp(text) instanceof IpValue, oneTraversal),
+  global('ip', 'string_to_ip', [string], ipType, parseIp, oneTraversal),
+  global('isIP', 'is_ip', [string], bool, (text: string) => parseIp(text) instanceof IpValue, oneTraversal),
   global('ip.isCanonical', 'ip_is_canonical', [string], bool, isCanonical, twoTraversals),
   member(
     'family',
@@ -90,12 +94,12 @@ export const ipFunctions: readonly FunctionDefinition[] = [
     [ipType],
     int,
     ({ address }: IpValue) => (address.bytes.length === 4 ? 4n : 6n),
-    nominal,
+    unitCost,
   ),
-  asks('isUnspecified', 'ip_is_unspecified', isZero),
-  asks('isLoopback', 'ip_is_loopback', isLoopback),
-  asks('isLinkLocalMulticast', 'ip_is_link_local_multicast', isLinkLocalMulticast),
-  asks('isLinkLocalUnicast', 'ip_is_link_local_unicast', isLinkLocalUnicast),
-  asks('isGlobalUnicast', 'ip_is_global_unicast', isGlobalUnicast),
+  definePredicate('isUnspecified', 'ip_is_unspecified', isZero),
+  definePredicate('isLoopback', 'ip_is_loopback', isLoopback),
+  definePredicate('isLinkLocalMulticast', 'ip_is_link_local_multicast', isLinkLocalMulticast),
+  definePredicate('isLinkLocalUnicast', 'ip_is_link_local_unicast', isLinkLocalUnicast),
+  definePredicate('isGlobalUnicast', 'ip_is_global_unicast', isGlobalUnicast),
   global('string', 'ip_to_string', [ipType], string, (ip: IpValue) => ip.toString()),
 ]

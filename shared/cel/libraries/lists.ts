@@ -34,29 +34,29 @@ function isSorted(list: ListValue): Result {
 }
 
 /** Implements `min` and `max`. An element wins if comparing the best so far to it gives `order`. */
-function best(name: string, preferred: 1 | -1): (list: ListValue) => Result {
+function extremum(name: string, order: 1 | -1): (list: ListValue) => Result {
   return list => {
-    let found: Value | undefined
+    let best: Value | undefined
     for (const next of list) {
       if (!isComparable(next)) return noOverload()
-      if (found === undefined || compareValues(found, next) === preferred) found = next
+      if (best === undefined || compareValues(best, next) === order) best = next
     }
-    return found === undefined ? new CelError(`${name} called on empty list`) : found
+    return best === undefined ? new CelError(`${name} called on empty list`) : best
   }
 }
 
-function add(one: Value, other: Value): Result {
-  if (typeof one === 'bigint' && typeof other === 'bigint') {
-    const sum = one + other
+function add(a: Value, b: Value): Result {
+  if (typeof a === 'bigint' && typeof b === 'bigint') {
+    const sum = a + b
     return BigInt.asIntN(64, sum) === sum ? sum : new CelError('integer overflow')
   }
-  if (typeof one === 'number' && typeof other === 'number') return one + other
-  if (one instanceof UintValue && other instanceof UintValue) {
-    const sum = one.value + other.value
+  if (typeof a === 'number' && typeof b === 'number') return a + b
+  if (a instanceof UintValue && b instanceof UintValue) {
+    const sum = a.value + b.value
     return BigInt.asUintN(64, sum) === sum ? new UintValue(sum) : new CelError('unsigned integer overflow')
   }
-  if (one instanceof DurationValue && other instanceof DurationValue)
-    return checkDuration(one.nanoseconds + other.nanoseconds)
+  if (a instanceof DurationValue && b instanceof DurationValue)
+    return checkDuration(a.nanoseconds + b.nanoseconds)
   return noOverload()
 }
 
@@ -82,38 +82,38 @@ function lastIndexOf(list: ListValue, value: Value): Result {
   return -1n
 }
 
-const ofComparable = (
+const comparableOverloads = (
   name: string,
   id: (type: string) => string,
   result: (type: Type) => Type,
   call: (list: ListValue) => Result,
 ): readonly FunctionDefinition[] =>
-  comparableTypes.map(([word, type]) =>
-    member(name, id(word), [types.list(type)], result(type), call, deepTraversal),
+  comparableTypes.map(([typeName, type]) =>
+    member(name, id(typeName), [types.list(type)], result(type), call, deepTraversal),
   )
 
 /** The Kubernetes list library. Source: `library/lists.go`. */
 export const listFunctions: readonly FunctionDefinition[] = [
-  ...ofComparable(
+  ...comparableOverloads(
     'isSorted',
-    word => `list_${word}_is_sorted_bool`,
+    typeName => `list_${typeName}_is_sorted_bool`,
     () => types.bool,
     isSorted,
   ),
-  ...summable.map(([word, type, zero]) =>
-    member('sum', `list_${word}_sum_${word}`, [types.list(type)], type, sum(zero), deepTraversal),
+  ...summable.map(([typeName, type, zero]) =>
+    member('sum', `list_${typeName}_sum_${typeName}`, [types.list(type)], type, sum(zero), deepTraversal),
   ),
-  ...ofComparable(
+  ...comparableOverloads(
     'max',
-    word => `list_${word}_max_${word}`,
+    typeName => `list_${typeName}_max_${typeName}`,
     type => type,
-    best('max', -1),
+    extremum('max', -1),
   ),
-  ...ofComparable(
+  ...comparableOverloads(
     'min',
-    word => `list_${word}_min_${word}`,
+    typeName => `list_${typeName}_min_${typeName}`,
     type => type,
-    best('min', 1),
+    extremum('min', 1),
   ),
   member('indexOf', 'list_a_index_of_int', [types.list(A), A], types.int, indexOf, deepTraversal),
   member(

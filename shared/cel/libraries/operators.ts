@@ -16,35 +16,35 @@ import {
   type Value,
 } from '../values/value.ts'
 import { A, B, global } from './define.ts'
-import { noSuchOverload, withoutTrait } from './traits.ts'
+import { missingTraitError, noSuchOverload } from './traits.ts'
 
 const { bool, bytes, double, duration, int, string, timestamp, uint } = types
 
-function intOf(value: bigint): Result {
+function checkedInt(value: bigint): Result {
   return BigInt.asIntN(64, value) === value ? value : new CelError('integer overflow')
 }
 
-function uintOf(value: bigint): Result {
+function checkedUint(value: bigint): Result {
   return BigInt.asUintN(64, value) === value
     ? new UintValue(value)
     : new CelError('unsigned integer overflow')
 }
 
 /** The cost of concatenating two strings or byte arrays. */
-const joinCost: Cost = ([one, other]) => Math.ceil((sizeOf(one) + sizeOf(other)) * traversalFactor)
+const joinCost: Cost = ([lhs, rhs]) => Math.ceil((sizeOf(lhs) + sizeOf(rhs)) * traversalFactor)
 
-type Operate = (left: Value, right: Value) => Result
+type BinaryOperation = (left: Value, right: Value) => Result
 type OperatorSignature = readonly [id: string, left: Type, right: Type, result: Type, cost?: Cost | undefined]
 
 /** Signatures of an operator, which all share one implementation. */
 const operator = (
   name: string,
-  apply: Operate,
+  apply: BinaryOperation,
   signatures: readonly OperatorSignature[],
 ): readonly FunctionDefinition[] =>
   signatures.map(([id, left, right, result, cost]) =>
     global(name, id, [left, right], result, apply, {
-      singleton: ([one = null, other = null]) => apply(one, other),
+      singleton: ([lhs = null, rhs = null]) => apply(lhs, rhs),
       ...(cost === undefined ? {} : { cost }),
     }),
   )
@@ -61,32 +61,32 @@ const add = operator(operators.add, plus, [
   ['add_uint64', uint, uint, uint],
 ])
 
-function plus(one: Value, other: Value): Result {
-  switch (typeof one) {
+function plus(lhs: Value, rhs: Value): Result {
+  switch (typeof lhs) {
     case 'bigint':
-      return typeof other === 'bigint' ? intOf(one + other) : noSuchOverload()
+      return typeof rhs === 'bigint' ? checkedInt(lhs + rhs) : noSuchOverload()
     case 'string':
-      return typeof other === 'string' ? one + other : noSuchOverload()
+      return typeof rhs === 'string' ? lhs + rhs : noSuchOverload()
     case 'number':
-      return typeof other === 'number' ? one + other : noSuchOverload()
+      return typeof rhs === 'number' ? lhs + rhs : noSuchOverload()
     default:
       break
   }
-  if (one instanceof UintValue)
-    return other instanceof UintValue ? uintOf(one.value + other.value) : noSuchOverload()
-  if (one instanceof ListValue) return other instanceof ListValue ? one.plus(other) : noSuchOverload()
-  if (one instanceof Uint8Array) return other instanceof Uint8Array ? joinBytes(one, other) : noSuchOverload()
-  if (one instanceof TimestampValue)
-    return other instanceof DurationValue ? addTime(one, other.nanoseconds) : noSuchOverload()
-  if (!(one instanceof DurationValue)) return withoutTrait(operators.add, one)
-  if (other instanceof DurationValue) return checkDuration(one.nanoseconds + other.nanoseconds)
-  return other instanceof TimestampValue ? addTime(other, one.nanoseconds) : noSuchOverload()
+  if (lhs instanceof UintValue)
+    return rhs instanceof UintValue ? checkedUint(lhs.value + rhs.value) : noSuchOverload()
+  if (lhs instanceof ListValue) return rhs instanceof ListValue ? lhs.plus(rhs) : noSuchOverload()
+  if (lhs instanceof Uint8Array) return rhs instanceof Uint8Array ? joinBytes(lhs, rhs) : noSuchOverload()
+  if (lhs instanceof TimestampValue)
+    return rhs instanceof DurationValue ? addTime(lhs, rhs.nanoseconds) : noSuchOverload()
+  if (!(lhs instanceof DurationValue)) return missingTraitError(operators.add, lhs)
+  if (rhs instanceof DurationValue) return checkDuration(lhs.nanoseconds + rhs.nanoseconds)
+  return rhs instanceof TimestampValue ? addTime(rhs, lhs.nanoseconds) : noSuchOverload()
 }
 
-function joinBytes(one: Uint8Array, other: Uint8Array): Uint8Array {
-  const joined = new Uint8Array(one.length + other.length)
-  joined.set(one)
-  joined.set(other, one.length)
+function joinBytes(lhs: Uint8Array, rhs: Uint8Array): Uint8Array {
+  const joined = new Uint8Array(lhs.length + rhs.length)
+  joined.set(lhs)
+  joined.set(rhs, lhs.length)
   return joined
 }
 
@@ -99,64 +99,65 @@ const subtract = operator(operators.subtract, minus, [
   ['subtract_uint64', uint, uint, uint],
 ])
 
-function minus(one: Value, other: Value): Result {
-  if (typeof one === 'bigint') return typeof other === 'bigint' ? intOf(one - other) : noSuchOverload()
-  if (typeof one === 'number') return typeof other === 'number' ? one - other : noSuchOverload()
-  if (one instanceof UintValue)
-    return other instanceof UintValue ? uintOf(one.value - other.value) : noSuchOverload()
-  if (one instanceof DurationValue)
-    return other instanceof DurationValue
-      ? checkDuration(one.nanoseconds - other.nanoseconds)
-      : noSuchOverload()
-  if (!(one instanceof TimestampValue)) return withoutTrait(operators.subtract, one)
-  if (other instanceof TimestampValue) return subtractTimes(one, other)
-  if (!(other instanceof DurationValue)) return noSuchOverload()
+function minus(lhs: Value, rhs: Value): Result {
+  if (typeof lhs === 'bigint') return typeof rhs === 'bigint' ? checkedInt(lhs - rhs) : noSuchOverload()
+  if (typeof lhs === 'number') return typeof rhs === 'number' ? lhs - rhs : noSuchOverload()
+  if (lhs instanceof UintValue)
+    return rhs instanceof UintValue ? checkedUint(lhs.value - rhs.value) : noSuchOverload()
+  if (lhs instanceof DurationValue)
+    return rhs instanceof DurationValue ? checkDuration(lhs.nanoseconds - rhs.nanoseconds) : noSuchOverload()
+  if (!(lhs instanceof TimestampValue)) return missingTraitError(operators.subtract, lhs)
+  if (rhs instanceof TimestampValue) return subtractTimes(lhs, rhs)
+  if (!(rhs instanceof DurationValue)) return noSuchOverload()
   // Negating the minimum duration overflows.
-  const opposite = checkDuration(-other.nanoseconds)
-  return opposite instanceof CelError ? opposite : addTime(one, opposite.nanoseconds)
+  const negated = checkDuration(-rhs.nanoseconds)
+  return negated instanceof CelError ? negated : addTime(lhs, negated.nanoseconds)
 }
 
-const zero = (word: string): CelError => new CelError(`${word} by zero`)
+const byZeroError = (operation: string): CelError => new CelError(`${operation} by zero`)
 
 interface Arithmetic {
-  readonly int: (one: bigint, other: bigint) => Result
-  readonly uint: (one: bigint, other: bigint) => Result
-  readonly double: ((one: number, other: number) => number) | null
+  readonly int: (lhs: bigint, rhs: bigint) => Result
+  readonly uint: (lhs: bigint, rhs: bigint) => Result
+  readonly double: ((lhs: number, rhs: number) => number) | null
 }
 
 const arithmetic =
-  (name: string, { int: ofInts, uint: ofUints, double: ofDoubles }: Arithmetic): Operate =>
-  (one, other) => {
-    if (typeof one === 'bigint') return typeof other === 'bigint' ? ofInts(one, other) : noSuchOverload()
-    if (one instanceof UintValue)
-      return other instanceof UintValue ? ofUints(one.value, other.value) : noSuchOverload()
-    if (typeof one !== 'number' || ofDoubles === null) return withoutTrait(name, one)
-    return typeof other === 'number' ? ofDoubles(one, other) : noSuchOverload()
+  (
+    name: string,
+    { int: intOperation, uint: uintOperation, double: doubleOperation }: Arithmetic,
+  ): BinaryOperation =>
+  (lhs, rhs) => {
+    if (typeof lhs === 'bigint') return typeof rhs === 'bigint' ? intOperation(lhs, rhs) : noSuchOverload()
+    if (lhs instanceof UintValue)
+      return rhs instanceof UintValue ? uintOperation(lhs.value, rhs.value) : noSuchOverload()
+    if (typeof lhs !== 'number' || doubleOperation === null) return missingTraitError(name, lhs)
+    return typeof rhs === 'number' ? doubleOperation(lhs, rhs) : noSuchOverload()
   }
 
 const multiply = arithmetic(operators.multiply, {
-  int: (a, b) => intOf(a * b),
-  uint: (a, b) => uintOf(a * b),
+  int: (a, b) => checkedInt(a * b),
+  uint: (a, b) => checkedUint(a * b),
   double: (a, b) => a * b,
 })
 
 const divide = arithmetic(operators.divide, {
-  int: (a, b) => (b === 0n ? zero('division') : intOf(a / b)),
-  uint: (a, b) => (b === 0n ? zero('division') : uintOf(a / b)),
+  int: (a, b) => (b === 0n ? byZeroError('division') : checkedInt(a / b)),
+  uint: (a, b) => (b === 0n ? byZeroError('division') : checkedUint(a / b)),
   double: (a, b) => a / b,
 })
 
 const modulo = arithmetic(operators.modulo, {
   int: (a, b) => {
-    if (b === 0n) return zero('modulus')
+    if (b === 0n) return byZeroError('modulus')
     // The API server reports MinInt64 % -1 as an overflow.
     return a === -(2n ** 63n) && b === -1n ? new CelError('integer overflow') : a % b
   },
-  uint: (a, b) => (b === 0n ? zero('modulus') : uintOf(a % b)),
+  uint: (a, b) => (b === 0n ? byZeroError('modulus') : checkedUint(a % b)),
   double: null,
 })
 
-const products: readonly FunctionDefinition[] = [
+const multiplicative: readonly FunctionDefinition[] = [
   ...operator(operators.multiply, multiply, [
     ['multiply_double', double, double, double],
     ['multiply_int64', int, int, int],
@@ -174,10 +175,10 @@ const products: readonly FunctionDefinition[] = [
 ]
 
 function negate(value: Value): Result {
-  if (typeof value === 'bigint') return intOf(-value)
+  if (typeof value === 'bigint') return checkedInt(-value)
   if (typeof value === 'number') return -value
   if (value instanceof DurationValue) return checkDuration(-value.nanoseconds)
-  return typeof value === 'boolean' ? noSuchOverload() : withoutTrait(operators.negate, value)
+  return typeof value === 'boolean' ? noSuchOverload() : missingTraitError(operators.negate, value)
 }
 
 const not = (value: Value): Result => (typeof value === 'boolean' ? !value : noSuchOverload())
@@ -185,22 +186,25 @@ const not = (value: Value): Result => (typeof value === 'boolean' ? !value : noS
 const unary = (name: string, id: string, type: Type, apply: (value: Value) => Result): FunctionDefinition =>
   global(name, id, [type], type, apply, { singleton: ([value = null]) => apply(value) })
 
-const signs: readonly FunctionDefinition[] = [
+const unaryOperators: readonly FunctionDefinition[] = [
   unary(operators.negate, 'negate_double', double, negate),
   unary(operators.negate, 'negate_int64', int, negate),
   unary(operators.not, 'logical_not', bool, not),
 ]
 
-const comparisons: readonly (readonly [operator: string, word: string, holds: (order: number) => boolean])[] =
-  [
-    [operators.less, 'less', order => order < 0],
-    [operators.lessEquals, 'less_equals', order => order <= 0],
-    [operators.greater, 'greater', order => order > 0],
-    [operators.greaterEquals, 'greater_equals', order => order >= 0],
-  ]
+const comparisons: readonly (readonly [
+  operator: string,
+  prefix: string,
+  predicate: (order: number) => boolean,
+])[] = [
+  [operators.less, 'less', order => order < 0],
+  [operators.lessEquals, 'less_equals', order => order <= 0],
+  [operators.greater, 'greater', order => order > 0],
+  [operators.greaterEquals, 'greater_equals', order => order >= 0],
+]
 
 /** Comparable type pairs, with their overload ID suffixes. */
-const ordered: readonly (readonly [words: string, left: Type, right: Type])[] = [
+const comparablePairs: readonly (readonly [suffix: string, left: Type, right: Type])[] = [
   ['bool', bool, bool],
   ['int64', int, int],
   ['int64_double', int, double],
@@ -219,56 +223,51 @@ const ordered: readonly (readonly [words: string, left: Type, right: Type])[] = 
 
 /** Comparisons across numeric types, which require Kubernetes 1.28. */
 export const crossTypeOverloads: ReadonlySet<string> = new Set(
-  comparisons.flatMap(([, word]) =>
-    ordered.filter(([, left, right]) => left.kind !== right.kind).map(([words]) => `${word}_${words}`),
+  comparisons.flatMap(([, prefix]) =>
+    comparablePairs
+      .filter(([, left, right]) => left.kind !== right.kind)
+      .map(([suffix]) => `${prefix}_${suffix}`),
   ),
 )
 
-const compare: readonly FunctionDefinition[] = comparisons.flatMap(([name, word, holds]) => {
-  const apply: Operate = (one, other) => {
-    const order = orderOf(name, one, other)
-    return typeof order === 'number' ? holds(order) : order
+const compare: readonly FunctionDefinition[] = comparisons.flatMap(([name, prefix, predicate]) => {
+  const apply: BinaryOperation = (lhs, rhs) => {
+    const order = compareOperands(name, lhs, rhs)
+    return typeof order === 'number' ? predicate(order) : order
   }
   return operator(
     name,
     apply,
-    ordered.map(([words, left, right]): OperatorSignature => {
-      const isLong = left.kind === 'string' || left.kind === 'bytes'
-      return [`${word}_${words}`, left, right, bool, isLong ? minimumCost : undefined]
+    comparablePairs.map(([suffix, left, right]): OperatorSignature => {
+      const isVariableLength = left.kind === 'string' || left.kind === 'bytes'
+      return [`${prefix}_${suffix}`, left, right, bool, isVariableLength ? minimumCost : undefined]
     }),
   )
 })
 
-function orderOf(name: string, one: Value, other: Value): number | CelError {
-  const number = numberOf(one)
-  if (number !== null) return numberOrder(number, other)
-  if (typeof one === 'string')
-    return typeof other === 'string' ? compareStrings(one, other) : noSuchOverload()
-  if (typeof one === 'boolean')
-    return typeof other === 'boolean' ? Number(one) - Number(other) : noSuchOverload()
-  if (one instanceof Uint8Array)
-    return other instanceof Uint8Array ? compareBytes(one, other) : noSuchOverload()
-  if (one instanceof TimestampValue)
-    return other instanceof TimestampValue
-      ? compareNumbers(one.nanoseconds, other.nanoseconds)
-      : noSuchOverload()
-  if (!(one instanceof DurationValue)) return withoutTrait(name, one)
-  return other instanceof DurationValue
-    ? compareNumbers(one.nanoseconds, other.nanoseconds)
-    : noSuchOverload()
+function compareOperands(name: string, lhs: Value, rhs: Value): number | CelError {
+  const number = numberOf(lhs)
+  if (number !== null) return numberOrder(number, rhs)
+  if (typeof lhs === 'string') return typeof rhs === 'string' ? compareStrings(lhs, rhs) : noSuchOverload()
+  if (typeof lhs === 'boolean') return typeof rhs === 'boolean' ? Number(lhs) - Number(rhs) : noSuchOverload()
+  if (lhs instanceof Uint8Array) return rhs instanceof Uint8Array ? compareBytes(lhs, rhs) : noSuchOverload()
+  if (lhs instanceof TimestampValue)
+    return rhs instanceof TimestampValue ? compareNumbers(lhs.nanoseconds, rhs.nanoseconds) : noSuchOverload()
+  if (!(lhs instanceof DurationValue)) return missingTraitError(name, lhs)
+  return rhs instanceof DurationValue ? compareNumbers(lhs.nanoseconds, rhs.nanoseconds) : noSuchOverload()
 }
 
-function numberOrder(number: bigint | number, other: Value): number | CelError {
-  const against = numberOf(other)
-  if (against === null && !Number.isNaN(number)) return noSuchOverload()
-  const order = against === null ? Number.NaN : compareNumbers(number, against)
+function numberOrder(number: bigint | number, rhs: Value): number | CelError {
+  const otherNumber = numberOf(rhs)
+  if (otherNumber === null && !Number.isNaN(number)) return noSuchOverload()
+  const order = otherNumber === null ? Number.NaN : compareNumbers(number, otherNumber)
   return Number.isNaN(order) ? new CelError('NaN values cannot be ordered') : order
 }
 
 const inSingleton: FunctionDefinition['singleton'] = ([value = null, container = null]) =>
   contains(value, container)
 
-const contain: readonly FunctionDefinition[] = [
+const membership: readonly FunctionDefinition[] = [
   global(operators.in, 'in_list', [A, types.list(A)], bool, contains, {
     cost: ([, list]) => sizeOf(list),
     singleton: inSingleton,
@@ -277,7 +276,7 @@ const contain: readonly FunctionDefinition[] = [
 ]
 
 /** The planner implements these operators. The signatures are for type checking only. */
-const planned: readonly FunctionDefinition[] = [
+const plannerOperators: readonly FunctionDefinition[] = [
   global(operators.conditional, 'conditional', [bool, A, A], A, (a: boolean, b: Value, c: Value) =>
     a ? b : c,
   ),
@@ -286,8 +285,8 @@ const planned: readonly FunctionDefinition[] = [
   global(operators.notStrictlyFalse, 'not_strictly_false', [bool], bool, (a: boolean) => a),
   global(operators.equals, 'equals', [A, A], bool, (a: Value, b: Value) => equal(a, b)),
   global(operators.notEquals, 'not_equals', [A, A], bool, (a: Value, b: Value) => !equal(a, b)),
-  global(operators.index, 'index_list', [types.list(A), int], A, (list: ListValue, at: bigint) =>
-    list.at(Number(at)),
+  global(operators.index, 'index_list', [types.list(A), int], A, (list: ListValue, index: bigint) =>
+    list.at(Number(index)),
   ),
   global(
     operators.index,
@@ -299,11 +298,11 @@ const planned: readonly FunctionDefinition[] = [
 ]
 
 export const operatorLibrary: readonly FunctionDefinition[] = [
-  ...planned,
-  ...signs,
+  ...plannerOperators,
+  ...unaryOperators,
   ...add,
   ...subtract,
-  ...products,
+  ...multiplicative,
   ...compare,
-  ...contain,
+  ...membership,
 ]

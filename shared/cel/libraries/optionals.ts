@@ -22,10 +22,10 @@ const listV = types.list(V)
 const mapKV = types.map(K, V)
 
 /** The planner implements these functions. The signatures are for type checking only. */
-const planned = (): Result => new CelError('no such overload')
+const handledByPlanner = (): Result => new CelError('no such overload')
 
 /** Go's zero `time.Time`, in nanoseconds since the epoch. */
-const firstMoment = -62_135_596_800_000_000_000n
+const zeroTime = -62_135_596_800_000_000_000n
 
 function isZero(value: Value): boolean {
   if (value === null || value === false || value === 0n || value === 0 || value === '') return true
@@ -33,11 +33,11 @@ function isZero(value: Value): boolean {
   if (value instanceof Uint8Array) return value.length === 0
   if (value instanceof ListValue || value instanceof MapValue) return value.size === 0
   if (value instanceof DurationValue) return value.nanoseconds === 0n
-  return value instanceof TimestampValue && value.nanoseconds === firstMoment
+  return value instanceof TimestampValue && value.nanoseconds === zeroTime
 }
 
-const last = (list: ListValue, at: number): Result =>
-  list.size === 0 ? OptionalValue.none : OptionalValue.of(list.at(at))
+const optionalAt = (list: ListValue, index: number): Result =>
+  list.size === 0 ? OptionalValue.none : OptionalValue.of(list.at(index))
 
 function unwrap(list: ListValue): Result {
   const values: Value[] = []
@@ -69,29 +69,41 @@ export const optionalLibrary: Library = {
       bool,
       ({ value }: OptionalValue) => value !== undefined,
     ),
-    member('or', 'optional_or_optional', [optionalV, optionalV], optionalV, planned),
-    member('orValue', 'optional_orValue_value', [optionalV, V], V, planned),
-    global(operators.optSelect, 'select_optional_field', [dyn, string], optionalV, planned),
-    global(operators.optIndex, 'list_optindex_optional_int', [listV, int], optionalV, planned),
+    member('or', 'optional_or_optional', [optionalV, optionalV], optionalV, handledByPlanner),
+    member('orValue', 'optional_orValue_value', [optionalV, V], V, handledByPlanner),
+    global(operators.optSelect, 'select_optional_field', [dyn, string], optionalV, handledByPlanner),
+    global(operators.optIndex, 'list_optindex_optional_int', [listV, int], optionalV, handledByPlanner),
     global(
       operators.optIndex,
       'optional_list_optindex_optional_int',
       [types.optional(listV), int],
       optionalV,
-      planned,
+      handledByPlanner,
     ),
-    global(operators.optIndex, 'map_optindex_optional_value', [mapKV, K], optionalV, planned),
+    global(operators.optIndex, 'map_optindex_optional_value', [mapKV, K], optionalV, handledByPlanner),
     global(
       operators.optIndex,
       'optional_map_optindex_optional_value',
       [types.optional(mapKV), K],
       optionalV,
-      planned,
+      handledByPlanner,
     ),
-    global(operators.index, 'optional_list_index_int', [types.optional(listV), int], optionalV, planned),
-    global(operators.index, 'optional_map_index_value', [types.optional(mapKV), K], optionalV, planned),
-    member('last', 'list_last', [listV], optionalV, (list: ListValue) => last(list, list.size - 1)),
-    member('first', 'list_first', [listV], optionalV, (list: ListValue) => last(list, 0)),
+    global(
+      operators.index,
+      'optional_list_index_int',
+      [types.optional(listV), int],
+      optionalV,
+      handledByPlanner,
+    ),
+    global(
+      operators.index,
+      'optional_map_index_value',
+      [types.optional(mapKV), K],
+      optionalV,
+      handledByPlanner,
+    ),
+    member('last', 'list_last', [listV], optionalV, (list: ListValue) => optionalAt(list, list.size - 1)),
+    member('first', 'list_first', [listV], optionalV, (list: ListValue) => optionalAt(list, 0)),
     global('optional.unwrap', 'optional_unwrap', [types.list(optionalV)], listV, unwrap),
     member('unwrapOpt', 'optional_unwrapOpt', [types.list(optionalV)], listV, unwrap),
   ],

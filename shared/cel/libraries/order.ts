@@ -23,15 +23,15 @@ export const isComparable = (value: Value): boolean =>
   value instanceof DurationValue
 
 /** Returns -1, 0 or 1, or NaN if the values are not comparable. Numeric types can be mixed. */
-export function compareValues(one: Value, other: Value): number {
-  if (typeof one === 'string' && typeof other === 'string') return compareStrings(one, other)
-  if (typeof one === 'boolean' && typeof other === 'boolean') return Math.sign(Number(one) - Number(other))
-  if (one instanceof Uint8Array && other instanceof Uint8Array) return compareBytes(one, other)
+export function compareValues(a: Value, b: Value): number {
+  if (typeof a === 'string' && typeof b === 'string') return compareStrings(a, b)
+  if (typeof a === 'boolean' && typeof b === 'boolean') return Math.sign(Number(a) - Number(b))
+  if (a instanceof Uint8Array && b instanceof Uint8Array) return compareBytes(a, b)
   if (
-    (one instanceof TimestampValue && other instanceof TimestampValue) ||
-    (one instanceof DurationValue && other instanceof DurationValue)
+    (a instanceof TimestampValue && b instanceof TimestampValue) ||
+    (a instanceof DurationValue && b instanceof DurationValue)
   )
-    return compareNumbers(one.nanoseconds, other.nanoseconds)
-  const [left, right] = [numberOf(one), numberOf(other)]
+    return compareNumbers(a.nanoseconds, b.nanoseconds)
+  const [left, right] = [numberOf(a), numberOf(b)]
   return left === null || right === null ? Number.NaN : compareNumbers(left, right)
 }

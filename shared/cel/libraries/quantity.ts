@@ -1,18 +1,18 @@
 import {
-  type Amount,
-  addAmounts,
+  addQuantities,
   asFloat,
   asInt64,
   compareScaled,
-  integerAmount,
-  negated,
-  parseAmount,
-  printAmount,
+  integerQuantity,
+  negateQuantity,
+  parseExactQuantity,
+  printQuantity,
+  type Quantity,
 } from '#shared/quantity/quantity.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { nominal, oneTraversal } from './costs.ts'
+import { oneTraversal, unitCost } from './costs.ts'
 import { global, member } from './define.ts'
 
 const quantityType = types.struct('kubernetes.Quantity')
@@ -20,35 +20,40 @@ const { bool, double, int, string } = types
 
 class QuantityValue extends OpaqueValue {
   readonly type = quantityType
-  readonly amount: Amount
+  readonly quantity: Quantity
 
-  constructor(amount: Amount) {
+  constructor(quantity: Quantity) {
     super()
-    this.amount = amount
+    this.quantity = quantity
   }
 
   equals(other: OpaqueValue): boolean {
-    return other instanceof QuantityValue && compareScaled(this.amount, other.amount) === 0
+    return other instanceof QuantityValue && compareScaled(this.quantity, other.quantity) === 0
   }
 
   override toString(): string {
-    return printAmount(this.amount)
+    return printQuantity(this.quantity)
   }
 }
 
-const quantityOf = (amount: Amount | string): Result =>
-  typeof amount === 'string' ? new CelError(amount) : new QuantityValue(amount)
+const toQuantityValue = (quantity: Quantity | string): Result =>
+  typeof quantity === 'string' ? new CelError(quantity) : new QuantityValue(quantity)
 
-const both = [quantityType, quantityType]
+const quantityPair = [quantityType, quantityType]
 
-const compares = (name: string, id: string, holds: (order: number) => boolean): FunctionDefinition =>
+const defineComparison = (
+  name: string,
+  id: string,
+  predicate: (order: number) => boolean,
+): FunctionDefinition =>
   member(
     name,
     id,
-    both,
+    quantityPair,
     bool,
-    (one: QuantityValue, other: QuantityValue) => holds(compareScaled(one.amount, other.amount)),
-    nominal,
+    (receiver: QuantityValue, other: QuantityValue) =>
+      predicate(compareScaled(receiver.quantity, other.quantity)),
+    unitCost,
   )
 
 export const quantityFunctions: readonly FunctionDefinition[] = [
@@ -57,7 +62,7 @@ export const quantityFunctions: readonly FunctionDefinition[] = [
     'string_to_quantity',
     [string],
     quantityType,
-    (text: string) => quantityOf(parseAmount(text)),
+    (text: string) => toQuantityValue(parseExactQuantity(text)),
     oneTraversal,
   ),
   global(
@@ -65,7 +70,7 @@ export const quantityFunctions: readonly FunctionDefinition[] = [
     'is_quantity_string',
     [string],
     bool,
-    (text: string) => typeof parseAmount(text) !== 'string',
+    (text: string) => typeof parseExactQuantity(text) !== 'string',
     oneTraversal,
   ),
   global(
@@ -73,79 +78,84 @@ export const quantityFunctions: readonly FunctionDefinition[] = [
     'quantity_sign',
     [quantityType],
     int,
-    ({ amount }: QuantityValue) => (amount.unscaled > 0n ? 1n : amount.unscaled < 0n ? -1n : 0n),
-    nominal,
+    ({ quantity }: QuantityValue) => (quantity.unscaled > 0n ? 1n : quantity.unscaled < 0n ? -1n : 0n),
+    unitCost,
   ),
-  compares('isGreaterThan', 'quantity_is_greater_than', order => order > 0),
-  compares('isLessThan', 'quantity_is_less_than', order => order < 0),
+  defineComparison('isGreaterThan', 'quantity_is_greater_than', order => order > 0),
+  defineComparison('isLessThan', 'quantity_is_less_than', order => order < 0),
   member(
     'compareTo',
     'quantity_compare_to',
-    both,
+    quantityPair,
     int,
-    (one: QuantityValue, other: QuantityValue) => BigInt(compareScaled(one.amount, other.amount)),
-    nominal,
+    (receiver: QuantityValue, other: QuantityValue) =>
+      BigInt(compareScaled(receiver.quantity, other.quantity)),
+    unitCost,
   ),
   member(
     'asApproximateFloat',
     'quantity_get_float',
     [quantityType],
     double,
-    ({ amount }: QuantityValue) => asFloat(amount),
-    nominal,
+    ({ quantity }: QuantityValue) => asFloat(quantity),
+    unitCost,
   ),
   member(
     'asInteger',
     'quantity_get_int',
     [quantityType],
     int,
-    ({ amount }: QuantityValue) => asInt64(amount) ?? new CelError('cannot convert value to integer'),
-    nominal,
+    ({ quantity }: QuantityValue) => asInt64(quantity) ?? new CelError('cannot convert value to integer'),
+    unitCost,
   ),
   member(
     'isInteger',
     'quantity_is_integer',
     [quantityType],
     bool,
-    ({ amount }: QuantityValue) => asInt64(amount) !== null,
-    nominal,
+    ({ quantity }: QuantityValue) => asInt64(quantity) !== null,
+    unitCost,
   ),
-  ...sums(),
+  ...arithmeticFunctions(),
 ]
 
-function sums(): readonly FunctionDefinition[] {
+function arithmeticFunctions(): readonly FunctionDefinition[] {
   return [
     member(
       'add',
       'quantity_add',
-      both,
+      quantityPair,
       quantityType,
-      (one: QuantityValue, other: QuantityValue) => quantityOf(addAmounts(one.amount, other.amount)),
-      nominal,
+      (receiver: QuantityValue, other: QuantityValue) =>
+        toQuantityValue(addQuantities(receiver.quantity, other.quantity)),
+      unitCost,
     ),
     member(
       'add',
       'quantity_add_int',
       [quantityType, int],
       quantityType,
-      (one: QuantityValue, other: bigint) => quantityOf(addAmounts(one.amount, integerAmount(other))),
-      nominal,
+      (receiver: QuantityValue, other: bigint) =>
+        toQuantityValue(addQuantities(receiver.quantity, integerQuantity(other))),
+      unitCost,
     ),
     member(
       'sub',
       'quantity_sub',
-      both,
+      quantityPair,
       quantityType,
-      (one: QuantityValue, other: QuantityValue) => quantityOf(addAmounts(one.amount, negated(other.amount))),
-      nominal,
+      (receiver: QuantityValue, other: QuantityValue) =>
+        toQuantityValue(addQuantities(receiver.quantity, negateQuantity(other.quantity))),
+      unitCost,
     ),
     member(
       'sub',
       'quantity_sub_int',
       [quantityType, int],
       quantityType,
-      (one: QuantityValue, other: bigint) => quantityOf(addAmounts(one.amount, integerAmount(-other))),
-      nominal,
+      (receiver: QuantityValue, other: bigint) =>
+        toQuantityValue(addQuantities(receiver.quantity, integerQuantity(-other))),
+      unitCost,
     ),
   ]
 }

@@ -8,11 +8,11 @@ import { member } from './define.ts'
 
 const { int, string } = types
 
-const illegal = ({ message }: CelError): CelError => new CelError(`Illegal regex: ${message}`)
+const illegalRegexError = ({ message }: CelError): CelError => new CelError(`Illegal regex: ${message}`)
 
 function find(text: string, pattern: string): Result {
   const expression = compilePattern(pattern)
-  if (expression instanceof CelError) return illegal(expression)
+  if (expression instanceof CelError) return illegalRegexError(expression)
   const matcher = expression.matcher(text)
   return matcher.find() ? (matcher.group() ?? '') : ''
 }
@@ -20,31 +20,31 @@ function find(text: string, pattern: string): Result {
 /** Returns up to `limit` non-overlapping matches, or all of them if `limit` is negative. */
 function findAll(text: string, pattern: string, limit = -1n): Result {
   const expression = compilePattern(pattern)
-  if (expression instanceof CelError) return illegal(expression)
-  const found: string[] = []
+  if (expression instanceof CelError) return illegalRegexError(expression)
+  const matches: string[] = []
   const matcher = expression.matcher(text)
   let previousEnd = -1
-  while ((limit < 0n || found.length < limit) && matcher.find()) {
+  while ((limit < 0n || matches.length < limit) && matcher.find()) {
     // Like Go, skip an empty match that directly follows another match.
     if (matcher.start() === matcher.end() && matcher.start() === previousEnd) continue
     previousEnd = matcher.end()
-    found.push(matcher.group() ?? '')
+    matches.push(matcher.group() ?? '')
   }
-  return new StringList(found)
+  return new StringList(matches)
 }
 
 /** Constant patterns are compiled before evaluation. */
-const searching = { ...patternSearch, patternAt: 1 } as const
+const searchOptions = { ...patternSearch, patternAt: 1 } as const
 
 export const regexFunctions: readonly FunctionDefinition[] = [
-  member('find', 'string_find_string', [string, string], string, find, searching),
-  member('findAll', 'string_find_all_string', [string, string], types.list(string), findAll, searching),
+  member('find', 'string_find_string', [string, string], string, find, searchOptions),
+  member('findAll', 'string_find_all_string', [string, string], types.list(string), findAll, searchOptions),
   member(
     'findAll',
     'string_find_all_string_int',
     [string, string, int],
     types.list(string),
     findAll,
-    searching,
+    searchOptions,
   ),
 ]

@@ -3,7 +3,7 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { compareStrings } from '../values/equality.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { nominal, oneTraversal } from './costs.ts'
+import { oneTraversal, unitCost } from './costs.ts'
 import { global, member } from './define.ts'
 
 const semverType = types.struct('kubernetes.Semver')
@@ -32,60 +32,63 @@ class SemverValue extends OpaqueValue {
 
   override toString(): string {
     const { numbers, preRelease, build } = this.version
-    const before = preRelease.length === 0 ? '' : `-${preRelease.join('.')}`
-    const behind = build.length === 0 ? '' : `+${build.join('.')}`
-    return numbers.join('.') + before + behind
+    const preReleaseSuffix = preRelease.length === 0 ? '' : `-${preRelease.join('.')}`
+    const buildSuffix = build.length === 0 ? '' : `+${build.join('.')}`
+    return numbers.join('.') + preReleaseSuffix + buildSuffix
   }
 }
 
 /** Component names for error messages. */
-const places = [
+const componentNames = [
   ['major', 'Major'],
   ['minor', 'Minor'],
   ['patch', 'Patch'],
 ] as const
 
-function number(text: string, place: number): bigint | CelError {
-  const [small, capital] = places[place] ?? ['', '']
+function parseComponent(text: string, index: number): bigint | CelError {
+  const [lowercase, capitalized] = componentNames[index] ?? ['', '']
   if (!/^[0-9]*$/.test(text))
-    return new CelError(`Invalid character(s) found in ${small} number ${quoteGo(text)}`)
+    return new CelError(`Invalid character(s) found in ${lowercase} number ${quoteGo(text)}`)
   if (/^0./.test(text))
-    return new CelError(`${capital} number must not contain leading zeroes ${quoteGo(text)}`)
-  return uint64(text)
+    return new CelError(`${capitalized} number must not contain leading zeroes ${quoteGo(text)}`)
+  return parseUint64(text)
 }
 
-function uint64(text: string): bigint | CelError {
-  const why =
+function parseUint64(text: string): bigint | CelError {
+  const error =
     text === ''
       ? 'invalid syntax'
       : BigInt.asUintN(64, BigInt(text)) === BigInt(text)
         ? null
         : 'value out of range'
-  return why === null ? BigInt(text) : new CelError(`strconv.ParseUint: parsing ${quoteGo(text)}: ${why}`)
+  return error === null ? BigInt(text) : new CelError(`strconv.ParseUint: parsing ${quoteGo(text)}: ${error}`)
 }
 
-function preReleasePart(text: string): bigint | string | CelError {
+function parsePreReleasePart(text: string): bigint | string | CelError {
   if (text === '') return new CelError('Prerelease is empty')
   if (/^[0-9]+$/.test(text))
     return /^0./.test(text)
       ? new CelError(`Numeric PreRelease version must not contain leading zeroes ${quoteGo(text)}`)
-      : uint64(text)
+      : parseUint64(text)
   return /^[0-9A-Za-z-]+$/.test(text)
     ? text
     : new CelError(`Invalid character(s) found in prerelease ${quoteGo(text)}`)
 }
 
-function buildPart(text: string): string | CelError {
+function parseBuildPart(text: string): string | CelError {
   if (text === '') return new CelError('Build meta data is empty')
   return /^[0-9A-Za-z-]+$/.test(text)
     ? text
     : new CelError(`Invalid character(s) found in build meta data ${quoteGo(text)}`)
 }
 
-function eachPart<Part>(text: string | null, read: (part: string) => Part | CelError): Part[] | CelError {
+function parseParts<Part>(
+  text: string | null,
+  parsePart: (part: string) => Part | CelError,
+): Part[] | CelError {
   const parts: Part[] = []
   for (const part of text === null ? [] : text.split('.')) {
-    const value = read(part)
+    const value = parsePart(part)
     if (value instanceof CelError) return value
     parts.push(value)
   }
@@ -93,13 +96,13 @@ function eachPart<Part>(text: string | null, read: (part: string) => Part | CelE
 }
 
 /** Splits at the first separator, like Go's `strings.Cut`. */
-function cut(text: string, mark: string): readonly [before: string, behind: string | null] {
-  const at = text.indexOf(mark)
-  return at < 0 ? [text, null] : [text.slice(0, at), text.slice(at + 1)]
+function cut(text: string, separator: string): readonly [before: string, behind: string | null] {
+  const index = text.indexOf(separator)
+  return index < 0 ? [text, null] : [text.slice(0, index), text.slice(index + 1)]
 }
 
 /** Splits on dots into at most three parts. */
-function threeParts(text: string): readonly string[] {
+function splitVersion(text: string): readonly string[] {
   const [first = '', second, ...rest] = text.split('.')
   if (second === undefined) return [first]
   return rest.length === 0 ? [first, second] : [first, second, rest.join('.')]
@@ -107,79 +110,84 @@ function threeParts(text: string): readonly string[] {
 
 function parse(text: string): Version | CelError {
   if (text === '') return new CelError('Version string empty')
-  const [majorText = '', minorText = '', rest] = threeParts(text)
+  const [majorText = '', minorText = '', rest] = splitVersion(text)
   if (rest === undefined) return new CelError('No Major.Minor.Patch elements found')
-  const major = number(majorText, 0)
+  const major = parseComponent(majorText, 0)
   if (major instanceof CelError) return major
-  const minor = number(minorText, 1)
+  const minor = parseComponent(minorText, 1)
   if (minor instanceof CelError) return minor
   const [withoutBuild, buildText] = cut(rest, '+')
   const [patchText, preReleaseText] = cut(withoutBuild, '-')
-  const patch = number(patchText, 2)
+  const patch = parseComponent(patchText, 2)
   if (patch instanceof CelError) return patch
-  const preRelease = eachPart(preReleaseText, preReleasePart)
+  const preRelease = parseParts(preReleaseText, parsePreReleasePart)
   if (preRelease instanceof CelError) return preRelease
-  const build = eachPart(buildText, buildPart)
+  const build = parseParts(buildText, parseBuildPart)
   return build instanceof CelError ? build : { numbers: [major, minor, patch], preRelease, build }
 }
 
 /** Strips a `v` prefix and leading zeros, and defaults missing components to zero. */
 function parseLoosely(text: string): Version | CelError {
-  const parts = threeParts(text.replace(/^v/, '')).map(part => {
+  const parts = splitVersion(text.replace(/^v/, '')).map(part => {
     // Go measures the length in bytes.
     if (new TextEncoder().encode(part).length <= 1) return part
-    const bare = part.replace(/^0+/, '')
-    return /^[0-9]/.test(bare) ? bare : `0${bare}`
+    const trimmed = part.replace(/^0+/, '')
+    return /^[0-9]/.test(trimmed) ? trimmed : `0${trimmed}`
   })
   if (parts.length < 3 && /[+-]/.test(parts.at(-1) ?? ''))
     return new CelError('short version cannot contain PreRelease/Build meta data')
   return parse([...parts, '0', '0'].slice(0, 3).join('.'))
 }
 
-const orderOf = (one: bigint, other: bigint): number => (one > other ? 1 : one < other ? -1 : 0)
+const compareBigInts = (a: bigint, b: bigint): number => (a > b ? 1 : a < b ? -1 : 0)
 
-function compareParts(one: bigint | string, other: bigint | string): number {
-  if (typeof one === 'bigint') return typeof other === 'bigint' ? orderOf(one, other) : -1
-  return typeof other === 'bigint' ? 1 : compareStrings(one, other)
+function compareParts(a: bigint | string, b: bigint | string): number {
+  if (typeof a === 'bigint') return typeof b === 'bigint' ? compareBigInts(a, b) : -1
+  return typeof b === 'bigint' ? 1 : compareStrings(a, b)
 }
 
-function compareVersions(one: Version, other: Version): number {
-  for (const [index, value] of one.numbers.entries()) {
-    const order = orderOf(value, other.numbers[index] ?? 0n)
+function compareVersions(a: Version, b: Version): number {
+  for (const [index, value] of a.numbers.entries()) {
+    const order = compareBigInts(value, b.numbers[index] ?? 0n)
     if (order !== 0) return order
   }
-  const [mine, others] = [one.preRelease, other.preRelease]
+  const [aParts, bParts] = [a.preRelease, b.preRelease]
   // A release sorts after its pre-releases.
-  if (mine.length === 0 || others.length === 0) return Math.sign(others.length - mine.length)
-  for (const [index, part] of mine.entries()) {
-    const counterpart = others[index]
+  if (aParts.length === 0 || bParts.length === 0) return Math.sign(bParts.length - aParts.length)
+  for (const [index, part] of aParts.entries()) {
+    const counterpart = bParts[index]
     const order = counterpart === undefined ? 1 : compareParts(part, counterpart)
     if (order !== 0) return order
   }
-  return Math.sign(mine.length - others.length)
+  return Math.sign(aParts.length - bParts.length)
 }
 
-const read = (text: string, isLoose = false): Version | CelError =>
+const parseVersion = (text: string, isLoose = false): Version | CelError =>
   isLoose ? parseLoosely(text) : parse(text)
 
 function toSemver(text: string, isLoose?: boolean): Result {
-  const version = read(text, isLoose)
+  const version = parseVersion(text, isLoose)
   return version instanceof CelError ? version : new SemverValue(version)
 }
 
-const isSemver = (text: string, isLoose?: boolean): boolean => !(read(text, isLoose) instanceof CelError)
+const isSemver = (text: string, isLoose?: boolean): boolean =>
+  !(parseVersion(text, isLoose) instanceof CelError)
 
-const compares = (name: string, id: string, holds: (order: number) => boolean): FunctionDefinition =>
+const defineComparison = (
+  name: string,
+  id: string,
+  predicate: (order: number) => boolean,
+): FunctionDefinition =>
   member(
     name,
     id,
     [semverType, semverType],
     bool,
-    (one: SemverValue, other: SemverValue) => holds(compareVersions(one.version, other.version)),
-    nominal,
+    (a: SemverValue, b: SemverValue) => predicate(compareVersions(a.version, b.version)),
+    unitCost,
   )
 
-const numberOf = (name: string, index: 0 | 1 | 2): FunctionDefinition =>
+const defineComponentGetter = (name: string, index: 0 | 1 | 2): FunctionDefinition =>
   member(
     name,
     `semver_${name}`,
@@ -187,7 +195,7 @@ const numberOf = (name: string, index: 0 | 1 | 2): FunctionDefinition =>
     int,
     // As upstream, uint64 components silently wrap to int64.
     ({ version }: SemverValue) => BigInt.asIntN(64, version.numbers[index]),
-    nominal,
+    unitCost,
   )
 
 export const semverFunctions: readonly FunctionDefinition[] = [
@@ -195,17 +203,17 @@ export const semverFunctions: readonly FunctionDefinition[] = [
   global('semver', 'string_bool_to_semver', [string, bool], semverType, toSemver, oneTraversal),
   global('isSemver', 'is_semver_string', [string], bool, isSemver, oneTraversal),
   global('isSemver', 'is_semver_string_bool', [string, bool], bool, isSemver, oneTraversal),
-  compares('isGreaterThan', 'semver_is_greater_than', order => order > 0),
-  compares('isLessThan', 'semver_is_less_than', order => order < 0),
+  defineComparison('isGreaterThan', 'semver_is_greater_than', order => order > 0),
+  defineComparison('isLessThan', 'semver_is_less_than', order => order < 0),
   member(
     'compareTo',
     'semver_compare_to',
     [semverType, semverType],
     int,
-    (one: SemverValue, other: SemverValue) => BigInt(compareVersions(one.version, other.version)),
-    nominal,
+    (a: SemverValue, b: SemverValue) => BigInt(compareVersions(a.version, b.version)),
+    unitCost,
   ),
-  numberOf('major', 0),
-  numberOf('minor', 1),
-  numberOf('patch', 2),
+  defineComponentGetter('major', 0),
+  defineComponentGetter('minor', 1),
+  defineComponentGetter('patch', 2),
 ]

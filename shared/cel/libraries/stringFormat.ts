@@ -19,8 +19,8 @@ import {
 } from '../values/value.ts'
 import { oneTraversal } from './costs.ts'
 import { member } from './define.ts'
-import { type Clause, clauseFaults, readTemplate } from './formatTemplate.ts'
-import { fixed, plainFixed, scientific } from './localeNumbers.ts'
+import { type Clause, clauseTypeErrors, readTemplate } from './formatTemplate.ts'
+import { formatFixed, formatGroupedFixed, formatScientific } from './localeNumbers.ts'
 
 /** `string.format` from cel-go's strings library, version 2. In en_US, `%f` groups thousands. */
 function format(template: string, list: ListValue): Result {
@@ -31,33 +31,33 @@ function format(template: string, list: ListValue): Result {
       text += part
       continue
     }
-    const written = formatClause(part.clause, list.at(part.index))
-    if (isError(written)) return new CelError(`error during formatting: ${written.message}`)
-    text += written
+    const formatted = formatClause(part.clause, list.at(part.index))
+    if (isError(formatted)) return new CelError(`error during formatting: ${formatted.message}`)
+    text += formatted
   }
   return text
 }
 
-type Text = string | CelError
+type FormatResult = string | CelError
 
-function formatClause({ verb, precision }: Clause, value: Value): Text {
+function formatClause({ verb, precision }: Clause, value: Value): FormatResult {
   switch (verb) {
     case 's':
       return formatString(value)
     case 'd':
       return formatDecimal(value)
     case 'f':
-      return float(value, verb, number => fixed(number, precision ?? defaultPrecision))
+      return formatFloat(value, verb, number => formatGroupedFixed(number, precision ?? defaultPrecision))
     case 'e':
-      return float(value, verb, number => scientific(number, precision ?? defaultPrecision))
+      return formatFloat(value, verb, number => formatScientific(number, precision ?? defaultPrecision))
     case 'b':
-      return typeof value === 'boolean' ? (value ? '1' : '0') : integer(value, verb, 2)
+      return typeof value === 'boolean' ? (value ? '1' : '0') : formatInteger(value, verb, 2)
     case 'o':
-      return integer(value, verb, 8)
+      return formatInteger(value, verb, 8)
     case 'x':
-      return hex(value)
+      return formatHex(value)
     case 'X': {
-      const text = hex(value)
+      const text = formatHex(value)
       return typeof text === 'string' ? text.toUpperCase() : text
     }
   }
@@ -65,22 +65,22 @@ function formatClause({ verb, precision }: Clause, value: Value): Text {
 
 const defaultPrecision = 6
 
-const misfit = (verb: Clause['verb'], value: Value): CelError =>
-  new CelError(`${clauseFaults[verb]}, was given ${typeNameOf(value)}`)
+const typeError = (verb: Clause['verb'], value: Value): CelError =>
+  new CelError(`${clauseTypeErrors[verb]}, was given ${typeNameOf(value)}`)
 
-function integer(value: Value, verb: Clause['verb'], base: number): Text {
+function formatInteger(value: Value, verb: Clause['verb'], base: number): FormatResult {
   if (typeof value === 'bigint') return value.toString(base)
-  return value instanceof UintValue ? value.value.toString(base) : misfit(verb, value)
+  return value instanceof UintValue ? value.value.toString(base) : typeError(verb, value)
 }
 
-const formatDecimal = (value: Value): Text => integer(value, 'd', 10)
+const formatDecimal = (value: Value): FormatResult => formatInteger(value, 'd', 10)
 
 const bytesToHex = (bytes: Uint8Array): string =>
   [...bytes].map(byte => byte.toString(16).padStart(2, '0')).join('')
 
-function hex(value: Value): Text {
+function formatHex(value: Value): FormatResult {
   if (typeof value === 'string') return bytesToHex(new TextEncoder().encode(value))
-  return value instanceof Uint8Array ? bytesToHex(value) : integer(value, 'x', 16)
+  return value instanceof Uint8Array ? bytesToHex(value) : formatInteger(value, 'x', 16)
 }
 
 /** Strings that float clauses accept as numbers. */
@@ -90,12 +90,12 @@ const namedNumbers: ReadonlyMap<string, number> = new Map([
   ['-Infinity', Number.NEGATIVE_INFINITY],
 ])
 
-function float(value: Value, verb: Clause['verb'], write: (value: number) => string): Text {
+function formatFloat(value: Value, verb: Clause['verb'], formatter: (value: number) => string): FormatResult {
   const number = typeof value === 'string' ? namedNumbers.get(value) : value
-  return typeof number === 'number' ? write(number) : misfit(verb, value)
+  return typeof number === 'number' ? formatter(number) : typeError(verb, value)
 }
 
-function formatString(value: Value): Text {
+function formatString(value: Value): FormatResult {
   if (value === null) return 'null'
   if (typeof value === 'string') return value
   if (typeof value === 'number') return printDouble(value)
@@ -106,10 +106,10 @@ function formatString(value: Value): Text {
   if (value instanceof TimestampValue) return printTimestamp(value)
   if (value instanceof DurationValue) return printDuration(value)
   if (value instanceof TypeValue) return value.name
-  return value instanceof Uint8Array ? decode(value) : misfit('s', value)
+  return value instanceof Uint8Array ? decode(value) : typeError('s', value)
 }
 
-function decode(bytes: Uint8Array): Text {
+function decode(bytes: Uint8Array): FormatResult {
   return (
     decodeUtf8(bytes) ??
     new CelError('could not convert argument "invalid UTF-8 in bytes, cannot convert to string" to string')
@@ -117,9 +117,9 @@ function decode(bytes: Uint8Array): Text {
 }
 
 /** Formats a list element or map entry. Strings are quoted. */
-function formatInside(value: Value): Text {
+function formatElement(value: Value): FormatResult {
   if (typeof value === 'number')
-    return Number.isFinite(value) ? plainFixed(value, defaultPrecision) : quoteGo(printDouble(value))
+    return Number.isFinite(value) ? formatFixed(value, defaultPrecision) : quoteGo(printDouble(value))
   if (typeof value === 'string') return quoteGo(value)
   if (value instanceof TimestampValue) return `timestamp(${quoteGo(printTimestamp(value))})`
   if (value instanceof DurationValue) return `duration(${quoteGo(printDuration(value))})`
@@ -132,10 +132,10 @@ function formatInside(value: Value): Text {
 const hasClause = (value: Value): boolean =>
   value instanceof ListValue || value instanceof MapValue || value instanceof Uint8Array
 
-function formatList(list: ListValue): Text {
+function formatList(list: ListValue): FormatResult {
   const parts: string[] = []
   for (const element of list) {
-    const text = formatInside(element)
+    const text = formatElement(element)
     if (isError(text)) return text
     parts.push(text)
   }
@@ -143,22 +143,22 @@ function formatList(list: ListValue): Text {
 }
 
 /** Entries are sorted by formatted key. */
-function formatMap(map: MapValue): Text {
+function formatMap(map: MapValue): FormatResult {
   const entries: (readonly [key: string, value: string])[] = []
   for (const key of map.keys()) {
     const keyText = formatKey(key)
     if (isError(keyText)) return keyText
-    const text = formatInside(map.get(key) ?? null)
+    const text = formatElement(map.get(key) ?? null)
     if (isError(text)) return text
     entries.push([keyText, text])
   }
-  entries.sort(([one], [other]) => compareStrings(one, other))
+  entries.sort(([a], [b]) => compareStrings(a, b))
   return `{${entries.map(([key, text]) => `${key}:${text}`).join(', ')}}`
 }
 
-function formatKey(key: Value): Text {
+function formatKey(key: Value): FormatResult {
   if (typeof key === 'number') return new CelError('no formatting function for map key of type double')
-  return formatInside(key)
+  return formatElement(key)
 }
 
 export const formatFunction: FunctionDefinition = member(

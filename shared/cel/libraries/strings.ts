@@ -19,29 +19,29 @@ function charAt(text: string, index: bigint): Result {
   return characters[Number(index)] ?? ''
 }
 
-function indexOf(text: string, part: string, from = 0n): Result {
-  if (part === '') return from
+function indexOf(text: string, search: string, from = 0n): Result {
+  if (search === '') return from
   if (from < 0n) return outOfRange(from)
   const characters = [...text]
   if (from >= characters.length) return -1n
   const before = characters.slice(0, Number(from)).join('')
-  const at = text.indexOf(part, before.length)
-  return at < 0 ? -1n : BigInt([...text.slice(0, at)].length)
+  const offset = text.indexOf(search, before.length)
+  return offset < 0 ? -1n : BigInt([...text.slice(0, offset)].length)
 }
 
-function lastIndexOf(text: string, part: string): Result {
+function lastIndexOf(text: string, search: string): Result {
   const length = BigInt([...text].length)
-  if (part === '') return length
-  return length === 0n ? -1n : lastIndexFrom(text, part, length - 1n)
+  if (search === '') return length
+  return length === 0n ? -1n : lastIndexFrom(text, search, length - 1n)
 }
 
-function lastIndexFrom(text: string, part: string, from: bigint): Result {
-  if (part === '') return from
+function lastIndexFrom(text: string, search: string, from: bigint): Result {
+  if (search === '') return from
   if (from < 0n) return outOfRange(from)
   const characters = [...text]
   if (from >= characters.length) return -1n
-  const at = text.lastIndexOf(part, characters.slice(0, Number(from)).join('').length)
-  return at < 0 ? -1n : BigInt([...text.slice(0, at)].length)
+  const offset = text.lastIndexOf(search, characters.slice(0, Number(from)).join('').length)
+  return offset < 0 ? -1n : BigInt([...text.slice(0, offset)].length)
 }
 
 function substring(text: string, start: bigint): Result {
@@ -50,7 +50,7 @@ function substring(text: string, start: bigint): Result {
   return characters.slice(Number(start)).join('')
 }
 
-function range(text: string, start: bigint, end: bigint): Result {
+function substringRange(text: string, start: bigint, end: bigint): Result {
   const characters = [...text]
   if (start > end) return new CelError(`invalid substring range. start: ${start}, end: ${end}`)
   if (start < 0n || start > characters.length) return outOfRange(start)
@@ -59,7 +59,7 @@ function range(text: string, start: bigint, end: bigint): Result {
 }
 
 /** Like Go's `strings.SplitN`. An empty separator splits into characters. */
-function parts(text: string, separator: string, limit: bigint): readonly string[] {
+function splitN(text: string, separator: string, limit: bigint): readonly string[] {
   if (limit === 0n) return []
   const all = separator === '' ? [...text] : text.split(separator)
   if (limit < 0n || BigInt(all.length) <= limit) return all
@@ -68,59 +68,63 @@ function parts(text: string, separator: string, limit: bigint): readonly string[
 }
 
 function split(text: string, separator: string, limit = -1n): Result {
-  return new StringList(parts(text, separator, limit))
+  return new StringList(splitN(text, separator, limit))
 }
 
 /** Limits result size, because repeated calls can grow a string exponentially. */
-const longest = 2 ** 26
+const maxResultLength = 2 ** 26
 
 const tooLong = (): CelError => new CelError('the result is too long')
 
-function replace(text: string, old: string, by: string, limit = -1n): Result {
-  const mostTimes = old === '' ? text.length + 1 : text.length / old.length
-  if (text.length + mostTimes * by.length > longest) return tooLong()
-  if (old !== '') return parts(text, old, limit < 0n ? -1n : limit + 1n).join(by)
+function replace(text: string, old: string, replacement: string, limit = -1n): Result {
+  const maxReplacements = old === '' ? text.length + 1 : text.length / old.length
+  if (text.length + maxReplacements * replacement.length > maxResultLength) return tooLong()
+  if (old !== '') return splitN(text, old, limit < 0n ? -1n : limit + 1n).join(replacement)
   // An empty pattern matches between all characters and at both ends.
   const characters = [...text]
   const times = limit < 0n ? characters.length + 1 : Math.min(Number(limit), characters.length + 1)
   const head = characters.slice(0, Math.max(times - 1, 0))
-  const start = times === 0 ? '' : by + head.map(character => character + by).join('')
+  const start = times === 0 ? '' : replacement + head.map(character => character + replacement).join('')
   return start + characters.slice(head.length).join('')
 }
 
 /** Go's whitespace. Unlike JavaScript's, it includes U+0085 and excludes the byte order mark. */
 const space = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]'
-const ends = new RegExp(`^${space}+|${space}+$`, 'g')
+const trimPattern = new RegExp(`^${space}+|${space}+$`, 'g')
 
 /** The API server prints null as its protobuf enum value, 0. */
-const shown = (value: Value): string => (value === null ? '0' : showValue(value))
+const formatElement = (value: Value): string => (value === null ? '0' : showValue(value))
 
-const joining =
-  (fault: (element: Value) => string) =>
+const createJoin =
+  (formatError: (element: Value) => string) =>
   (list: ListValue, separator = ''): Result => {
     const texts: string[] = []
     let length = 0
     for (const element of list) {
-      if (typeof element !== 'string') return new CelError(fault(element))
+      if (typeof element !== 'string') return new CelError(formatError(element))
       length += element.length + separator.length
-      if (length > longest) return tooLong()
+      if (length > maxResultLength) return tooLong()
       texts.push(element)
     }
     return texts.join(separator)
   }
 
-const joins = (join: (list: ListValue, separator?: string) => Result): readonly FunctionDefinition[] => [
+const joinOverloads = (
+  join: (list: ListValue, separator?: string) => Result,
+): readonly FunctionDefinition[] => [
   member('join', 'list_join', [strings], string, join, resultTraversal),
   member('join', 'list_join_string', [strings, string], string, join, resultTraversal),
 ]
 
 /** `join` from library version 0, used before Kubernetes 1.29. */
-export const oldJoinFunctions = joins(
-  joining(element => `unsupported type conversion from '${typeNameOf(element)}' to string`),
+export const oldJoinFunctions = joinOverloads(
+  createJoin(element => `unsupported type conversion from '${typeNameOf(element)}' to string`),
 )
 
 /** `join` from library version 2. */
-export const joinFunctions = joins(joining(element => `join: invalid input: ${shown(element)}`))
+export const joinFunctions = joinOverloads(
+  createJoin(element => `join: invalid input: ${formatElement(element)}`),
+)
 
 /** cel-go's strings library, version 0, which is available in every Kubernetes version. */
 export const stringFunctions: readonly FunctionDefinition[] = [
@@ -164,8 +168,15 @@ export const stringFunctions: readonly FunctionDefinition[] = [
   member('split', 'string_split_string', [string, string], strings, split, twoTraversals),
   member('split', 'string_split_string_int', [string, string, int], strings, split, twoTraversals),
   member('substring', 'string_substring_int', [string, int], string, substring, oneTraversal),
-  member('substring', 'string_substring_int_int', [string, int, int], string, range, oneTraversal),
-  member('trim', 'string_trim', [string], string, (text: string) => text.replace(ends, ''), oneTraversal),
+  member('substring', 'string_substring_int_int', [string, int, int], string, substringRange, oneTraversal),
+  member(
+    'trim',
+    'string_trim',
+    [string],
+    string,
+    (text: string) => text.replace(trimPattern, ''),
+    oneTraversal,
+  ),
 ]
 
 /** Added in library version 2. */

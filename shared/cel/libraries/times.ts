@@ -6,7 +6,11 @@ import { member } from './define.ts'
 
 const { duration, int, string, timestamp } = types
 
-const parts: readonly (readonly [name: string, id: string, read: (time: CalendarTime) => number])[] = [
+const timestampGetters: readonly (readonly [
+  name: string,
+  id: string,
+  read: (time: CalendarTime) => number,
+])[] = [
   ['getFullYear', 'timestamp_to_year', time => time.year],
   ['getMonth', 'timestamp_to_month', time => time.month - 1],
   ['getDayOfYear', 'timestamp_to_day_of_year', time => time.dayOfYear - 1],
@@ -21,7 +25,7 @@ const parts: readonly (readonly [name: string, id: string, read: (time: Calendar
 
 const withZone = (id: string): string => (id === 'timestamp_to_seconds' ? `${id}_tz` : `${id}_with_tz`)
 
-const ofMoments: readonly FunctionDefinition[] = parts.flatMap(([name, id, read]) => {
+const timestampFunctions: readonly FunctionDefinition[] = timestampGetters.flatMap(([name, id, read]) => {
   const call = (time: TimestampValue, zone: string): Result => {
     const local = toCalendarTime(time, zone)
     return local instanceof CelError ? local : BigInt(read(local))
@@ -33,7 +37,7 @@ const ofMoments: readonly FunctionDefinition[] = parts.flatMap(([name, id, read]
 })
 
 /** Each getter returns the total number of whole units. */
-const lengths: readonly (readonly [name: string, id: string, nanoseconds: bigint])[] = [
+const durationGetters: readonly (readonly [name: string, id: string, nanoseconds: bigint])[] = [
   ['getHours', 'duration_to_hours', 3_600_000_000_000n],
   ['getMinutes', 'duration_to_minutes', 60_000_000_000n],
   ['getSeconds', 'duration_to_seconds', 1_000_000_000n],
@@ -41,8 +45,8 @@ const lengths: readonly (readonly [name: string, id: string, nanoseconds: bigint
 ]
 
 export const timeLibrary: readonly FunctionDefinition[] = [
-  ...ofMoments,
-  ...lengths.map(([name, id, unit]) =>
+  ...timestampFunctions,
+  ...durationGetters.map(([name, id, unit]) =>
     member(name, id, [duration], int, ({ nanoseconds }: DurationValue) => nanoseconds / unit),
   ),
 ]

@@ -7,8 +7,8 @@ export const noSuchOverload = (): CelError => new CelError('no such overload')
  * The error for a left operand that does not support the operator. Types that implement cel-go's Receiver
  * trait omit the operator name.
  */
-export function withoutTrait(name: string, value: Value): CelError {
-  const answersItself =
+export function missingTraitError(name: string, value: Value): CelError {
+  const isReceiver =
     typeof value === 'string' || value instanceof TimestampValue || value instanceof DurationValue
-  return answersItself ? noSuchOverload() : new CelError(`no such overload: ${name}`)
+  return isReceiver ? noSuchOverload() : new CelError(`no such overload: ${name}`)
 }

@@ -17,7 +17,7 @@ export interface UrlParts {
 }
 
 /** The message matches Go's. */
-export class UrlFault extends Error {}
+export class UrlParseError extends Error {}
 
 export function toBytes(text: string): string {
   return Array.from(new TextEncoder().encode(text), byte => String.fromCharCode(byte)).join('')
@@ -30,7 +30,7 @@ export function fromBytes(bytes: string): string {
 type Mode = 'path' | 'host' | 'zone' | 'user' | 'query' | 'fragment'
 
 /** Characters that need no escaping, besides letters, digits and `-_.~`. */
-const plain: Readonly<Record<Mode, string>> = {
+const unescapedCharacters: Readonly<Record<Mode, string>> = {
   path: '$&+,/:;=@',
   host: '!"$&\'()*+,:;<=>[]',
   zone: '!"$&\'()*+,:;<=>[]',
@@ -40,7 +40,7 @@ const plain: Readonly<Record<Mode, string>> = {
 }
 
 const isPlain = (byte: string, mode: Mode): boolean =>
-  /[A-Za-z0-9\-_.~]/.test(byte) || plain[mode].includes(byte)
+  /[A-Za-z0-9\-_.~]/.test(byte) || unescapedCharacters[mode].includes(byte)
 
 export function escapeUrl(text: string, mode: Mode): string {
   return text.replace(/[\s\S]/g, byte =>
@@ -48,29 +48,30 @@ export function escapeUrl(text: string, mode: Mode): string {
   )
 }
 
-const badEscape = (text: string): UrlFault => new UrlFault(`invalid URL escape ${quoteGo(fromBytes(text))}`)
+const badEscape = (text: string): UrlParseError =>
+  new UrlParseError(`invalid URL escape ${quoteGo(fromBytes(text))}`)
 
 /** @throws UrlParseError for invalid escapes and disallowed characters. */
 export function unescapeUrl(text: string, mode: Mode): string {
-  let plainText = ''
-  for (let at = 0; at < text.length; at++) {
-    const byte = text.charAt(at)
+  let result = ''
+  for (let index = 0; index < text.length; index++) {
+    const byte = text.charAt(index)
     if (byte === '%') {
-      const written = text.slice(at, at + 3)
-      if (!/^%[0-9a-fA-F]{2}$/.test(written)) throw badEscape(written)
-      const code = Number.parseInt(written.slice(1), 16)
+      const raw = text.slice(index, index + 3)
+      if (!/^%[0-9a-fA-F]{2}$/.test(raw)) throw badEscape(raw)
+      const code = Number.parseInt(raw.slice(1), 16)
       // A host may escape only non-ASCII bytes and `%25`. A zone may escape more.
-      if (mode === 'host' && code < 0x80 && written !== '%25') throw badEscape(written)
+      if (mode === 'host' && code < 0x80 && raw !== '%25') throw badEscape(raw)
       const decoded = String.fromCharCode(code)
-      if (mode === 'zone' && written !== '%25' && decoded !== ' ' && !isPlain(decoded, 'host'))
-        throw badEscape(written)
-      plainText += decoded
-      at += 2
+      if (mode === 'zone' && raw !== '%25' && decoded !== ' ' && !isPlain(decoded, 'host'))
+        throw badEscape(raw)
+      result += decoded
+      index += 2
     } else if ((mode === 'host' || mode === 'zone') && byte.charCodeAt(0) < 0x80 && !isPlain(byte, mode))
-      throw new UrlFault(`invalid character ${quoteGo(byte)} in host name`)
-    else plainText += byte === '+' && mode === 'query' ? ' ' : byte
+      throw new UrlParseError(`invalid character ${quoteGo(byte)} in host name`)
+    else result += byte === '+' && mode === 'query' ? ' ' : byte
   }
-  return plainText
+  return result
 }
 
 /**
@@ -78,31 +79,31 @@ export function unescapeUrl(text: string, mode: Mode): string {
  * @throws UrlParseError
  */
 export function parseUrl(text: string, isRequest: boolean): UrlParts {
-  if (/[\x00-\x1f\x7f]/.test(text)) throw new UrlFault('net/url: invalid control character in URL')
-  if (text === '' && isRequest) throw new UrlFault('empty url')
-  if (text === '*') return { ...nothing, path: '*' }
-  if (text.startsWith(':')) throw new UrlFault('missing protocol scheme')
+  if (/[\x00-\x1f\x7f]/.test(text)) throw new UrlParseError('net/url: invalid control character in URL')
+  if (text === '' && isRequest) throw new UrlParseError('empty url')
+  if (text === '*') return { ...emptyUrl, path: '*' }
+  if (text.startsWith(':')) throw new UrlParseError('missing protocol scheme')
   const scheme = /^([A-Za-z][A-Za-z0-9+.-]*):/.exec(text)?.[1] ?? ''
-  const behind = scheme === '' ? text : text.slice(scheme.length + 1)
-  const forceQuery = behind.indexOf('?') === behind.length - 1 && behind !== ''
-  const question = behind.indexOf('?')
-  const rest = question < 0 ? behind : behind.slice(0, question)
+  const afterScheme = scheme === '' ? text : text.slice(scheme.length + 1)
+  const forceQuery = afterScheme.indexOf('?') === afterScheme.length - 1 && afterScheme !== ''
+  const queryStart = afterScheme.indexOf('?')
+  const rest = queryStart < 0 ? afterScheme : afterScheme.slice(0, queryStart)
   const base = {
-    ...nothing,
+    ...emptyUrl,
     scheme: scheme.toLowerCase(),
     forceQuery,
-    rawQuery: question < 0 ? '' : behind.slice(question + 1),
+    rawQuery: queryStart < 0 ? '' : afterScheme.slice(queryStart + 1),
   }
   if (!rest.startsWith('/')) {
     if (scheme !== '') return { ...base, opaque: rest }
-    if (isRequest) throw new UrlFault('invalid URI for request')
+    if (isRequest) throw new UrlParseError('invalid URI for request')
     if (rest.split('/', 1)[0]?.includes(':') === true)
-      throw new UrlFault('first path segment in URL cannot contain colon')
+      throw new UrlParseError('first path segment in URL cannot contain colon')
   }
   return { ...base, ...authorityAndPath(base.scheme, rest, isRequest) }
 }
 
-const nothing: UrlParts = {
+const emptyUrl: UrlParts = {
   scheme: '',
   opaque: '',
   user: null,
@@ -119,34 +120,32 @@ function authorityAndPath(scheme: string, rest: string, isRequest: boolean): Par
   if (!hasAuthority) return { ...pathParts(rest), omitHost: scheme !== '' && rest.startsWith('/') }
   const slash = rest.indexOf('/', 2)
   const authority = slash < 0 ? rest.slice(2) : rest.slice(2, slash)
-  const at = authority.lastIndexOf('@')
-  const host = parseHost(scheme, authority.slice(at + 1))
-  const user = at < 0 ? null : parseUser(authority.slice(0, at))
+  const atSign = authority.lastIndexOf('@')
+  const host = parseHost(scheme, authority.slice(atSign + 1))
+  const user = atSign < 0 ? null : parseUser(authority.slice(0, atSign))
   return { user, host, ...pathParts(slash < 0 ? '' : rest.slice(slash)) }
 }
 
-function pathParts(written: string): { readonly path: string; readonly rawPath: string } {
-  const path = unescapeUrl(written, 'path')
-  return { path, rawPath: escapeUrl(path, 'path') === written ? '' : written }
+function pathParts(raw: string): { readonly path: string; readonly rawPath: string } {
+  const path = unescapeUrl(raw, 'path')
+  return { path, rawPath: escapeUrl(path, 'path') === raw ? '' : raw }
 }
 
-function parseUser(written: string): string {
-  if (!/^[A-Za-z0-9\-._:~!$&'()*+,;=%@]*$/.test(written)) throw new UrlFault('net/url: invalid userinfo')
-  const colon = written.indexOf(':')
+function parseUser(raw: string): string {
+  if (!/^[A-Za-z0-9\-._:~!$&'()*+,;=%@]*$/.test(raw)) throw new UrlParseError('net/url: invalid userinfo')
+  const colon = raw.indexOf(':')
   const escaped = (part: string): string => escapeUrl(unescapeUrl(part, 'user'), 'user')
-  return colon < 0
-    ? escaped(written)
-    : `${escaped(written.slice(0, colon))}:${escaped(written.slice(colon + 1))}`
+  return colon < 0 ? escaped(raw) : `${escaped(raw.slice(0, colon))}:${escaped(raw.slice(colon + 1))}`
 }
 
 const isPort = (text: string): boolean => /^(?::[0-9]*)?$/.test(text)
 
-const badPort = (port: string): UrlFault =>
-  new UrlFault(`invalid port ${quoteGo(fromBytes(port))} after host`)
+const badPort = (port: string): UrlParseError =>
+  new UrlParseError(`invalid port ${quoteGo(fromBytes(port))} after host`)
 
 function parseHost(scheme: string, host: string): string {
   const bracket = host.lastIndexOf('[')
-  if (bracket > 0) throw new UrlFault('invalid IP-literal')
+  if (bracket > 0) throw new UrlParseError('invalid IP-literal')
   if (bracket === 0) return parseLiteral(host)
   const colon = host.indexOf(':')
   if (colon >= 0) {
@@ -161,18 +160,18 @@ function parseHost(scheme: string, host: string): string {
 /** Parses an IPv6 literal host, `[address]:port`. */
 function parseLiteral(host: string): string {
   const end = host.lastIndexOf(']')
-  if (end < 0) throw new UrlFault("missing ']' in host")
+  if (end < 0) throw new UrlParseError("missing ']' in host")
   const port = host.slice(end + 1)
   if (!isPort(port)) throw badPort(port)
-  const written = host.slice(1, end)
-  const zone = written.indexOf('%25')
+  const raw = host.slice(1, end)
+  const zone = raw.indexOf('%25')
   const name =
     zone < 0
-      ? unescapeUrl(written, 'host')
-      : unescapeUrl(written.slice(0, zone), 'host') + unescapeUrl(written.slice(zone), 'zone')
+      ? unescapeUrl(raw, 'host')
+      : unescapeUrl(raw.slice(0, zone), 'host') + unescapeUrl(raw.slice(zone), 'zone')
   const address = parseAddress(name)
-  if (typeof address === 'string') throw new UrlFault(`invalid host: ${address}`)
-  if (address.bytes.length === 4) throw new UrlFault('invalid IP-literal')
+  if (typeof address === 'string') throw new UrlParseError(`invalid host: ${address}`)
+  if (address.bytes.length === 4) throw new UrlParseError('invalid IP-literal')
   return `[${name}]${port}`
 }
 
@@ -188,10 +187,10 @@ export function printUrl(url: UrlParts): string {
   const query = url.forceQuery || url.rawQuery !== '' ? `?${url.rawQuery}` : ''
   if (url.opaque !== '') return scheme + url.opaque + query
   const path = escapedPath(url)
-  return scheme + authorityOf(url) + path + query
+  return scheme + formatAuthority(url) + path + query
 }
 
-function authorityOf({ scheme, host, user, path, omitHost }: UrlParts): string {
+function formatAuthority({ scheme, host, user, path, omitHost }: UrlParts): string {
   if (scheme === '' && host === '' && user === null) return ''
   if (omitHost && host === '' && user === null) return ''
   const slashes = host !== '' || path !== '' || user !== null ? '//' : ''

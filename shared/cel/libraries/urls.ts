@@ -3,7 +3,7 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { EntriesMap, StringList } from '../values/containers.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { nominal, oneTraversal } from './costs.ts'
+import { oneTraversal, unitCost } from './costs.ts'
 import { global, member } from './define.ts'
 import {
   escapedPath,
@@ -11,7 +11,7 @@ import {
   parseUrl,
   printUrl,
   toBytes,
-  UrlFault,
+  UrlParseError,
   type UrlParts,
   unescapeUrl,
 } from './urlParse.ts'
@@ -42,12 +42,12 @@ class UrlValue extends OpaqueValue {
 }
 
 /** Returns the parse error message, or null. */
-function faultOf(parse: () => unknown, shown: string): string | null {
+function catchParseError(parse: () => unknown, input: string): string | null {
   try {
     parse()
     return null
   } catch (error) {
-    if (error instanceof UrlFault) return `parse ${quoteGo(shown)}: ${error.message}`
+    if (error instanceof UrlParseError) return `parse ${quoteGo(input)}: ${error.message}`
     throw error
   }
 }
@@ -56,15 +56,15 @@ function faultOf(parse: () => unknown, shown: string): string | null {
 function toUrl(text: string): Result {
   const bytes = toBytes(text)
   const hash = bytes.indexOf('#')
-  const before = hash < 0 ? bytes : bytes.slice(0, hash)
+  const withoutFragment = hash < 0 ? bytes : bytes.slice(0, hash)
   const fragment = hash < 0 ? '' : bytes.slice(hash + 1)
-  const fault =
-    faultOf(() => parseUrl(bytes, true), text) ??
-    faultOf(() => parseUrl(before, false), fromBytes(before)) ??
-    faultOf(() => unescapeUrl(fragment, 'fragment'), text)
-  return fault === null
-    ? new UrlValue(parseUrl(before, false), fragment)
-    : new CelError(`URL parse error during conversion from string: ${fault}`)
+  const error =
+    catchParseError(() => parseUrl(bytes, true), text) ??
+    catchParseError(() => parseUrl(withoutFragment, false), fromBytes(withoutFragment)) ??
+    catchParseError(() => unescapeUrl(fragment, 'fragment'), text)
+  return error === null
+    ? new UrlValue(parseUrl(withoutFragment, false), fragment)
+    : new CelError(`URL parse error during conversion from string: ${error}`)
 }
 
 function splitHost(host: string): { readonly name: string; readonly port: string } {
@@ -76,23 +76,23 @@ function splitHost(host: string): { readonly name: string; readonly port: string
 }
 
 /** Go's limit on query parameters. */
-const mostParameters = 10_000
+const maxParameters = 10_000
 
-function query({ parts: { rawQuery } }: UrlValue): Result {
-  const found = new Map<string, string[]>()
+function getQuery({ parts: { rawQuery } }: UrlValue): Result {
+  const parameters = new Map<string, string[]>()
   const pairs = rawQuery.split('&')
-  if (pairs.length <= mostParameters)
+  if (pairs.length <= maxParameters)
     for (const pair of pairs) {
       if (pair === '' || pair.includes(';')) continue
       const equals = pair.indexOf('=')
       const decoded = decodePair(equals < 0 ? [pair, ''] : [pair.slice(0, equals), pair.slice(equals + 1)])
       if (decoded === null) continue
       const [key, value] = decoded
-      const values = found.get(key)
-      if (values === undefined) found.set(key, [value])
+      const values = parameters.get(key)
+      if (values === undefined) parameters.set(key, [value])
       else values.push(value)
     }
-  return EntriesMap.of([...found].map(([key, values]) => [key, new StringList(values)] as const))
+  return EntriesMap.of([...parameters].map(([key, values]) => [key, new StringList(values)] as const))
 }
 
 /** Returns null for an invalid escape, as Go skips such pairs. */
@@ -100,13 +100,13 @@ function decodePair(pair: readonly [string, string]): readonly [string, string] 
   try {
     return [fromBytes(unescapeUrl(pair[0], 'query')), fromBytes(unescapeUrl(pair[1], 'query'))]
   } catch (error) {
-    if (error instanceof UrlFault) return null
+    if (error instanceof UrlParseError) return null
     throw error
   }
 }
 
-const reader = (name: string, id: string, read: (url: UrlValue) => string): FunctionDefinition =>
-  member(name, id, [urlType], string, (url: UrlValue) => fromBytes(read(url)), nominal)
+const defineGetter = (name: string, id: string, read: (url: UrlValue) => string): FunctionDefinition =>
+  member(name, id, [urlType], string, (url: UrlValue) => fromBytes(read(url)), unitCost)
 
 export const urlFunctions: readonly FunctionDefinition[] = [
   global('url', 'string_to_url', [string], urlType, toUrl, oneTraversal),
@@ -115,16 +115,16 @@ export const urlFunctions: readonly FunctionDefinition[] = [
     'is_url_string',
     [string],
     types.bool,
-    (text: string) => faultOf(() => parseUrl(toBytes(text), true), text) === null,
+    (text: string) => catchParseError(() => parseUrl(toBytes(text), true), text) === null,
   ),
-  reader('getScheme', 'url_get_scheme', ({ parts }) => parts.scheme),
-  reader('getHost', 'url_get_host', ({ parts }) => parts.host),
-  reader('getHostname', 'url_get_hostname', ({ parts }) => splitHost(parts.host).name),
-  reader('getPort', 'url_get_port', ({ parts }) => splitHost(parts.host).port),
-  reader('getEscapedPath', 'url_get_escaped_path', ({ parts }) => escapedPath(parts)),
-  member('getQuery', 'url_get_query', [urlType], types.map(string, types.list(string)), query, nominal),
+  defineGetter('getScheme', 'url_get_scheme', ({ parts }) => parts.scheme),
+  defineGetter('getHost', 'url_get_host', ({ parts }) => parts.host),
+  defineGetter('getHostname', 'url_get_hostname', ({ parts }) => splitHost(parts.host).name),
+  defineGetter('getPort', 'url_get_port', ({ parts }) => splitHost(parts.host).port),
+  defineGetter('getEscapedPath', 'url_get_escaped_path', ({ parts }) => escapedPath(parts)),
+  member('getQuery', 'url_get_query', [urlType], types.map(string, types.list(string)), getQuery, unitCost),
 ]
 
 /** Validates text for `format.uri`. Returns null if it is valid. */
-export const requestUriFault = (text: string): string | null =>
-  faultOf(() => parseUrl(toBytes(text), true), text)
+export const getRequestUriError = (text: string): string | null =>
+  catchParseError(() => parseUrl(toBytes(text), true), text)

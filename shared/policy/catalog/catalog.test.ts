@@ -13,7 +13,7 @@ import {
   slice,
   webhooks,
 } from '#test/support/admission/cluster.ts'
-import { sourcesOf } from '#test/support/findings/builders.ts'
+import { createSources } from '#test/support/findings/builders.ts'
 import { actionsOf, buildPolicyCatalog, catalogNamespace, getPolicyStatus } from './catalog.ts'
 import { computeCoverage, createNamespaceResolver } from './coverage.ts'
 import { nativePolicies } from './native.ts'
@@ -63,7 +63,7 @@ describe('native policies', () => {
       binding('b', 'p', { ...tier('dev'), validationActions: ['Audit', 'Warn'] }),
     ])
     expect(actionsOf(row)).toEqual(['Deny', 'Warn', 'Audit'])
-    expect(getPolicyStatus(row)).toEqual({ meaning: 'good', label: 'Active' })
+    expect(getPolicyStatus(row)).toEqual({ tone: 'good', label: 'Active' })
     expect(states(row)).toEqual(['warned', 'exempt', 'enforced'])
     expect(reasons(row).slice(1)).toEqual([
       'The binding’s namespaceSelector requires tier=prod. The namespace has no label tier.',
@@ -76,16 +76,16 @@ describe('native policies', () => {
   it('distinguishes a policy without bindings from unreadable bindings', () => {
     expect(states(firstPolicy({}, []))).toEqual(['inactive', 'inactive', 'inactive'])
     const [row] = catalog(known(policy('p')), denied).policies
-    expect(row && [getPolicyStatus(row).meaning, ...states(row)]).toEqual(Array(4).fill('unknown'))
+    expect(row && [getPolicyStatus(row).tone, ...states(row)]).toEqual(Array(4).fill('unknown'))
   })
 
   it.each([
     [known(), 'bad', 'inactive'],
     [denied, 'unknown', 'unknown'],
-  ])('lists a binding whose policy is not available', (policies, meaning, state) => {
+  ])('lists a binding whose policy is not available', (policies, tone, state) => {
     const row = catalog(policies, known(binding('a', 'gone'))).policies[0] as CatalogPolicy
     expect(row).toMatchObject({ name: 'gone', ref: null, bindings: [{ id: 'validating/a' }] })
-    expect([getPolicyStatus(row).meaning, states(row)[0]]).toEqual([meaning, state])
+    expect([getPolicyStatus(row).tone, states(row)[0]]).toEqual([tone, state])
   })
 
   const limits = known({
@@ -163,8 +163,8 @@ it.each([
     served,
     services: () => known(service('acme', 'hook')),
     slices: () => known(slice('acme', 'hook', [isReady])),
-    decode: sourcesOf('').decode,
-    now: sourcesOf('').now,
+    decode: createSources('').decode,
+    now: createSources('').now,
   })
   expect(inventory.webhooks.map(item => states(webhookAsPolicy(item)))).toEqual([['exempt', 'exempt', state]])
   const failing = inventory.webhooks.map(item =>

@@ -1,4 +1,4 @@
-import { bySeverity, type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { bySeverity, type EntryFinding, toneOfFinding } from '#shared/admission/findings/types.ts'
 import { identityOf, type KubeObject, type ObjectListState, toSourceNote } from '#shared/kube/index.ts'
 import { podSecurityLevels } from './podSecurity.ts'
 import type {
@@ -72,10 +72,10 @@ export function getPolicyStatus(policy: CatalogPolicy): PolicyStatus {
   const [worst] = getPolicyProblems(policy)
   if (worst !== undefined)
     return {
-      meaning: meaningOfFinding(worst),
+      tone: toneOfFinding(worst),
       label: worst.label.charAt(0).toUpperCase() + worst.label.slice(1),
     }
   const isUnknown =
     policy.bindings.length === 0 || policy.bindings.some(({ override }) => override?.state === 'unknown')
-  return isUnknown ? { meaning: 'unknown', label: 'Unknown' } : { meaning: 'good', label: 'Active' }
+  return isUnknown ? { tone: 'unknown', label: 'Unknown' } : { tone: 'good', label: 'Active' }
 }

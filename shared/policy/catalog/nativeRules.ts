@@ -58,19 +58,19 @@ export function getTypeCheckStatus({ typeChecking }: Policy): NonNullable<Catalo
   switch (typeChecking.state) {
     case 'checked': {
       const label = typeChecking.gaps === '' ? 'type-checked' : 'partly type-checked'
-      return { meaning: 'good', label, detail: typeChecking.gaps }
+      return { tone: 'good', label, detail: typeChecking.gaps }
     }
     case 'warnings': {
       const label = pluralize(typeChecking.warnings.length, 'type-check warning')
-      return { meaning: 'warning', label, detail: typeChecking.gaps }
+      return { tone: 'warning', label, detail: typeChecking.gaps }
     }
     case 'stale':
       return {
-        meaning: 'unknown',
+        tone: 'unknown',
         label: 'type check outdated',
         detail: `The results are for generation ${typeChecking.observed}. The current generation is ${typeChecking.generation}.`,
       }
     case 'notChecked':
-      return { meaning: 'unknown', label: 'not type-checked', detail: typeChecking.reason }
+      return { tone: 'unknown', label: 'not type-checked', detail: typeChecking.reason }
   }
 }

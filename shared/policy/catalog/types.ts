@@ -88,7 +88,7 @@ export interface CatalogRule {
 }
 
 export interface PolicyStatus {
-  readonly meaning: 'good' | 'warning' | 'bad' | 'unknown'
+  readonly tone: 'good' | 'warning' | 'bad' | 'unknown'
   readonly label: string
 }
 

@@ -4,8 +4,8 @@ import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
 import { type Fields, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
-import { atomicAt } from './atomic.ts'
-import { atomicInKind, atomicInPodSpec } from './atomicPaths.ts'
+import { findAtomicField } from './atomic.ts'
+import { atomicPathsByResource, atomicPodSpecPaths } from './atomicPaths.ts'
 
 const folder = join(import.meta.dirname, '../../../main/offline/simulator/schemas/openapi')
 const schemas = new Map<string, Fields>(
@@ -18,21 +18,21 @@ const schemas = new Map<string, Fields>(
 )
 
 /** Resolves a `$ref` and merges in its sibling keywords. */
-function resolved(schema: Fields): Fields {
+function resolveRef(schema: Fields): Fields {
   const reference = stringOf(schema.$ref) || stringOf(fieldsOf(listOf(schema.allOf)[0]).$ref)
   return reference === ''
     ? schema
-    : { ...resolved(fieldsOf(schemas.get(reference.split('/').at(-1) ?? ''))), ...schema }
+    : { ...resolveRef(fieldsOf(schemas.get(reference.split('/').at(-1) ?? ''))), ...schema }
 }
 
 function isAtomicAt(root: string, path: string): boolean {
-  let schema = resolved(fieldsOf(schemas.get(root)))
+  let schema = resolveRef(fieldsOf(schemas.get(root)))
   for (const step of path.split('.')) {
-    const next = resolved(fieldsOf(fieldsOf(schema.properties)[step]))
+    const next = resolveRef(fieldsOf(fieldsOf(schema.properties)[step]))
     schema = next
     if (next.type === 'array') {
       if (!['map', 'set'].includes(stringOf(next['x-kubernetes-list-type']))) continue
-      schema = resolved(fieldsOf(next.items))
+      schema = resolveRef(fieldsOf(next.items))
     }
   }
   return schema.type === 'array' || schema['x-kubernetes-map-type'] === 'atomic'
@@ -51,14 +51,14 @@ const roots: Readonly<Record<string, string>> = {
 }
 
 describe('atomic fields', () => {
-  it.each(atomicInPodSpec)('PodSpec %s is atomic in the OpenAPI schema', path => {
+  it.each(atomicPodSpecPaths)('PodSpec %s is atomic in the OpenAPI schema', path => {
     expect(isAtomicAt('io.k8s.api.core.v1.PodSpec', path)).toBe(true)
   })
 
   it.each(Object.entries(roots))(
     'the listed paths of %s are atomic in the OpenAPI schema',
     (resource, root) => {
-      const paths = atomicInKind.get(resource) ?? []
+      const paths = atomicPathsByResource.get(resource) ?? []
       expect(paths).not.toEqual([])
       expect(paths.filter(path => !isAtomicAt(root, path))).toEqual([])
     },
@@ -74,7 +74,7 @@ describe('atomic fields', () => {
     ['deployments', 'spec.replicas', null],
     ['constructor', 'spec.x', null],
   ])('resolves %s %s to the atomic field %s', (resource, path, expected) => {
-    expect(atomicAt(resource, path.split('.'), null)).toBe(expected)
+    expect(findAtomicField(resource, path.split('.'), null)).toBe(expected)
   })
 
   it('finds the Pod template path only for built-in workloads', () => {

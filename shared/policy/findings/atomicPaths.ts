@@ -3,7 +3,7 @@
  * checks these against `x-kubernetes-list-type` and `x-kubernetes-map-type` in the Kubernetes 1.36 OpenAPI
  * documents.
  */
-const ofContainer: readonly string[] = [
+const atomicContainerPaths: readonly string[] = [
   'args',
   'command',
   'env.valueFrom.configMapKeyRef',
@@ -28,9 +28,9 @@ const ofContainer: readonly string[] = [
   'startupProbe.httpGet.httpHeaders',
 ]
 
-export const atomicInPodSpec: readonly string[] = [
+export const atomicPodSpecPaths: readonly string[] = [
   ...['containers', 'initContainers', 'ephemeralContainers'].flatMap(list =>
-    ofContainer.map(field => `${list}.${field}`),
+    atomicContainerPaths.map(field => `${list}.${field}`),
   ),
   'affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution',
   'affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution',
@@ -73,7 +73,7 @@ export const atomicInPodSpec: readonly string[] = [
 ]
 
 /** Atomic paths outside the Pod spec. */
-export const atomicInKind: ReadonlyMap<string, readonly string[]> = new Map([
+export const atomicPathsByResource: ReadonlyMap<string, readonly string[]> = new Map([
   ['bindings', ['target']],
   ['endpoints', ['subsets']],
   ['limitranges', ['spec.limits']],

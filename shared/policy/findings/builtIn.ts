@@ -1,8 +1,8 @@
 import { identityOf, itemsOf } from '#shared/kube/index.ts'
-import type { FindingSources } from './scene.ts'
+import type { FindingSources } from './checkInput.ts'
 
 /** Built-in API groups whose names contain a dot. Upstream: kubernetes 1.36, pkg/apis and staging. */
-const ownGroups: ReadonlySet<string> = new Set(
+const builtInGroups: ReadonlySet<string> = new Set(
   [
     'admissionregistration',
     'apiextensions',
@@ -27,8 +27,10 @@ const ownGroups: ReadonlySet<string> = new Set(
 )
 
 /** Returns a predicate for built-in resources. It also works if CRDs cannot be read. */
-export function builtInKinds({ definitions }: FindingSources): (group: string, resource: string) => boolean {
-  const custom = new Set(itemsOf(definitions).map(each => identityOf(each).name))
+export function createBuiltInPredicate({
+  crds,
+}: FindingSources): (group: string, resource: string) => boolean {
+  const crdNames = new Set(itemsOf(crds).map(crd => identityOf(crd).name))
   return (group, resource) =>
-    (!group.includes('.') || ownGroups.has(group)) && !custom.has(`${resource}.${group}`)
+    (!group.includes('.') || builtInGroups.has(group)) && !crdNames.has(`${resource}.${group}`)
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { found } from '#test/support/findings/builders.ts'
-import { diffOf, pointer, setting } from './change.ts'
-import { excludingNamespaces } from './fixes.ts'
+import { getFindings } from '#test/support/findings/builders.ts'
+import { createFixDiff, pointer, setFieldOperation } from './change.ts'
+import { addNamespaceExclusions } from './fixes.ts'
 
 const object = {
   kind: 'ValidatingWebhookConfiguration',
@@ -20,8 +20,8 @@ const content = {
 } as unknown as KubeObject
 
 it('shows the changed entry and omits server fields, other entries and long values', () => {
-  const operation = setting(content, ['webhooks', 0, 'sideEffects'], 'None')
-  const { before, after } = diffOf(object, content, [operation])
+  const operation = setFieldOperation(content, ['webhooks', 0, 'sideEffects'], 'None')
+  const { before, after } = createFixDiff(object, content, [operation])
   expect(operation.op).toBe('replace')
   expect(after).toBe(before.replace('Some', 'None'))
   expect(before).not.toContain('name: b')
@@ -35,9 +35,9 @@ it.each([
   ['add', ['webhooks', 7, 'name'], 'x'],
   ['add', ['nowhere', 'a~b/c'], 1],
 ] as const)('uses %s depending on whether the field exists', (op, path, value) => {
-  const operation = setting(content, path, value)
+  const operation = setFieldOperation(content, path, value)
   expect(operation.op).toBe(op)
-  expect(() => diffOf(object, content, [operation])).not.toThrow()
+  expect(() => createFixDiff(object, content, [operation])).not.toThrow()
 })
 
 it('escapes ~ and / in JSON pointers', () => {
@@ -45,7 +45,7 @@ it('escapes ~ and / in JSON pointers', () => {
 })
 
 it('shows a removed entry only in `before`', () => {
-  const { before, after } = diffOf(object, content, [{ op: 'remove', path: '/webhooks/1' }])
+  const { before, after } = createFixDiff(object, content, [{ op: 'remove', path: '/webhooks/1' }])
   expect(before).toContain('name: b')
   expect(after).not.toContain('name: b')
   expect(after).toContain('name: a')
@@ -60,7 +60,7 @@ it.each([
     ['kube-system', 'acme'],
   ],
 ])('adds a namespace exclusion to the selector %j', (namespaceSelector, expected) => {
-  const [operation] = excludingNamespaces(
+  const [operation] = addNamespaceExclusions(
     { webhooks: [{ namespaceSelector }] },
     ['webhooks', 0, 'namespaceSelector'],
     ['acme'],
@@ -70,7 +70,7 @@ it.each([
 })
 
 it('suggests creating a missing binding', () => {
-  const [finding] = found('policy: {}').filter(({ id }) => id === 'policy-not-bound')
+  const [finding] = getFindings('policy: {}').filter(({ id }) => id === 'policy-not-bound')
   expect(finding?.fix.diff).toMatchObject({
     before: '',
     object: { kind: 'ValidatingAdmissionPolicyBinding', ref: { name: 'p-binding' } },
@@ -81,14 +81,14 @@ it('suggests creating a missing binding', () => {
 it('gives findings unique, stable keys', () => {
   const yaml =
     'hook: {sideEffects: Some, timeoutSeconds: 99, name: x}\n---\nhook: {called: d, sideEffects: Some}\n---\npolicy: {}'
-  const keys = found(yaml).map(({ key }) => key)
+  const keys = getFindings(yaml).map(({ key }) => key)
   expect(new Set(keys).size).toBe(keys.length)
-  expect(found(yaml).map(({ key }) => key)).toEqual(keys)
+  expect(getFindings(yaml).map(({ key }) => key)).toEqual(keys)
 })
 
 it('sorts the most severe findings first', () => {
   const order = ['high', 'medium', 'low', 'info']
-  const ranks = found('hook: {rules: []}\n---\nbinding: {policyName: x}\n---\nhook: {called: d}').map(
+  const ranks = getFindings('hook: {rules: []}\n---\nbinding: {policyName: x}\n---\nhook: {called: d}').map(
     ({ severity }) => order.indexOf(severity),
   )
   expect(ranks).toEqual(ranks.toSorted((a, b) => a - b))
@@ -103,5 +103,5 @@ it.each([
   'mutatingPolicy: {mutations: [null, {patchType: JSONPatch, jsonPatch: 3}]}',
   'binding: {paramRef: [], matchResources: {resourceRules: [null]}, validationActions: {}}',
 ])('does not throw on a malformed object (%s)', yaml => {
-  expect(() => found(yaml)).not.toThrow()
+  expect(() => getFindings(yaml)).not.toThrow()
 })

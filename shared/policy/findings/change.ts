@@ -11,13 +11,13 @@ import {
 } from '#shared/kube/index.ts'
 
 /** Unchanged strings longer than this are truncated. */
-const longestShown = 240
+const maxUnchangedLength = 240
 
 /**
  * Renders a patch as YAML before and after. Unchanged entries of the enclosing lists are omitted, because a
  * configuration can have hundreds.
  */
-export function diffOf(
+export function createFixDiff(
   object: FindingObject,
   content: KubeObject,
   operations: readonly FixOperation[],
@@ -25,7 +25,7 @@ export function diffOf(
   const paths = operations.map(({ path }) => parsePointer(path))
   const before = withoutServerFields(content)
   const after = operations.reduce<unknown>(
-    (value, operation) => applied(value, parsePointer(operation.path), operation),
+    (value, operation) => applyOperation(value, parsePointer(operation.path), operation),
     before,
   )
   return {
@@ -37,7 +37,7 @@ export function diffOf(
 }
 
 /** Returns the diff for creating an object. */
-export function creation(object: KubeObject): FixDiff {
+export function createObjectDiff(object: KubeObject): FixDiff {
   const { group, version } = parseApiVersion(object.apiVersion)
   const resource = { group, version, resource: resourceOfKind(object.kind) }
   const { name, namespace = '' } = object.metadata
@@ -51,18 +51,18 @@ export function creation(object: KubeObject): FixDiff {
 
 export const pointer = (...path: readonly (string | number)[]): string => formatPointer(path)
 
-function applied(value: unknown, path: readonly string[], operation: FixOperation): unknown {
+function applyOperation(value: unknown, path: readonly string[], operation: FixOperation): unknown {
   const [step = '', ...rest] = path
   if (Array.isArray(value)) {
-    const at = step === '-' ? value.length : Number(step)
+    const index = step === '-' ? value.length : Number(step)
     if (rest.length > 0)
-      return at < value.length ? value.with(at, applied(value[at], rest, operation)) : value
-    if (operation.op === 'add') return value.toSpliced(at, 0, operation.value)
-    if (operation.op === 'remove') return value.toSpliced(at, 1)
-    return value.with(at, operation.value)
+      return index < value.length ? value.with(index, applyOperation(value[index], rest, operation)) : value
+    if (operation.op === 'add') return value.toSpliced(index, 0, operation.value)
+    if (operation.op === 'remove') return value.toSpliced(index, 1)
+    return value.with(index, operation.value)
   }
   const entries = new Map(Object.entries(isMapping(value) ? value : {}))
-  if (rest.length > 0) entries.set(step, applied(entries.get(step), rest, operation))
+  if (rest.length > 0) entries.set(step, applyOperation(entries.get(step), rest, operation))
   else if (operation.op === 'remove') entries.delete(step)
   else entries.set(step, operation.value)
   return Object.fromEntries(entries)
@@ -70,36 +70,44 @@ function applied(value: unknown, path: readonly string[], operation: FixOperatio
 
 /** Trims a value to the parts that are relevant to the changes at `paths`. */
 function excerpt(value: unknown, paths: readonly (readonly string[])[]): unknown {
-  if (typeof value === 'string') return shortened(value, paths.length > 0)
+  if (typeof value === 'string') return truncate(value, paths.length > 0)
   if (Array.isArray(value)) {
     const touched = new Set(paths.filter(path => path.length > 1).map(path => Number(path[0])))
     // Show the whole list if items are added or removed.
-    const isWhole = paths.length === 0 || touched.size < paths.length
-    const shown = isWhole ? value.keys() : [...touched].sort((a, b) => a - b)
-    return [...shown].flatMap(index =>
-      index < value.length ? [excerpt(value[index], tails(paths, String(index)))] : [],
+    const showAll = paths.length === 0 || touched.size < paths.length
+    const indexes = showAll ? value.keys() : [...touched].sort((a, b) => a - b)
+    return [...indexes].flatMap(index =>
+      index < value.length ? [excerpt(value[index], childPaths(paths, String(index)))] : [],
     )
   }
   if (!isMapping(value)) return value
   return Object.fromEntries(
-    Object.entries(value).map(([name, field]) => [name, excerpt(field, tails(paths, name))]),
+    Object.entries(value).map(([name, field]) => [name, excerpt(field, childPaths(paths, name))]),
   )
 }
 
-function tails(paths: readonly (readonly string[])[], step: string): readonly (readonly string[])[] {
+function childPaths(paths: readonly (readonly string[])[], step: string): readonly (readonly string[])[] {
   return paths.filter(([first]) => first === step).map(path => path.slice(1))
 }
 
-function shortened(text: string, isChanged: boolean): string {
-  if (isChanged || text.length <= longestShown) return text
+function truncate(text: string, isChanged: boolean): string {
+  if (isChanged || text.length <= maxUnchangedLength) return text
   return `${text.slice(0, 40)}… (${text.length.toLocaleString('en')} characters)`
 }
 
 /** Returns an `add` or `replace` operation, depending on whether the field exists. */
-export function setting(content: unknown, path: readonly (string | number)[], value: unknown): FixOperation {
-  let at = content
+export function setFieldOperation(
+  content: unknown,
+  path: readonly (string | number)[],
+  value: unknown,
+): FixOperation {
+  let current = content
   for (const step of path) {
-    at = Array.isArray(at) ? at[Number(step)] : isMapping(at) ? ownValue(at, String(step)) : undefined
+    current = Array.isArray(current)
+      ? current[Number(step)]
+      : isMapping(current)
+        ? ownValue(current, String(step))
+        : undefined
   }
-  return { op: at === undefined ? 'add' : 'replace', path: pointer(...path), value }
+  return { op: current === undefined ? 'add' : 'replace', path: pointer(...path), value }
 }

@@ -7,22 +7,22 @@ import { findingIds } from '#shared/admission/findings/ids.ts'
 import { runSteps } from '#shared/async/index.ts'
 import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
 import { ExpressionCache } from './cache.ts'
-import { findings } from './find.ts'
+import { runChecks } from './runChecks.ts'
 
 // Manifests from public projects, stored next to the checkout. The tests are skipped without them.
 const shared = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../../shared')
 const corpus = join(shared, 'corpus')
-const isThere = existsSync(corpus)
-if (!isThere) console.warn(`skipped: no corpus of manifests at ${corpus} (set GATEHOUSE_SHARED)`)
+const hasCorpus = existsSync(corpus)
+if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpus} (set GATEHOUSE_SHARED)`)
 
-function objectsOf(file: string): readonly KubeObject[] {
+function loadObjects(file: string): readonly KubeObject[] {
   return parseAllDocuments(readFileSync(join(corpus, file), 'utf8'), { uniqueKeys: false })
     .map(document => ('toJS' in document ? (document.toJS() as KubeObject | null) : null))
     .flatMap(object => (object?.kind === 'List' ? (object.items as KubeObject[]) : [object]))
     .filter(object => typeof object === 'object' && object !== null)
 }
 
-const files = isThere
+const files = hasCorpus
   ? readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(file => file.endsWith('.yaml'))
   : []
 
@@ -33,23 +33,26 @@ const partial: ObjectListState = {
 }
 const expressions = new ExpressionCache()
 
-function found(file: string) {
-  const objects = objectsOf(file)
-  const of = (kind: string): ObjectListState => ({
+function checkFile(file: string) {
+  const objects = loadObjects(file)
+  const byKind = (kind: string): ObjectListState => ({
     state: 'known',
     items: objects.filter(object => object.kind === kind),
     staleSince: null,
     ...(partial.state === 'unreadable' ? { partial: partial.error } : {}),
   })
-  return findings({
+  return runChecks({
     configurations: {
-      mutating: of('MutatingWebhookConfiguration'),
-      validating: of('ValidatingWebhookConfiguration'),
+      mutating: byKind('MutatingWebhookConfiguration'),
+      validating: byKind('ValidatingWebhookConfiguration'),
     },
-    policies: { validating: of('ValidatingAdmissionPolicy'), mutating: of('MutatingAdmissionPolicy') },
+    policies: {
+      validating: byKind('ValidatingAdmissionPolicy'),
+      mutating: byKind('MutatingAdmissionPolicy'),
+    },
     bindings: {
-      validating: of('ValidatingAdmissionPolicyBinding'),
-      mutating: of('MutatingAdmissionPolicyBinding'),
+      validating: byKind('ValidatingAdmissionPolicyBinding'),
+      mutating: byKind('MutatingAdmissionPolicyBinding'),
     },
     namespaces: partial,
     served: { resources: [], failedGroups: new Set(), isPartial: true },
@@ -59,20 +62,20 @@ function found(file: string) {
     decode: () => ({ certificates: [], rejected: 0, failure: 'notPem' }),
     now: Date.UTC(2026, 5, 1),
     minor: 36,
-    definitions: of('CustomResourceDefinition'),
-    apiServices: of('APIService'),
+    crds: byKind('CustomResourceDefinition'),
+    apiServices: byKind('APIService'),
     expressions,
     trials: [],
     serving: () => ({ state: 'unknown', reason: '' }),
   }).findings
 }
 
-const told = (file: string) => [...new Set(found(file).map(({ id }) => id))].sort()
+const getFindingIds = (file: string) => [...new Set(checkFile(file).map(({ id }) => id))].sort()
 
-describe.skipIf(!isThere)('findings for manifests from public projects', () => {
+describe.skipIf(!hasCorpus)('findings for manifests from public projects', () => {
   it('reports only documented checks, each with objects and evidence', () => {
     for (const file of files)
-      for (const { id, objects, evidence } of found(file)) {
+      for (const { id, objects, evidence } of checkFile(file)) {
         expect(findingIds, file).toContain(id)
         expect(objects.length, file).toBeGreaterThan(0)
         expect(evidence.join(''), file).not.toBe('')
@@ -102,7 +105,7 @@ describe.skipIf(!isThere)('findings for manifests from public projects', () => {
     ],
     ['metallb/crd-bgppeers-conversion.yaml', ['ca-bundle-unreadable']],
   ])('%s has %j', (file, expected) => {
-    expect(told(file)).toEqual(expected)
+    expect(getFindingIds(file)).toEqual(expected)
   })
 
   it.each([
@@ -113,7 +116,7 @@ describe.skipIf(!isThere)('findings for manifests from public projects', () => {
     ['aws-load-balancer-controller/webhooks-v2.8.2-adc.yaml', ['aws-load-balancer-controller']],
     ['kubeflow/poddefaults-mutating-webhook.yaml', ['kubeflow']],
   ])('attributes %s to %j', (file, expected) => {
-    const objects = objectsOf(file).filter(({ apiVersion }) =>
+    const objects = loadObjects(file).filter(({ apiVersion }) =>
       String(apiVersion).startsWith('admissionregistration'),
     )
     const served = { resources: [], failedGroups: new Set<string>() }

@@ -1,27 +1,27 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { connectivityTexts } from '#shared/admission/findings/texts/connectivity.ts'
 import { engineTexts } from '#shared/admission/findings/texts/engines.ts'
 import { optionalTexts } from '#shared/admission/findings/texts/optional.ts'
 import { policyTexts } from '#shared/admission/findings/texts/policies.ts'
 import { reachTexts } from '#shared/admission/findings/texts/reach.ts'
 import type { CheckText } from '#shared/admission/findings/texts/text.ts'
-import { wayTexts } from '#shared/admission/findings/texts/way.ts'
 
 const file = join(import.meta.dirname, '../../../docs/findings.md')
 const marker =
   '<!-- Generated from shared/admission/findings/texts. To update: npx vitest run -u shared/policy/findings/docs.test.ts -->'
 
 const groups: Readonly<Record<string, Readonly<Record<string, CheckText>>>> = {
-  'Connectivity and certificates': wayTexts,
+  'Connectivity and certificates': connectivityTexts,
   'Availability, rules and selectors': reachTexts,
   'Policies, expressions and configuration': policyTexts,
   'Kyverno and Gatekeeper': engineTexts,
   'Access and network (only with `--include`)': optionalTexts,
 }
 
-function section([id, { title, severity, means, why, fix }]: [string, CheckText]): string {
-  return `### ${id}\n\n**${title}** (${severity}). ${means}\n\n*Why it matters*: ${why}\n\n*Fix*: ${fix}`
+function section([id, { title, severity, description, impact, fix }]: [string, CheckText]): string {
+  return `### ${id}\n\n**${title}** (${severity}). ${description}\n\n*Why it matters*: ${impact}\n\n*Fix*: ${fix}`
 }
 
 it('generates the check reference in docs/findings.md from the finding texts', async () => {

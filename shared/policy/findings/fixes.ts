@@ -1,30 +1,30 @@
 import type { FixOperation } from '#shared/admission/findings/types.ts'
 import { fieldsOf, type KubeObject, listOf, stringOf, stringsOf } from '#shared/kube/index.ts'
-import { pointer, setting } from './change.ts'
+import { pointer, setFieldOperation } from './change.ts'
 
 /** Set on every namespace to the namespace's name. */
 const nameLabel = 'kubernetes.io/metadata.name'
 
 /** Returns operations that add namespace exclusions to the namespaceSelector at `path`. */
-export function excludingNamespaces(
+export function addNamespaceExclusions(
   content: unknown,
   path: readonly (string | number)[],
   namespaces: readonly string[],
 ): readonly FixOperation[] {
   const selector = fieldsOf(valueAt(content, path))
   const expressions = listOf(selector.matchExpressions)
-  const at = expressions.findIndex(each => {
-    const { key, operator } = fieldsOf(each)
+  const index = expressions.findIndex(item => {
+    const { key, operator } = fieldsOf(item)
     return key === nameLabel && operator === 'NotIn'
   })
-  if (at >= 0) {
-    const values = stringsOf(fieldsOf(expressions[at]).values)
-    const all = [...new Set([...values, ...namespaces])]
-    return [{ op: 'replace', path: pointer(...path, 'matchExpressions', at, 'values'), value: all }]
+  if (index >= 0) {
+    const values = stringsOf(fieldsOf(expressions[index]).values)
+    const merged = [...new Set([...values, ...namespaces])]
+    return [{ op: 'replace', path: pointer(...path, 'matchExpressions', index, 'values'), value: merged }]
   }
   const excluded = { key: nameLabel, operator: 'NotIn', values: [...namespaces] }
   const value = { ...selector, matchExpressions: [...expressions, excluded] }
-  return [setting(content, path, value)]
+  return [setFieldOperation(content, path, value)]
 }
 
 export function valueAt(content: unknown, path: readonly (string | number)[]): unknown {
@@ -35,7 +35,7 @@ export function valueAt(content: unknown, path: readonly (string | number)[]): u
 }
 
 /** Removes an operation from the rules at `path`, except from rules that list no other operation. */
-export function withoutOperation(
+export function removeOperation(
   content: unknown,
   path: readonly (string | number)[],
   operation: string,
@@ -43,13 +43,13 @@ export function withoutOperation(
   return listOf(valueAt(content, path)).flatMap((rule, index) => {
     const operations = stringsOf(fieldsOf(rule).operations)
     if (!operations.includes(operation) || operations.length < 2) return []
-    const value = operations.filter(each => each !== operation)
+    const value = operations.filter(item => item !== operation)
     return [{ op: 'replace', path: pointer(...path, index, 'operations'), value } as const]
   })
 }
 
 /** Creates an initial binding for a policy. A validating binding only warns and audits. */
-export function firstBinding(policy: KubeObject): KubeObject {
+export function createInitialBinding(policy: KubeObject): KubeObject {
   const isMutating = policy.kind === 'MutatingAdmissionPolicy'
   const name = stringOf(fieldsOf(policy.metadata).name)
   return {

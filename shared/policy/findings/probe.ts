@@ -2,13 +2,16 @@ import { webhookMatches } from '#shared/admission/inventory/chains.ts'
 import { isEmptySelector, type Labels, selectorMatches } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { identityOf, itemsOf } from '#shared/kube/index.ts'
+import type { FindingSources } from './checkInput.ts'
 import type { Probe } from './probedRequest.ts'
-import type { FindingSources } from './scene.ts'
 
 /** Always includes the name label, even if the namespace is unknown. */
-export function labelsOfNamespace(sources: FindingSources, name: string): Labels {
-  const found = itemsOf(sources.namespaces).find(object => identityOf(object).name === name)
-  return { 'kubernetes.io/metadata.name': name, ...(found === undefined ? {} : identityOf(found).labels) }
+export function getNamespaceLabels(sources: FindingSources, name: string): Labels {
+  const namespace = itemsOf(sources.namespaces).find(object => identityOf(object).name === name)
+  return {
+    'kubernetes.io/metadata.name': name,
+    ...(namespace === undefined ? {} : identityOf(namespace).labels),
+  }
 }
 
 /**
@@ -23,9 +26,9 @@ export function isCalled(sources: FindingSources, webhook: Webhook, probe: Probe
   if (!isEmptySelector(webhook.objectSelector) && selectorMatches(webhook.objectSelector, {}) !== true)
     return false
   if (namespaced) {
-    const labels = labelsOfNamespace(sources, probe.namespace)
+    const labels = getNamespaceLabels(sources, probe.namespace)
     if (selectorMatches(webhook.namespaceSelector, labels) !== true) return false
   }
   if (webhook.matchConditions.length === 0) return true
-  return sources.expressions.holds(webhook, probe, sources.minor)
+  return sources.expressions.matchesProbe(webhook, probe, sources.minor)
 }

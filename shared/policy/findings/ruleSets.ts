@@ -5,11 +5,11 @@ export function covers(rule: Rule, other: Rule): boolean {
   return (
     every(
       other.operations,
-      each => holds(rule.operations, each) || (each === '*' && hasAll(rule.operations)),
+      item => exactOrWildcard(rule.operations, item) || (item === '*' && hasAllOperations(rule.operations)),
     ) &&
-    every(other.apiGroups, each => holds(rule.apiGroups, each)) &&
-    every(other.apiVersions, each => holds(rule.apiVersions, each)) &&
-    every(other.resources, each => rule.resources.some(pattern => coversPattern(pattern, each))) &&
+    every(other.apiGroups, item => exactOrWildcard(rule.apiGroups, item)) &&
+    every(other.apiVersions, item => exactOrWildcard(rule.apiVersions, item)) &&
+    every(other.resources, item => rule.resources.some(pattern => coversPattern(pattern, item))) &&
     (rule.scope === '*' || rule.scope === other.scope) &&
     (rule.resourceNames.length === 0 ||
       (other.resourceNames.length > 0 &&
@@ -18,11 +18,11 @@ export function covers(rule: Rule, other: Rule): boolean {
 }
 
 /** Whether some request could match both rules. Ignores versions, like matchPolicy `Equivalent`. */
-export function canMeet(a: Rule, b: Rule): boolean {
+export function rulesOverlap(a: Rule, b: Rule): boolean {
   return (
-    meet(a.operations, b.operations) &&
-    meet(a.apiGroups, b.apiGroups) &&
-    a.resources.some(left => b.resources.some(right => patternsMeet(left, right))) &&
+    listsOverlap(a.operations, b.operations) &&
+    listsOverlap(a.apiGroups, b.apiGroups) &&
+    a.resources.some(left => b.resources.some(right => patternsOverlap(left, right))) &&
     (a.scope === '*' || b.scope === '*' || a.scope === b.scope) &&
     (a.resourceNames.length === 0 ||
       b.resourceNames.length === 0 ||
@@ -30,42 +30,47 @@ export function canMeet(a: Rule, b: Rule): boolean {
   )
 }
 
-function every(list: readonly string[], claim: (value: string) => boolean): boolean {
-  return list.length > 0 && list.every(claim)
+function every(list: readonly string[], predicate: (value: string) => boolean): boolean {
+  return list.length > 0 && list.every(predicate)
 }
 
-function holds(list: readonly string[], value: string): boolean {
+function exactOrWildcard(list: readonly string[], value: string): boolean {
   return list.includes('*') || list.includes(value)
 }
 
-function hasAll(operations: readonly string[]): boolean {
-  return ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'].every(each => operations.includes(each))
+function hasAllOperations(operations: readonly string[]): boolean {
+  return ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'].every(item => operations.includes(item))
 }
 
-function meet(a: readonly string[], b: readonly string[]): boolean {
-  return a.some(each => holds(b, each)) || b.some(each => holds(a, each))
+function listsOverlap(a: readonly string[], b: readonly string[]): boolean {
+  return a.some(item => exactOrWildcard(b, item)) || b.some(item => exactOrWildcard(a, item))
 }
 
-interface Parts {
-  readonly main: string
-  readonly sub: string
+interface ResourcePattern {
+  readonly resource: string
+  readonly subresource: string
 }
 
-function partsOf(pattern: string): Parts {
+function parsePattern(pattern: string): ResourcePattern {
   const slash = pattern.indexOf('/')
   return slash < 0
-    ? { main: pattern, sub: '' }
-    : { main: pattern.slice(0, slash), sub: pattern.slice(slash + 1) }
+    ? { resource: pattern, subresource: '' }
+    : { resource: pattern.slice(0, slash), subresource: pattern.slice(slash + 1) }
 }
 
 // A subresource of `*` covers the resource itself too.
 function coversPattern(pattern: string, other: string): boolean {
-  const [a, b] = [partsOf(pattern), partsOf(other)]
-  return (a.main === '*' || a.main === b.main) && (a.sub === '*' || a.sub === b.sub)
+  const [a, b] = [parsePattern(pattern), parsePattern(other)]
+  return (
+    (a.resource === '*' || a.resource === b.resource) &&
+    (a.subresource === '*' || a.subresource === b.subresource)
+  )
 }
 
-function patternsMeet(left: string, right: string): boolean {
-  const [a, b] = [partsOf(left), partsOf(right)]
-  const mains = a.main === '*' || b.main === '*' || a.main === b.main
-  return mains && (a.sub === '*' || b.sub === '*' || a.sub === b.sub)
+function patternsOverlap(left: string, right: string): boolean {
+  const [a, b] = [parsePattern(left), parsePattern(right)]
+  const resourcesOverlap = a.resource === '*' || b.resource === '*' || a.resource === b.resource
+  return (
+    resourcesOverlap && (a.subresource === '*' || b.subresource === '*' || a.subresource === b.subresource)
+  )
 }

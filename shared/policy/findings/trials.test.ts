@@ -1,34 +1,34 @@
 import { expect, it } from 'vitest'
 import { readPolicy } from '#shared/admission/model/policies.ts'
 import { served } from '#test/support/admission/cluster.ts'
-import { objectsOf } from '#test/support/findings/builders.ts'
+import { parseObjects } from '#test/support/findings/builders.ts'
 import { ExpressionCache } from './cache.ts'
 import { ExpressionTrial } from './trials.ts'
 
 const configMaps = served.resources.find(({ resource }) => resource === 'configmaps')
 if (configMaps === undefined) throw new Error('no ConfigMaps')
 
-function tried(spec: string, objects: readonly object[], cancelled = false) {
-  const [object] = objectsOf(`policy: ${spec}`)
+function runTrial(spec: string, objects: readonly object[], isCanceled = false) {
+  const [object] = parseObjects(`policy: ${spec}`)
   if (object === undefined) throw new Error('no policy')
   const policy = readPolicy(object)
-  const at = (field: string) => ({
+  const getFieldRef = (field: string) => ({
     kind: 'ValidatingAdmissionPolicy',
     ref: { resource: { group: 'g', version: 'v1', resource: 'r' }, namespace: '', name: policy.name },
     field,
   })
-  const compiled = new ExpressionCache().ofPolicy(policy, 36)
-  const trial = new ExpressionTrial({ at, compiled, matchers: [policy.match], params: null })
-  for (const each of objects) {
-    const whole = {
+  const compiled = new ExpressionCache().compilePolicy(policy, 36)
+  const trial = new ExpressionTrial({ getFieldRef, compiled, matchers: [policy.match], params: null })
+  for (const overrides of objects) {
+    const configMap = {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name: 'x', namespace: 'shop', labels: {} },
-      ...each,
+      ...overrides,
     }
-    trial.add({ object: whole as never, info: configMaps as never, namespace: null }, () => cancelled)
+    trial.add({ object: configMap as never, info: configMaps as never, namespace: null }, () => isCanceled)
   }
-  return trial.results.map(({ expression, tried: count, failed, example, operation }) => [
+  return trial.results.map(({ expression, evaluated: count, failed, example, operation }) => [
     expression.field,
     count,
     failed,
@@ -85,14 +85,14 @@ it.each([
     [[field, 1, 0, '', 'DELETE']],
   ],
 ])('%s', (_rule, spec, objects, expected) => {
-  expect(tried(spec, objects)).toEqual(expected)
+  expect(runTrial(spec, objects)).toEqual(expected)
 })
 
 it('skips objects whose namespace is needed but unknown', () => {
   const spec = validations('namespaceObject.metadata.name == "shop"')
-  expect(tried(spec, [{}])).toEqual([])
+  expect(runTrial(spec, [{}])).toEqual([])
 })
 
 it('does not count canceled evaluations', () => {
-  expect(tried(validations('object.data.a == "1"'), [{}], true)).toEqual([])
+  expect(runTrial(validations('object.data.a == "1"'), [{}], true)).toEqual([])
 })

@@ -4,13 +4,18 @@ import { isEmptySelector, type LabelSelector, selectorMatches } from '#shared/ad
 import { perExpressionLimit } from '#shared/cel/index.ts'
 import { budgets, EvaluationGroup, type RequestAttributes } from '#shared/cel/kubernetes/index.ts'
 import { identityOf, type KubeObject, type ResourceInfo } from '#shared/kube/index.ts'
-import { type CompiledExpressions, isCondition, type RunnableExpression, rootsOf } from './expressions.ts'
+import {
+  type CompiledExpressions,
+  findRootVariables,
+  isCondition,
+  type RunnableExpression,
+} from './expressions.ts'
 
 /** The result of evaluating one expression against existing objects. */
 export interface Trial {
   /** The policy or webhook, with the field of the expression. */
   readonly expression: FindingObject
-  readonly tried: number
+  readonly evaluated: number
   readonly failed: number
   /** The first object for which evaluation failed, and the error. */
   readonly example: { readonly object: FindingObject; readonly message: string } | null
@@ -22,7 +27,7 @@ export interface Trial {
 
 export interface TrialSubject {
   /** Returns a reference to a field of the policy or webhook. */
-  readonly at: (field: string) => FindingObject
+  readonly getFieldRef: (field: string) => FindingObject
   readonly compiled: CompiledExpressions
   readonly matchers: readonly {
     readonly namespaceSelector: LabelSelector
@@ -34,7 +39,7 @@ export interface TrialSubject {
   readonly params: unknown
 }
 
-export interface TriedObject {
+export interface TrialObject {
   readonly object: KubeObject
   readonly info: ResourceInfo
   /** Null if the object is cluster-scoped or its namespace is unknown. */
@@ -42,7 +47,7 @@ export interface TriedObject {
 }
 
 interface Tally {
-  tried: number
+  evaluated: number
   failed: number
   example: Trial['example']
   highestCost: number
@@ -50,7 +55,7 @@ interface Tally {
 }
 
 // In order of preference. An existing object is most likely to be updated.
-const tryable = ['UPDATE', 'CREATE', 'DELETE'] as const
+const operationOrder = ['UPDATE', 'CREATE', 'DELETE'] as const
 
 /**
  * Evaluates a policy's or webhook's expressions against objects, as if each were resubmitted unchanged.
@@ -61,67 +66,69 @@ export class ExpressionTrial {
   readonly #tallies = new Map<RunnableExpression, Tally>()
   readonly #readsNamespace: boolean
   #operation = ''
-  #leftAside = 0
+  #skipped = 0
 
   constructor(subject: TrialSubject) {
     this.#subject = subject
     this.#readsNamespace = subject.compiled.expressions.some(({ compiled }) =>
-      rootsOf(compiled.expr).has('namespaceObject'),
+      findRootVariables(compiled.expr).has('namespaceObject'),
     )
   }
 
   /** The number of objects skipped because an expression reads their namespace, which is unknown. */
-  get leftAside(): number {
-    return this.#leftAside
+  get skipped(): number {
+    return this.#skipped
   }
 
   /** Ignores objects that do not match. */
-  add(tried: TriedObject, isCancelled: () => boolean = () => false): void {
-    const operation = this.#operationFor(tried)
+  add(target: TrialObject, isCancelled: () => boolean = () => false): void {
+    const operation = this.#selectOperation(target)
     if (operation === null) return
-    if (this.#readsNamespace && tried.info.namespaced && tried.namespace === null) {
-      this.#leftAside += 1
+    if (this.#readsNamespace && target.info.namespaced && target.namespace === null) {
+      this.#skipped += 1
       return
     }
     this.#operation = operation
     const { compiled, params } = this.#subject
     const input = {
-      object: operation === 'DELETE' ? null : tried.object,
-      oldObject: operation === 'CREATE' ? null : tried.object,
+      object: operation === 'DELETE' ? null : target.object,
+      oldObject: operation === 'CREATE' ? null : target.object,
       params,
-      request: requestOf(tried, operation),
+      request: createRequest(target, operation),
       namespaceObject: null,
       authorize: () => undefined,
     }
-    const group = (decides: boolean): EvaluationGroup =>
+    const group = (isMatchCondition: boolean): EvaluationGroup =>
       new EvaluationGroup({
         // Match conditions never see the namespace.
-        input: decides ? input : { ...input, namespaceObject: tried.namespace },
+        input: isMatchCondition ? input : { ...input, namespaceObject: target.namespace },
         variables: compiled.variables,
-        budget: decides ? budgets.matchConditions : budgets.validations,
+        budget: isMatchCondition ? budgets.matchConditions : budgets.validations,
         isCancelled,
       })
-    const conditions = compiled.expressions.filter(({ place }) => isCondition(place))
-    const asked = group(true)
-    const answers = conditions.map(each => this.#evaluate(each, asked, tried, isCancelled))
-    if (answers.some(answer => answer !== true)) return
-    const checked = group(false)
-    for (const each of compiled.expressions)
-      if (each.place === 'validation') this.#evaluate(each, checked, tried, isCancelled)
+    const conditions = compiled.expressions.filter(({ role }) => isCondition(role))
+    const conditionGroup = group(true)
+    const conditionResults = conditions.map(expression =>
+      this.#evaluate(expression, conditionGroup, target, isCancelled),
+    )
+    if (conditionResults.some(result => result !== true)) return
+    const validationGroup = group(false)
+    for (const expression of compiled.expressions)
+      if (expression.role === 'validation') this.#evaluate(expression, validationGroup, target, isCancelled)
   }
 
   get results(): readonly Trial[] {
     return [...this.#tallies].map(([{ field }, tally]) => ({
-      expression: this.#subject.at(field),
+      expression: this.#subject.getFieldRef(field),
       ...tally,
       operation: this.#operation,
     }))
   }
 
-  #operationFor({ object, info, namespace }: TriedObject): 'UPDATE' | 'CREATE' | 'DELETE' | null {
+  #selectOperation({ object, info, namespace }: TrialObject): 'UPDATE' | 'CREATE' | 'DELETE' | null {
     const { labels } = identityOf(object)
-    const spaceLabels = namespace === null ? null : identityOf(namespace).labels
-    const found = tryable.find(operation =>
+    const namespaceLabels = namespace === null ? null : identityOf(namespace).labels
+    const matchedOperation = operationOrder.find(operation =>
       this.#subject.matchers.every(({ rules, excludeRules = [] }) => {
         const { group, version, resource, namespaced } = info
         const shape = { operation, group, version, resource, subresource: '', namespaced }
@@ -130,19 +137,19 @@ export class ExpressionTrial {
         return rules.length === 0 || rules.some(rule => ruleMatches(rule, shape))
       }),
     )
-    if (found === undefined) return null
+    if (matchedOperation === undefined) return null
     const isSelected = this.#subject.matchers.every(({ namespaceSelector, objectSelector }) => {
       if (!isEmptySelector(objectSelector) && selectorMatches(objectSelector, labels) !== true) return false
       if (isEmptySelector(namespaceSelector) || !info.namespaced) return true
-      return spaceLabels !== null && selectorMatches(namespaceSelector, spaceLabels) === true
+      return namespaceLabels !== null && selectorMatches(namespaceSelector, namespaceLabels) === true
     })
-    return isSelected ? found : null
+    return isSelected ? matchedOperation : null
   }
 
   #evaluate(
     expression: RunnableExpression,
     group: EvaluationGroup,
-    { object, info }: TriedObject,
+    { object, info }: TrialObject,
     isCancelled: () => boolean,
   ): unknown {
     const outcome = group.evaluate(expression.compiled)
@@ -150,30 +157,33 @@ export class ExpressionTrial {
     if (outcome.kind === 'unanswered' || expression.compiled.issues.length > 0) return null
     // A canceled evaluation is inconclusive.
     if (isCancelled()) return null
-    const known = this.#tallies.get(expression)
-    const tally = known ?? { tried: 0, failed: 0, example: null, highestCost: 0, costliest: null }
-    if (known === undefined) this.#tallies.set(expression, tally)
-    tally.tried += 1
+    const existing = this.#tallies.get(expression)
+    const tally = existing ?? { evaluated: 0, failed: 0, example: null, highestCost: 0, costliest: null }
+    if (existing === undefined) this.#tallies.set(expression, tally)
+    tally.evaluated += 1
     const cost = outcome.kind === 'outOfBudget' ? perExpressionLimit : outcome.cost
-    const where = objectIn(object, info)
+    const objectRef = toFindingObject(object, info)
     if (cost > tally.highestCost) {
       tally.highestCost = cost
-      tally.costliest = where
+      tally.costliest = objectRef
     }
     if (outcome.kind === 'value') return outcome.value
     tally.failed += 1
-    tally.example ??= { object: where, message: outcome.message.slice(0, 600) }
+    tally.example ??= { object: objectRef, message: outcome.message.slice(0, 600) }
     return null
   }
 }
 
-function objectIn(object: KubeObject, { group, version, resource, kind }: ResourceInfo): FindingObject {
+function toFindingObject(
+  object: KubeObject,
+  { group, version, resource, kind }: ResourceInfo,
+): FindingObject {
   const { namespace, name } = identityOf(object)
   return { kind, ref: { resource: { group, version, resource }, namespace, name } }
 }
 
-function requestOf(
-  { object, info }: TriedObject,
+function createRequest(
+  { object, info }: TrialObject,
   operation: RequestAttributes['operation'],
 ): RequestAttributes {
   const { group, version, resource, kind } = info

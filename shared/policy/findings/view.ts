@@ -8,7 +8,7 @@ export interface FindingsView {
   /** Whether the user has opted in to reading serving certificates from Secrets. */
   readonly readsSecrets: boolean
   /** Whether the user has opted in to fetching webhook certificates with a TLS handshake. */
-  readonly asksServers: boolean
+  readonly probesServers: boolean
   /** Most severe first. */
   readonly findings: readonly Finding[]
   /** The number of least severe findings dropped by the size limit. Usually 0. */
@@ -22,10 +22,10 @@ export interface FindingsView {
   /** The number of pending requests. Data that is still loading produces no findings. */
   readonly loading: number
   /** Progress of evaluating expressions against existing objects. */
-  readonly trials: { readonly done: number; readonly wanted: number }
+  readonly trials: { readonly done: number; readonly total: number }
   readonly engines: readonly Engine[]
   /** Webhook health, as in `admission.webhooks`. */
   readonly webhooks: readonly WebhookHealth[]
   readonly policies: readonly PolicyHealth[]
-  readonly measures: MetricsStatus
+  readonly metrics: MetricsStatus
 }

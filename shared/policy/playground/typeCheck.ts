@@ -3,9 +3,9 @@ import type { Rule } from '#shared/admission/model/rules.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import type { Compiled } from '#shared/cel/index.ts'
 import {
+  createTypeProvider,
   declareSchema,
   PolicyCompiler,
-  providerOf,
   readSchema,
   usableMinor,
 } from '#shared/cel/kubernetes/index.ts'
@@ -14,8 +14,8 @@ import { type KubeObject, ownValue } from '#shared/kube/index.ts'
 import {
   type ExpressionText,
   type ExpressionTexts,
-  textsOfPolicy,
-  textsOfWebhook,
+  getPolicyExpressions,
+  getWebhookExpressions,
 } from '#shared/policy/findings/expressions.ts'
 
 /** The expressions of one policy or webhook, which all see the same kinds. */
@@ -41,13 +41,18 @@ export function expressionGroups(object: KubeObject): readonly ExpressionGroup[]
   if (object.kind.endsWith('AdmissionPolicy')) {
     const policy = readPolicy(object)
     return [
-      { ...textsOfPolicy(policy), prefix: 'spec.', rules: policy.match.rules, paramKind: policy.paramKind },
+      {
+        ...getPolicyExpressions(policy),
+        prefix: 'spec.',
+        rules: policy.match.rules,
+        paramKind: policy.paramKind,
+      },
     ]
   }
   if (!object.kind.endsWith('WebhookConfiguration')) return []
   return readWebhooks(object).map(webhook => {
     const prefix = `webhooks[${webhook.index}].`
-    const texts = textsOfWebhook(webhook).texts.map(text => ({ ...text, field: prefix + text.field }))
+    const texts = getWebhookExpressions(webhook).texts.map(text => ({ ...text, field: prefix + text.field }))
     return { texts, hasParams: false, prefix, rules: webhook.rules, paramKind: null }
   })
 }
@@ -71,7 +76,10 @@ export function checkExpressions(
   for (const { kind, schema } of kinds.length === 0 ? [{ kind: '', schema: null }] : kinds) {
     const objectTypes = schema === null ? null : getSchemaTypes(schema)
     const typed = {
-      provider: providerOf(new Map([...(objectTypes?.structs ?? []), ...(paramTypes?.structs ?? [])]), true),
+      provider: createTypeProvider(
+        new Map([...(objectTypes?.structs ?? []), ...(paramTypes?.structs ?? [])]),
+        true,
+      ),
       ...(objectTypes === null ? {} : { object: objectTypes.type }),
       ...(paramTypes === null ? {} : { params: paramTypes.type }),
     }
@@ -88,9 +96,9 @@ export function checkExpressions(
 }
 
 function findIssues(texts: readonly ExpressionText[], compiler: PolicyCompiler): readonly ExpressionIssue[] {
-  const compile = ({ place, source, name }: ExpressionText): Compiled =>
+  const compile = ({ role, source, name }: ExpressionText): Compiled =>
     name === undefined
-      ? compiler.compile(place === 'policyMatchCondition' ? 'newPolicyMatchCondition' : place, source)
+      ? compiler.compile(role === 'policyMatchCondition' ? 'newPolicyMatchCondition' : role, source)
       : compiler.addVariable(name, source)
   return texts.flatMap(text =>
     compile(text).issues.map(({ message, at }) => ({ field: text.field, message, at, kinds: null })),

@@ -1,5 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { WebhookAnswer } from '../../cluster/harness/index.ts'
+import type { ScriptedResponse } from '../../cluster/harness/index.ts'
 import type { CaseRequest } from '../case.ts'
 import { generateAdmissionObject } from './invalidObjects.ts'
 import { customGroup, type FuzzKind, generateLabels, generateObject, kinds } from './kinds.ts'
@@ -19,7 +19,7 @@ export interface Cell {
   readonly objects: readonly KubeObject[]
   /** Written after the objects. */
   readonly policies: readonly KubeObject[]
-  readonly responses: Readonly<Record<string, WebhookAnswer>>
+  readonly responses: Readonly<Record<string, ScriptedResponse>>
   readonly requests: readonly CellRequest[]
 }
 

@@ -84,7 +84,7 @@ export class Fuzzer {
   /** Returns errors for rejected policies, which are then absent from the recording too. */
   async #install({ policies, seed, name, responses }: Cell): Promise<readonly string[]> {
     for (const [hook, response] of Object.entries(responses))
-      await this.#cluster.webhook.answer(`/${name}/${hook}`, response)
+      await this.#cluster.webhook.setResponse(`/${name}/${hook}`, response)
     const errors: string[] = []
     for (const object of policies) {
       try {

@@ -1,5 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { WebhookAnswer } from '../../cluster/harness/index.ts'
+import type { ScriptedResponse } from '../../cluster/harness/index.ts'
 import { hookCaBundle, hookUrl } from '../case.ts'
 import { type ExpressionScope, generateCondition, generateStringExpression } from './expressions.ts'
 import { customGroup, type FuzzKind } from './kinds.ts'
@@ -40,7 +40,7 @@ const generateConditions = (random: Random, scope: ExpressionScope, max: number)
 export interface GeneratedWebhooks {
   readonly object: KubeObject
   /** Keyed by the last segment of the webhook's path. */
-  readonly responses: Readonly<Record<string, WebhookAnswer>>
+  readonly responses: Readonly<Record<string, ScriptedResponse>>
 }
 
 export function generateWebhooks(
@@ -49,7 +49,7 @@ export function generateWebhooks(
   name: string,
 ): GeneratedWebhooks {
   const isMutating = random.chance(0.4)
-  const responses: Record<string, WebhookAnswer> = {}
+  const responses: Record<string, ScriptedResponse> = {}
   const webhooks = random.times(1 + random.int(3), index => {
     const rules = generateRules(random, 3, { operations: allOperations, kinds })
     const hook = `${isMutating ? 'm' : 'v'}-${name}-${index}`
@@ -72,7 +72,7 @@ export function generateWebhooks(
   return { object: { apiVersion, kind, metadata: { name }, webhooks }, responses }
 }
 
-const denials: readonly WebhookAnswer[] = [
+const denials: readonly ScriptedResponse[] = [
   { allowed: false },
   { allowed: false, status: { code: 403, message: 'not today', reason: 'Forbidden' } },
   { allowed: false, status: { message: 'no code' } },
@@ -81,11 +81,11 @@ const denials: readonly WebhookAnswer[] = [
   { allowed: false, status: { code: 418, message: 'teapot', reason: 'Teapot' }, warnings: ['and a warning'] },
 ]
 
-const label = (name: string): WebhookAnswer => ({
+const label = (name: string): ScriptedResponse => ({
   patch: [{ op: 'add', path: `/metadata/labels/${name}`, value: '1' }],
 })
 
-const patches: readonly WebhookAnswer[] = [
+const patches: readonly ScriptedResponse[] = [
   label('hooked'),
   label('tier'),
   { patch: [{ op: 'add', path: '/metadata/annotations', value: { hooked: '1' } }] },
@@ -105,10 +105,10 @@ const patches: readonly WebhookAnswer[] = [
   { patchRaw: 'nonsense' },
 ]
 
-function generateResponse(random: Random, isMutating: boolean): WebhookAnswer {
+function generateResponse(random: Random, isMutating: boolean): ScriptedResponse {
   if (random.chance(0.25)) return random.pick(denials)
   if (isMutating) return random.pick(patches)
-  return random.pick<WebhookAnswer>([
+  return random.pick<ScriptedResponse>([
     {},
     { warnings: ['be careful', 'twice'] },
     { auditAnnotations: { told: 'x' } },

@@ -8,7 +8,7 @@ const folder = dirname(dirname(fileURLToPath(import.meta.url)))
 const oldFolder = 'old'
 
 /** The exit code of build.mjs when Go is missing. */
-const noGoCode = 3
+const missingGoExitCode = 3
 
 /** The cluster cannot be run on this machine. */
 export class ClusterUnavailableError extends Error {
@@ -33,8 +33,8 @@ const isGo = (file: string): boolean => file.endsWith('.go') || file.endsWith('g
  * @throws ClusterUnavailableError if Go is not installed
  */
 export function ensureBinary(): Promise<string> {
-  const given = process.env.GATEHOUSE_CLUSTER_BINARY
-  if (given !== undefined && given !== '') return Promise.resolve(given)
+  const override = process.env.GATEHOUSE_CLUSTER_BINARY
+  if (override !== undefined && override !== '') return Promise.resolve(override)
   const isSource = (file: string): boolean => (isGo(file) && !isOld(file)) || file === 'build.mjs'
   return ensure(join(folder, 'bin', 'cluster'), 'build', isSource)
 }
@@ -55,15 +55,15 @@ async function ensure(binary: string, command: string, isSource: (file: string) 
   const build = spawn(process.execPath, [join(folder, 'build.mjs'), command], {
     stdio: ['ignore', 'inherit', 'pipe'],
   })
-  let said = ''
+  let stderr = ''
   build.stderr.setEncoding('utf8').on('data', (text: string) => {
-    said += text
+    stderr += text
     process.stderr.write(text)
   })
   const code = await new Promise<number | null>((resolve, reject) => {
     build.once('error', reject).once('close', resolve)
   })
-  if (code === noGoCode) throw new ClusterUnavailableError(said.trim())
-  if (code !== 0) throw new Error(`The test cluster could not be built:\n${said.trim()}`)
+  if (code === missingGoExitCode) throw new ClusterUnavailableError(stderr.trim())
+  if (code !== 0) throw new Error(`The test cluster could not be built:\n${stderr.trim()}`)
   return binary
 }

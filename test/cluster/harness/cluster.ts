@@ -193,8 +193,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
       },
     }),
     userKubeconfig,
-    ...kubectlOf(pool, userKubeconfig),
-    ...writersOf(tool, dir, ready.kubeconfig, binary),
+    ...createKubectl(pool, userKubeconfig),
+    ...createWriters(tool, dir, ready.kubeconfig, binary),
     takeDown: () => process.takeDown(),
     bringUp: async () => void (await process.start()),
     restart: async () => {
@@ -243,7 +243,7 @@ const stateFile = 'cluster.json'
 /** A cluster process that can be restarted with its state intact. */
 class RestartableService {
   #service: Service | undefined
-  #startsOnKept: boolean
+  #reusesState: boolean
   readonly #binary: string
   readonly #flags: readonly string[]
   readonly #dir: string
@@ -254,18 +254,18 @@ class RestartableService {
     this.#dir = dir
     this.#flags = flags
     this.#keep = keep
-    this.#startsOnKept = keep
+    this.#reusesState = keep
   }
 
   async start(): Promise<unknown> {
     if (this.#service !== undefined) throw new Error('the cluster is already running')
     this.#service = await startService(this.#binary, [
       ...this.#flags,
-      ...(this.#startsOnKept ? ['-keep'] : []),
+      ...(this.#reusesState ? ['-keep'] : []),
     ])
     // Unless `keep` is set, the cluster deletes its state even if this process crashes.
     this.#service.send(this.#keep ? 'keep' : 'discard')
-    this.#startsOnKept = true
+    this.#reusesState = true
     return this.#service.ready
   }
 
@@ -286,7 +286,7 @@ class RestartableService {
     // A running cluster deletes its own state on stop, but a stopped or crashed one cannot.
     if (!this.#keep && existsSync(join(this.#dir, stateFile)))
       rmSync(this.#dir, { recursive: true, force: true })
-    this.#startsOnKept = this.#keep
+    this.#reusesState = this.#keep
   }
 }
 
@@ -296,7 +296,7 @@ async function runTool(binary: string, args: readonly string[], signal?: AbortSi
   return stdout
 }
 
-function kubectlOf(
+function createKubectl(
   pool: KubectlPool,
   kubeconfig: (user: ClusterUser) => string,
 ): Pick<Cluster, 'kubectl' | 'apply'> {
@@ -309,20 +309,20 @@ function kubectlOf(
     kubectl,
     apply: async yamlText => {
       // Server-side apply rejects unknown fields by itself. Validation would only add a download of the schemas.
-      const done = await kubectl(
+      const result = await kubectl(
         ['apply', '--server-side', '--validate=false', '--field-manager=test', '-f', '-'],
         {
           input: yamlText,
         },
       )
-      if (done.code !== 0) throw new Error(`kubectl apply failed: ${done.stderr.trim()}`)
+      if (result.code !== 0) throw new Error(`kubectl apply failed: ${result.stderr.trim()}`)
     },
   }
 }
 
 type Tool = (...args: readonly string[]) => Promise<string>
 
-function writersOf(
+function createWriters(
   tool: Tool,
   dir: string,
   kubeconfig: string,

@@ -49,44 +49,50 @@ export interface Service {
 }
 
 /** How long a stopping service may take before it is killed. */
-const stopMillis = 30_000
+const stopTimeoutMs = 30_000
 
 /** The service exits when its stdin closes, so it cannot outlive this process. */
 export async function startService(program: string, args: readonly string[]): Promise<Service> {
   const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'] })
-  let said = ''
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (said += text))
+  let stderr = ''
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text))
   child.stdin.on('error', () => undefined) // reported through the exit code
-  const ended = new Promise<number>(resolve => {
+  const exited = new Promise<number>(resolve => {
     child.once('close', code => resolve(code ?? -1)).once('error', () => resolve(-1))
   })
-  const first = await firstLine(child, ended, () => said)
-  const end = async (): Promise<void> => {
-    const late = setTimeout(() => child.kill('SIGKILL'), stopMillis)
-    await ended
-    clearTimeout(late)
+  const readyLine = await firstLine(child, exited, () => stderr)
+  const waitForExit = async (): Promise<void> => {
+    const killTimer = setTimeout(() => child.kill('SIGKILL'), stopTimeoutMs)
+    await exited
+    clearTimeout(killTimer)
   }
   return {
-    ready: JSON.parse(first) as unknown,
+    ready: JSON.parse(readyLine) as unknown,
     send: line => void child.stdin.write(`${line}\n`),
     stop: () => {
       child.stdin.end()
-      return end()
+      return waitForExit()
     },
     kill: () => {
       child.kill('SIGKILL')
-      return end()
+      return waitForExit()
     },
   }
 }
 
-async function firstLine(child: ChildProcess, ended: Promise<number>, said: () => string): Promise<string> {
+async function firstLine(
+  child: ChildProcess,
+  exited: Promise<number>,
+  getStderr: () => string,
+): Promise<string> {
   if (child.stdout === null) throw new Error('the service has no output')
   const lines = createInterface({ input: child.stdout })
   const failure = new Promise<never>((_, reject) => {
     child.once('error', reject)
-    void ended.then(code =>
-      reject(new Error(`${child.spawnargs.slice(0, 2).join(' ')} ended with code ${code}: ${said().trim()}`)),
+    void exited.then(code =>
+      reject(
+        new Error(`${child.spawnargs.slice(0, 2).join(' ')} ended with code ${code}: ${getStderr().trim()}`),
+      ),
     )
   })
   return await Promise.race([new Promise<string>(resolve => lines.once('line', resolve)), failure])

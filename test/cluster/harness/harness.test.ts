@@ -29,12 +29,12 @@ function read(path: string): Promise<{ text: string; status: number; error?: str
     request(
       proxy.server + path,
       { ca: cluster.caPem, agent: false, headers: { authorization: 'Bearer admin-token' } },
-      answer => {
-        status = answer.statusCode ?? 0
-        answer.setEncoding('utf8').on('data', (part: string) => {
-          text += part
+      response => {
+        status = response.statusCode ?? 0
+        response.setEncoding('utf8').on('data', (chunk: string) => {
+          text += chunk
         })
-        answer.once('end', () => end()).once('error', end)
+        response.once('end', () => end()).once('error', end)
       },
     )
       .once('error', end)
@@ -73,13 +73,16 @@ it('rejects an unknown field in applied objects', async () => {
 })
 
 it('records and responds to webhook calls by URL or Service', async () => {
-  const through = cluster.webhook.serviceAddress === '' ? 'url' : 'service'
+  const transport = cluster.webhook.serviceAddress === '' ? 'url' : 'service'
   const path = '/records/h'
   const clientConfig =
-    through === 'url'
+    transport === 'url'
       ? cluster.webhook.clientConfig(path)
-      : await cluster.webhook.serviceFor('hooks', 'mine', path)
-  await cluster.webhook.answer(path, { allowed: false, status: { code: 418, message: 'short and stout' } })
+      : await cluster.webhook.createService('hooks', 'mine', path)
+  await cluster.webhook.setResponse(path, {
+    allowed: false,
+    status: { code: 418, message: 'short and stout' },
+  })
   await cluster.apply(
     JSON.stringify({
       apiVersion: 'admissionregistration.k8s.io/v1',
@@ -103,7 +106,7 @@ it('records and responds to webhook calls by URL or Service', async () => {
     .toContain('short and stout')
   const [record] = await cluster.webhook.requests(path)
   expect(record?.review.request).toMatchObject({ operation: 'CREATE', dryRun: true, namespace: 'default' })
-  if (through === 'service') expect(record?.host).toBe('mine.hooks.svc:443')
+  if (transport === 'service') expect(record?.host).toBe('mine.hooks.svc:443')
   await cluster.webhook.clear()
   expect(await cluster.webhook.requests()).toEqual([])
 })
@@ -133,10 +136,10 @@ it('injects faults into watches and other requests', async () => {
   expect((await read('/api/v1/nodes')).status).toBe(429)
   expect((await read('/api/v1/nodes')).status).toBe(200)
 
-  const open = read(watch)
+  const openWatch = read(watch)
   await expect.poll(async () => (await proxy.stats()).openWatches).toBe(1)
   expect(await proxy.cut()).toBeGreaterThan(0)
-  expect((await open).error).toBe('aborted')
+  expect((await openWatch).error).toBe('aborted')
   await proxy.clearFaults()
   expect((await proxy.stats()).faults).toEqual([])
   await expect(proxy.addFault({ action: 'status', status: 200 })).rejects.toThrow('from 400 to 599')

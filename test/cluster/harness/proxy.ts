@@ -87,13 +87,13 @@ export async function startProxy(cluster: { readonly tokenKubeconfig: string }):
     control: string
   }
   const call = async (method: string, path: string, body?: unknown): Promise<unknown> => {
-    const answer = await fetch(control + path, {
+    const response = await fetch(control + path, {
       method,
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     })
-    if (!answer.ok)
-      throw new Error(`The fault proxy refused ${method} ${path}: ${(await answer.text()).trim()}`)
-    return await answer.json()
+    if (!response.ok)
+      throw new Error(`The fault proxy refused ${method} ${path}: ${(await response.text()).trim()}`)
+    return await response.json()
   }
   return {
     kubeconfig,

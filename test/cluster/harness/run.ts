@@ -11,16 +11,16 @@ import { ClusterUnavailableError, ensureBinary } from './binary.ts'
 /** Matches the exit code of build.mjs when Go is missing. */
 const unavailableCode = 3
 
-function argumentsFor(given: readonly string[]): readonly string[] {
-  const [command = 'up', ...rest] = given
-  const namesFolder = rest.some(argument => /^--?dir(=|$)/.test(argument))
-  if (command !== 'up' || namesFolder) return [command, ...rest]
+function withDefaultArgs(args: readonly string[]): readonly string[] {
+  const [command = 'up', ...rest] = args
+  const hasDirFlag = rest.some(argument => /^--?dir(=|$)/.test(argument))
+  if (command !== 'up' || hasDirFlag) return [command, ...rest]
   return [command, '-dir', join(tmpdir(), `gatehouse-cluster-${process.pid}`), ...rest]
 }
 
 try {
   const binary = await ensureBinary()
-  const child = spawn(binary, argumentsFor(process.argv.slice(2)), { stdio: 'inherit' })
+  const child = spawn(binary, withDefaultArgs(process.argv.slice(2)), { stdio: 'inherit' })
   // Ctrl-C reaches both processes, but signals sent only to this one must be forwarded.
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => child.kill(signal))
   child.once('exit', code => process.exit(code ?? 1))

@@ -24,7 +24,7 @@ export interface WebhookRecord {
 }
 
 /** A scripted webhook response. `{}` allows the request unchanged. */
-export interface WebhookAnswer {
+export interface ScriptedResponse {
   readonly allowed?: boolean
   readonly status?: Readonly<Record<string, unknown>>
   readonly patch?: readonly object[]
@@ -65,12 +65,12 @@ export interface Webhook {
   /** Clears the recorded requests and scripted responses. */
   clear(): Promise<void>
   /** Overrides the response for a path. */
-  answer(path: string, answer: WebhookAnswer): Promise<void>
+  setResponse(path: string, response: ScriptedResponse): Promise<void>
   /** Creates a Service for this server and returns a clientConfig that calls `path` through it. */
-  serviceFor(namespace: string, name: string, path?: string): Promise<WebhookClientConfig>
+  createService(namespace: string, name: string, path?: string): Promise<WebhookClientConfig>
 }
 
-export interface WebhookPlace {
+export interface WebhookOptions {
   readonly url: string
   readonly caPem: string
   readonly serviceAddress: string
@@ -79,10 +79,10 @@ export interface WebhookPlace {
 }
 
 /** The port of the Services that `webhook-service` creates. */
-const servicePortOfCluster = 443
+const clusterServicePort = 443
 
-export function connectWebhook(place: WebhookPlace): Webhook {
-  const { url, caPem, serviceAddress, servicePort } = place
+export function connectWebhook(options: WebhookOptions): Webhook {
+  const { url, caPem, serviceAddress, servicePort } = options
   const caBundle = Buffer.from(caPem).toString('base64')
   const call = (method: string, path: string, body?: string): Promise<string> =>
     callWebhook(url + path, caPem, method, body)
@@ -99,13 +99,13 @@ export function connectWebhook(place: WebhookPlace): Webhook {
     clear: async () => {
       await Promise.all([call('DELETE', '/_requests'), call('DELETE', '/_answers')])
     },
-    answer: async (path, answer) => {
-      await call('PUT', `/_answers?path=${encodeURIComponent(path)}`, JSON.stringify(answer))
+    setResponse: async (path, response) => {
+      await call('PUT', `/_answers?path=${encodeURIComponent(path)}`, JSON.stringify(response))
     },
-    serviceFor: async (namespace, name, path) => {
-      await place.makeService(namespace, name)
+    createService: async (namespace, name, path) => {
+      await options.makeService(namespace, name)
       return {
-        service: { namespace, name, port: servicePortOfCluster, ...(path === undefined ? {} : { path }) },
+        service: { namespace, name, port: clusterServicePort, ...(path === undefined ? {} : { path }) },
         caBundle,
       }
     },
@@ -114,15 +114,17 @@ export function connectWebhook(place: WebhookPlace): Webhook {
 
 function callWebhook(url: string, ca: string, method: string, body?: string): Promise<string> {
   return new Promise((resolve, reject) => {
-    const sent = request(url, { method, ca, agent: false }, answer => {
+    const outgoing = request(url, { method, ca, agent: false }, response => {
       let text = ''
-      answer.setEncoding('utf8').on('data', (part: string) => (text += part))
-      answer.once('error', reject).once('end', () => {
-        if (answer.statusCode === 200) resolve(text)
+      response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk))
+      response.once('error', reject).once('end', () => {
+        if (response.statusCode === 200) resolve(text)
         else
-          reject(new Error(`The webhook server answered ${method} ${url} with ${answer.statusCode}: ${text}`))
+          reject(
+            new Error(`The webhook server answered ${method} ${url} with ${response.statusCode}: ${text}`),
+          )
       })
     })
-    sent.once('error', reject).end(body)
+    outgoing.once('error', reject).end(body)
   })
 }

@@ -43,9 +43,9 @@ test.beforeAll(async () => {
     await cluster.kubectl(['create', 'configmap', `allowed-${Date.now()}`])
     await cluster.kubectl(['create', 'configmap', `refused-${Date.now()}`])
     const { stdout } = await cluster.kubectl(['get', '--raw', '/metrics'])
-    const counted = (pattern: RegExp) => pattern.test(stdout)
-    expect(counted(/webhook_fail_open_count\{name="nowhere\.example\.com".* [1-9]/)).toBe(true)
-    expect(counted(/validating_admission_policy_check_total\{.*policy="refused-names"/)).toBe(true)
+    const hasMetric = (pattern: RegExp) => pattern.test(stdout)
+    expect(hasMetric(/webhook_fail_open_count\{name="nowhere\.example\.com".* [1-9]/)).toBe(true)
+    expect(hasMetric(/validating_admission_policy_check_total\{.*policy="refused-names"/)).toBe(true)
   }).toPass()
 })
 test.afterAll(async () => {
@@ -85,13 +85,13 @@ test('shows API server metrics, and the age of the data after a lost connection'
   await page.getByRole('button', { name: 'Read serving certificates' }).click()
   await expect(page.getByRole('button', { name: 'Read serving certificates' })).toHaveCount(0)
   await openView(page, 'Findings')
-  const refused = await proxy.addFault({ action: 'status', status: 503 })
+  const faultId = await proxy.addFault({ action: 'status', status: 503 })
   await proxy.cut()
   const outage = /(Connection lost.*Last updated|Live updates stopped) .* ago/
   await expect(page.getByRole('main')).toContainText(outage)
   await expect(list.getByRole('option', { name: /Service not found/ })).toBeVisible()
   await expectAccessible(page)
-  await proxy.clearFaults(refused)
+  await proxy.clearFaults(faultId)
   await expect(page.getByRole('main')).not.toContainText(outage)
 })
 
@@ -110,8 +110,8 @@ test('reports an incomplete check to a user who cannot read admission objects', 
 })
 
 test('shows whether a webhook works and how slow it is', async ({ page, open }) => {
-  const { caBundle } = await cluster.webhook.serviceFor('default', 'hook', '/')
-  await cluster.webhook.answer('/slow', { allowed: true, delayMs: 1100 })
+  const { caBundle } = await cluster.webhook.createService('default', 'hook', '/')
+  await cluster.webhook.setResponse('/slow', { allowed: true, delayMs: 1100 })
   const manifest = readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8')
     .replace('namespace: hooks', 'namespace: default, path: /slow')
     .replace('sideEffects:', 'timeoutSeconds: 4\n    sideEffects:')

@@ -67,9 +67,9 @@ test('starts, uses and stops a Deployment port forward with the keyboard', async
   const row = panel.getByRole('row', { name: /web Deployment in default/ })
   await expect(row.getByText('active', { exact: true })).toBeVisible()
   const link = row.getByRole('link', { name: /opens in the browser/ })
-  const address = (await link.getAttribute('href')) ?? ''
+  const url = (await link.getAttribute('href')) ?? ''
   const forwarded = await page.context().newPage()
-  await forwarded.goto(address)
+  await forwarded.goto(url)
   await expect(forwarded.getByText(/"pod":\s*"default\/web-/)).toBeVisible()
   await forwarded.close()
   await expect(row.getByText(/open, [1-9]/)).toBeVisible()
@@ -78,12 +78,12 @@ test('starts, uses and stops a Deployment port forward with the keyboard', async
   await page.keyboard.press('ControlOrMeta+Shift+K')
   await page.keyboard.type('close context')
   await page.keyboard.press('Enter')
-  const question = page.getByRole('dialog', { name: /^Close / })
-  await expect(question).toContainText('Closing the context stops 1 port forward.')
-  await expect(question.getByRole('button', { name: 'Cancel' })).toBeFocused()
+  const confirmation = page.getByRole('dialog', { name: /^Close / })
+  await expect(confirmation).toContainText('Closing the context stops 1 port forward.')
+  await expect(confirmation.getByRole('button', { name: 'Cancel' })).toBeFocused()
   await expectAccessible(page)
   await page.keyboard.press('Escape')
-  await expect(question).toHaveCount(0)
+  await expect(confirmation).toHaveCount(0)
   await expect(row.getByText('active', { exact: true })).toBeVisible()
 
   const stop = row.getByRole('button', { name: 'Stop port forward to web' })
@@ -91,7 +91,7 @@ test('starts, uses and stops a Deployment port forward with the keyboard', async
   await page.keyboard.press('Enter')
   await expect(row.getByText('stopped')).toBeVisible()
   await expect(row.getByRole('link', { name: /opens in the browser/ })).toHaveCount(0)
-  await expect(fetch(address)).rejects.toThrow()
+  await expect(fetch(url)).rejects.toThrow()
 })
 
 test('warns about a port in use and a non-loopback address', async ({ page, open }) => {
@@ -99,10 +99,12 @@ test('warns about a port in use and a non-loopback address', async ({ page, open
   await openDeployment(page)
   await page.keyboard.press('Shift+F')
   const dialog = page.getByRole('dialog', { name: 'Port forward to web' })
-  const taken = new URL(page.url()).port
-  await dialog.getByRole('textbox', { name: 'Local port for 8080 http' }).fill(taken)
+  const busyPort = new URL(page.url()).port
+  await dialog.getByRole('textbox', { name: 'Local port for 8080 http' }).fill(busyPort)
   await page.keyboard.press('Enter')
-  await expect(dialog.getByRole('alert')).toContainText(`Local port ${taken} is in use by Gatehouse itself`)
+  await expect(dialog.getByRole('alert')).toContainText(
+    `Local port ${busyPort} is in use by Gatehouse itself`,
+  )
   await dialog.getByRole('button', { name: /Address/ }).click()
   await page.getByRole('option', { name: /0\.0\.0\.0/ }).click()
   await expect(dialog.getByText(/without cluster credentials/)).toBeVisible()

@@ -48,11 +48,11 @@ const hostile = [
   'address javascript:alert(1) https://evil.example/track.png end',
 ]
 /** Each of the 16 ANSI colors as foreground and background. */
-const colours = Array.from({ length: 16 }, (_, index) => index).map(
+const colors = Array.from({ length: 16 }, (_, index) => index).map(
   index => `colour ${index} \u001b[38;5;${index}mtext\u001b[0m \u001b[48;5;${index}mbehind\u001b[0m`,
 )
 const program = `
-process.stdout.write(${JSON.stringify([...hostile, ...colours].join('\n'))} + '\\n');
+process.stdout.write(${JSON.stringify([...hostile, ...colors].join('\n'))} + '\\n');
 process.stdout.write('huge ' + 'x'.repeat(10_000_000) + ' end\\n', () => console.log('after all'));
 setInterval(() => {}, 100000);
 `
@@ -70,9 +70,9 @@ const lines = (page: Page): Locator => log(page).getByRole('row')
 async function openLogs(page: Page, query: string): Promise<void> {
   await page.getByRole('row', { name: /127\.0\.0\.1/ }).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
-  await page.evaluate(asked => {
+  await page.evaluate(params => {
     const [, , context] = location.hash.split('/')
-    location.hash = `#/c/${context}/logs?${asked}`
+    location.hash = `#/c/${context}/logs?${params}`
   }, query)
 }
 
@@ -84,11 +84,11 @@ test("follows a Deployment's logs across a new pod and a lost connection", async
   await expect(log(page).getByText(/^Now following Pod web-\S+\.$/)).toBeVisible()
   await expect(page.getByRole('button', { name: /^Sources: 2 live/ })).toBeVisible()
 
-  const refused = await proxy.addFault({ action: 'status', status: 503, match: { path: '/log' } })
+  const faultId = await proxy.addFault({ action: 'status', status: 503, match: { path: '/log' } })
   await proxy.cut()
   await expect(page.getByRole('button', { name: /^Sources: .*reconnecting/ })).toBeVisible()
   await expect(lines(page).nth(3)).toBeVisible()
-  await proxy.clearFaults(refused)
+  await proxy.clearFaults(faultId)
   await expect(page.getByRole('button', { name: 'Sources: 2 live' })).toBeVisible()
   await expectAccessible(page)
 })

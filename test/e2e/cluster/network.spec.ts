@@ -27,35 +27,35 @@ test('explains a connection, updates for a new policy, and previews its deletion
   await choose(page, 'From:', 'shop/storefront', 'Deployment')
   await choose(page, 'To:', 'shop/redis', 'Service')
   await expect(page.getByRole('button', { name: 'To: Service shop/redis' })).toBeVisible()
-  const answer = page.getByRole('region', { name: 'Answer' })
-  await expect(answer.getByRole('heading')).toHaveText('Allowed')
+  const result = page.getByRole('region', { name: 'Answer' })
+  await expect(result.getByRole('heading')).toHaveText('Allowed')
   await cluster.apply(policy)
   try {
-    await expect(answer.getByRole('heading')).toHaveText('Denied')
-    await expect(answer).toContainText(
+    await expect(result.getByRole('heading')).toHaveText('Denied')
+    await expect(result).toContainText(
       'TCP 6379: denied, because no rule allows it in NetworkPolicy shop/redis-clients',
     )
     await expectAccessible(page)
 
     await choose(page, 'From:', 'shop/checkout', 'Deployment')
-    await expect(answer).toContainText('allowed by NetworkPolicy shop/redis-clients spec.ingress[0]')
+    await expect(result).toContainText('allowed by NetworkPolicy shop/redis-clients spec.ingress[0]')
     const port = page.getByRole('textbox', { name: 'Port' })
     await port.pressSequentially('80')
-    await expect(answer).toContainText('TCP 80: denied')
+    await expect(result).toContainText('TCP 80: denied')
 
     const matrix = page.getByRole('grid', { name: 'Connections' })
     const row = (name: string) =>
       matrix.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) })
     await row('shop').getByRole('gridcell', { name: 'shop: Partly allowed' }).dblclick()
     await row('checkout Deployment').getByRole('gridcell', { name: 'redis: Partly allowed' }).dblclick()
-    await expect(answer.getByRole('heading')).toHaveText('Allowed only on TCP 6379')
+    await expect(result.getByRole('heading')).toHaveText('Allowed only on TCP 6379')
 
     await page.getByRole('tab', { name: 'Peers' }).click()
     await choose(page, 'Peers of:', 'shop/redis-clients', 'NetworkPolicy')
     await expect(page.getByLabel('Deployment shop/checkout, TCP 6379')).toBeVisible()
     await expectAccessible(page)
 
-    await answer.getByRole('link', { name: 'shop/redis-clients' }).first().click()
+    await result.getByRole('link', { name: 'shop/redis-clients' }).first().click()
     await expect(page.getByRole('heading', { name: 'redis-clients' })).toBeVisible()
     await page.locator('[data-view-active]').getByRole('button', { name: /^More/ }).click()
     await page.getByRole('menuitem', { name: /^Delete…/ }).click()

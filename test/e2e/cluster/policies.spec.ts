@@ -2,7 +2,7 @@ import { goTo } from '../navigation.ts'
 import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 
 const namespace = 'tenant-support-192'
-const applying = realistic.policies.filter(name => name.startsWith('support-'))
+const matchingPolicies = realistic.policies.filter(name => name.startsWith('support-'))
 
 test('shows the policies of a namespace, the coverage matrix and the backends', async ({
   page,
@@ -17,7 +17,7 @@ test('shows the policies of a namespace, the coverage matrix and the backends', 
   const items = page.getByRole('list', { name: `Policies in ${namespace}` }).getByRole('listitem')
   await expect(items.first()).toContainText(/Enforced.*matches: example.com\/tenant=support/)
   await page.getByRole('button', { name: /^Show all/ }).click()
-  await expect(items.filter({ hasText: /Kubernetes/ })).toHaveCount(applying.length)
+  await expect(items.filter({ hasText: /Kubernetes/ })).toHaveCount(matchingPolicies.length)
   await expect(items.filter({ hasText: realistic.policies[15] ?? '' })).toContainText('Warn only')
   await expect(items.filter({ hasText: 'Pod Security' })).toContainText('Unknown')
   await expectAccessible(page)
@@ -37,7 +37,7 @@ test('shows the policies of a namespace, the coverage matrix and the backends', 
   expect(await matrix.getByRole('gridcell').count()).toBeLessThan(2000)
   await expectAccessible(page)
   await matrix.press('Enter')
-  await expect(items.filter({ hasText: /Kubernetes/ })).toHaveCount(applying.length)
+  await expect(items.filter({ hasText: /Kubernetes/ })).toHaveCount(matchingPolicies.length)
 
   await goTo(page, 'webhooks')
   await page.getByRole('tab', { name: 'Conversion webhooks and APIServices' }).click()

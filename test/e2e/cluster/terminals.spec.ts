@@ -1,9 +1,9 @@
 import type { BrowserContext, Page } from '@playwright/test'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { type App, startApp } from '../app.ts'
-import { watchFaults } from '../faults.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goToView, openPods } from '../navigation.ts'
+import { collectPageErrors } from '../pageErrors.ts'
 
 const pods = `
 apiVersion: v1
@@ -54,7 +54,7 @@ async function openCluster(page: Page): Promise<void> {
   await openPods(page)
 }
 
-async function line(page: Page, text: string): Promise<void> {
+async function typeLine(page: Page, text: string): Promise<void> {
   await page.keyboard.type(text)
   await page.keyboard.press('Enter')
 }
@@ -67,22 +67,22 @@ test('resizes, exits, reopens and switches between shells with the keyboard', as
   await expect(screen(page)).toContainText('#')
   const sizes = dock(page).getByText(/^\d+ × \d+$/)
   const [columns, rows] = ((await sizes.textContent()) ?? '').split(' × ')
-  await line(page, 'stty size')
+  await typeLine(page, 'stty size')
   await expect(screen(page)).toContainText(`${rows} ${columns}`)
   await expectAccessible(page)
 
   await page.keyboard.press('ControlOrMeta+Shift+M')
   await expect(sizes).not.toHaveText(`${columns} × ${rows}`)
   const larger = ((await sizes.textContent()) ?? '').split(' × ')[1]
-  await line(page, 'clear; stty size')
+  await typeLine(page, 'clear; stty size')
   await expect(screen(page)).toContainText(`${larger} ${columns}`)
   await page.keyboard.press('ControlOrMeta+Shift+M')
 
-  await line(page, 'exit 3')
+  await typeLine(page, 'exit 3')
   await expect(dock(page).getByText('Exited with code 3.')).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(dock(page).getByText('Exited with code 3.')).toBeHidden()
-  await line(page, 'clear; echo $((6*7)) again')
+  await typeLine(page, 'clear; echo $((6*7)) again')
   await expect(screen(page)).toContainText('42 again')
 
   await goToView(page)
@@ -93,7 +93,7 @@ test('resizes, exits, reopens and switches between shells with the keyboard', as
   await page.keyboard.press('Enter')
   await expect(dockTabs(page)).toHaveCount(2)
   await expect(screen(page)).toContainText('#')
-  await line(page, 'echo second $((40+2))')
+  await typeLine(page, 'echo second $((40+2))')
   await expect(screen(page)).toContainText('second 42')
   await page.keyboard.press('ControlOrMeta+Shift+ArrowLeft')
   await expect(screen(page)).toContainText('42 again')
@@ -105,7 +105,7 @@ test('resizes, exits, reopens and switches between shells with the keyboard', as
   await page.keyboard.press('ControlOrMeta+Shift+ArrowDown')
   await page.keyboard.press('ControlOrMeta+Shift+ArrowLeft')
   await expect(screen(page)).toContainText('42 again')
-  await line(page, 'clear; echo still $((40+2))')
+  await typeLine(page, 'clear; echo still $((40+2))')
   await expect(screen(page)).toContainText('still 42')
 
   await dockTabs(page).first().focus()
@@ -121,20 +121,20 @@ test.describe('terminal output', () => {
   let context: BrowserContext
   let page: Page
   let app: App
-  let faults: readonly string[]
+  let pageErrors: readonly string[]
 
   test.beforeAll(async ({ browser }) => {
     app = await startApp({ kubeconfig: cluster.kubeconfig })
     context = await browser.newContext({ viewport: { width: 1200, height: 800 } })
     await context.grantPermissions(['clipboard-read', 'clipboard-write'])
     page = await context.newPage()
-    faults = await watchFaults(page)
-    await page.goto(app.address)
+    pageErrors = await collectPageErrors(page)
+    await page.goto(app.url)
     await openCluster(page)
     await goToPod(page, 'solo')
     await page.keyboard.press('s')
     await expect(screen(page)).toContainText('#')
-    await line(page, "exec bash --norc; PS1='# '")
+    await typeLine(page, "exec bash --norc; PS1='# '")
   })
   test.beforeEach(async () => {
     await page.keyboard.type("PS1='# '; clear")
@@ -146,10 +146,10 @@ test.describe('terminal output', () => {
   test.afterAll(async () => {
     await context?.close()
     await app?.stop()
-    expect(faults).toEqual([])
+    expect(pageErrors).toEqual([])
   })
 
-  const questions: readonly (readonly [string, string])[] = [
+  const queries: readonly (readonly [string, string])[] = [
     ['title queries', '\\e]2;rm -rf\\a\\e[21t\\e[20t'],
     ['color queries', '\\e]10;?\\a\\e]11;?\\a\\e]4;1;?\\a'],
     ['setting and mode queries', '\\eP$qm\\e\\\\\\e[?2026$p\\e[4$p'],
@@ -159,9 +159,9 @@ test.describe('terminal output', () => {
   ]
   // The cursor position query does get a reply, since line editors need it. It serves as a sentinel: a reply
   // to any earlier query would arrive first.
-  for (const [what, text] of questions)
-    test(`ignores ${what}`, async () => {
-      await line(page, `printf '${text}\\e[6n'; read -s -d R a; echo "heard \${a}." | cat -v`)
+  for (const [label, text] of queries)
+    test(`ignores ${label}`, async () => {
+      await typeLine(page, `printf '${text}\\e[6n'; read -s -d R a; echo "heard \${a}." | cat -v`)
       await expect(screen(page)).toContainText(/heard \^\[\[\d+;\d+\./)
       await expect(page).toHaveTitle(/Gatehouse/)
       await expect(dockTabs(page).first()).toContainText('solo')
@@ -170,13 +170,13 @@ test.describe('terminal output', () => {
 
   // xterm overlays the text and detects links on mouse move, so hover first and force the click.
   async function clickOn(text: string, modifiers: readonly 'Control'[]): Promise<void> {
-    const letters = screen(page).locator('span', { hasText: new RegExp(`^${text}$`) })
-    await letters.hover({ force: true })
-    await letters.click({ force: true, modifiers: [...modifiers] })
+    const span = screen(page).locator('span', { hasText: new RegExp(`^${text}$`) })
+    await span.hover({ force: true })
+    await span.click({ force: true, modifiers: [...modifiers] })
   }
 
   test("shows a hyperlink's target only on Ctrl+click", async () => {
-    await line(
+    await typeLine(
       page,
       `printf '\\e]8;;https://evil.example/x\\e\\\\bank\\e]8;;\\e\\\\ \\e]8;;javascript:alert(1)\\e\\\\script\\e]8;;\\e\\\\\\n'`,
     )
@@ -186,30 +186,32 @@ test.describe('terminal output', () => {
     await expect(page.getByRole('dialog')).toContainText('https://evil.example/x')
     await page.keyboard.press('Escape')
     await clickOn('script', ['Control'])
-    await line(page, 'echo on')
+    await typeLine(page, 'echo on')
     await expect(screen(page)).toContainText(/on\s*#/)
     await expect(page.getByRole('dialog')).toHaveCount(0)
   })
 
   test('strips bidi overrides and zero-width characters', async () => {
-    await line(
+    await typeLine(
       page,
       `clear; printf 'x\\342\\200\\256gnp.exe pay\\342\\200\\213load a\\0b \\e[38;2;255;90;0mcolour\\e[0m\\n'`,
     )
     await expect(screen(page)).toContainText('xgnp.exe payload ab colour')
     const text = await screen(page).textContent()
     expect(text).not.toMatch(/[\u200b\u202a-\u202e]/)
-    const colour = screen(page).locator('span', { hasText: /^colour$/ })
-    expect(await colour.evaluate(element => getComputedStyle(element).color)).toMatch(/^rgb\(\d+, \d+, 0\)$/)
+    const coloredSpan = screen(page).locator('span', { hasText: /^colour$/ })
+    expect(await coloredSpan.evaluate(element => getComputedStyle(element).color)).toMatch(
+      /^rgb\(\d+, \d+, 0\)$/,
+    )
   })
 
   test('stays responsive after a 10 MB line and an output flood', { tag: '@soak' }, async () => {
-    await line(page, `clear; head -c 10000000 /dev/zero | tr '\\0' x; echo; echo "long $((40+2))"`)
+    await typeLine(page, `clear; head -c 10000000 /dev/zero | tr '\\0' x; echo; echo "long $((40+2))"`)
     await expect(screen(page)).toContainText('long 42')
-    await line(page, 'yes')
+    await typeLine(page, 'yes')
     await expect(screen(page)).toContainText('y')
     await page.keyboard.press('Control+c')
-    await line(page, 'clear; echo "calm $((40+2))"')
+    await typeLine(page, 'clear; echo "calm $((40+2))"')
     await expect(screen(page)).toContainText('calm 42')
   })
 
@@ -218,28 +220,28 @@ test.describe('terminal output', () => {
       navigator.clipboard.writeText('echo pasted-$((1+1))\necho \u001b]0;x\u0007two\n'),
     )
     await page.keyboard.press('Control+Shift+V')
-    const question = page.getByRole('dialog', { name: 'Paste 2 lines?' })
-    await expect(question).toContainText('⟨U+001B⟩')
+    const confirmation = page.getByRole('dialog', { name: 'Paste 2 lines?' })
+    await expect(confirmation).toContainText('⟨U+001B⟩')
     await expectAccessible(page)
     await page.keyboard.press('Escape')
     await expect(page.getByRole('textbox', { name: 'Terminal in solo' })).toBeFocused()
-    await line(page, 'echo none')
+    await typeLine(page, 'echo none')
     await expect(screen(page)).toContainText(/none\s*#/)
     await expect(screen(page)).not.toContainText('pasted')
     await page.keyboard.press('Control+Shift+V')
-    await question.getByRole('button', { name: 'Paste', exact: true }).press('Enter')
+    await confirmation.getByRole('button', { name: 'Paste', exact: true }).press('Enter')
     await expect(page.getByRole('textbox', { name: 'Terminal in solo' })).toBeFocused()
     await page.keyboard.press('Enter')
     await expect(screen(page)).toContainText('pasted-2')
   })
 
   test('searches the output', async () => {
-    await line(page, 'printf "needle\\nhay\\nneedle\\n"; clear; printf "needle\\nhay\\nneedle\\n"')
+    await typeLine(page, 'printf "needle\\nhay\\nneedle\\n"; clear; printf "needle\\nhay\\nneedle\\n"')
     await page.keyboard.press('ControlOrMeta+f')
     await page.keyboard.type('needle')
     await expect(dock(page).getByText(/^\d of \d$|matches/)).toBeVisible()
     await page.keyboard.press('Escape')
-    await line(page, 'echo back')
+    await typeLine(page, 'echo back')
     await expect(screen(page)).toContainText(/back\s*#/)
   })
 })
@@ -264,7 +266,7 @@ test('previews and creates a debug container, and blocks shells in a read-only c
   await expect(dialog).toBeHidden()
   await expect(dockTabs(page)).toHaveCount(1)
   await expect(page.getByRole('textbox', { name: 'Terminal in shop-0' })).toBeFocused()
-  await line(page, 'echo debugged $((40+2))')
+  await typeLine(page, 'echo debugged $((40+2))')
   await expect(screen(page)).toContainText('debugged 42')
 
   await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')

@@ -1,6 +1,6 @@
 import { goTo } from '../navigation.ts'
 import { expect, expectAccessible, realistic, test } from '../realistic.ts'
-import { linkChecker } from '../stories.ts'
+import { linkChecker } from '../traceExamples.ts'
 
 const manifest = (namespace: string): string =>
   linkChecker.replace('namespace: platform', `namespace: ${namespace}`)
@@ -34,6 +34,6 @@ test('names the missing permissions of a user with one namespace', async ({ page
   const verdict = view.getByRole('status', { name: 'Verdict' })
   await goTo(page, tracePath(manifest(realistic.teamNamespace)))
   await expect(verdict).toContainText(/Could not load: .*admissionpolic/)
-  await expect(verdict).toHaveAttribute('data-meaning', 'unknown')
+  await expect(verdict).toHaveAttribute('data-tone', 'unknown')
   await expect(view.getByRole('button', { name: 'Validating policies Not loaded' })).toBeVisible()
 })

@@ -98,8 +98,8 @@ test('applies documents in dependency order and retries one that a policy denied
   await page.keyboard.press('Control+Enter')
   const results = page.getByRole('list', { name: 'Results' })
   await expect(results.getByText('done', { exact: true })).toHaveCount(3)
-  const refused = results.getByRole('listitem').filter({ hasText: 'failed' })
-  await expect(refused).toContainText('at most 3 replicas')
+  const failed = results.getByRole('listitem').filter({ hasText: 'failed' })
+  await expect(failed).toContainText('at most 3 replicas')
   await expectAccessible(page)
 
   await cluster.kubectl(['delete', 'validatingadmissionpolicybinding', 'replica-limit'])
@@ -149,15 +149,15 @@ test('edits one of 5,500 keys responsively, and reports missing permissions up f
   )
   await page.keyboard.press('Escape')
   await row.click({ button: 'right' })
-  const timed = async (id: string, most: number, act: () => Promise<void>, text: string) => {
+  const timed = async (id: string, maxMs: number, action: () => Promise<void>, text: string) => {
     const start = performance.now()
-    await act()
+    await action()
     await page.waitForFunction(
       text => document.querySelector('[role=dialog]')?.textContent?.includes(text),
       text,
     )
-    const millis = Math.round(performance.now() - start)
-    reportBudget(`keys5500.${id}`, millis, 'ms', most)
+    const elapsedMs = Math.round(performance.now() - start)
+    reportBudget(`keys5500.${id}`, elapsedMs, 'ms', maxMs)
   }
   await timed('open', 2000, () => page.getByRole('menuitem', { name: 'Edit keys…' }).press('Enter'), 'key-0')
   expect(await page.getByRole('option').count()).toBeLessThan(40)
@@ -205,18 +205,18 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
   open,
 }) => {
   await cluster.apply(configMap('busy', 'first: old, second: old'))
-  const other = await startWriteHarness(cluster.kubeconfig)
+  const otherClient = await startWriteHarness(cluster.kubeconfig)
   const ref = {
     resource: { group: '', version: 'v1', resource: 'configmaps' },
     namespace: 'default',
     name: 'busy',
   }
   const ticker = { method: { type: 'apply', manager: 'ticker', force: false } } as const
-  let isOver = false
+  let isStopped = false
   const ticking = (async () => {
-    for (let tick = 0; !isOver; tick++) {
+    for (let tick = 0; !isStopped; tick++) {
       // This apply would conflict if the edit ever reverted or took ownership of its field.
-      expect((await other.write(configMap('busy', `tick: t${tick}`), ticker)).phase).toBe('done')
+      expect((await otherClient.write(configMap('busy', `tick: t${tick}`), ticker)).phase).toBe('done')
       await new Promise(resolve => setTimeout(resolve, 100))
     }
   })()
@@ -249,14 +249,14 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
     const results = page.getByRole('list', { name: 'Results' })
     await expect(results).toContainText('done')
     await expect(manifest).toHaveCount(0)
-    expect((await other.get(ref)).data).toMatchObject({ first: 'old-and-mine', second: 'old' })
+    expect((await otherClient.get(ref)).data).toMatchObject({ first: 'old-and-mine', second: 'old' })
     await results.getByRole('button', { name: /^Undo/ }).press('Enter')
     await review.getByRole('button', { name: /^(Apply to|Delete from)/ }).press('Enter')
     await expect(results).toContainText(/done.*restore/)
-    expect((await other.get(ref)).data).toMatchObject({ first: 'old' })
+    expect((await otherClient.get(ref)).data).toMatchObject({ first: 'old' })
   } finally {
-    isOver = true
-    await ticking.finally(() => other.stop())
+    isStopped = true
+    await ticking.finally(() => otherClient.stop())
   }
 })
 

@@ -6,7 +6,7 @@ const screen = `<!doctype html><html lang="en" style="color-scheme: light dark">
   <div style="margin: 0"><p style="padding: 0">Running</p></div><button>Delete</button>
   <nav aria-label="Pages">First</nav></main>`
 
-const faults = [
+const violations = [
   ['color-contrast', 'padding: 0', 'color: #777'],
   ['color-contrast', 'padding: 0', 'color: light-dark(black, silver)'],
   ['color-contrast', 'padding: 0', 'color: light-dark(silver, black)'],
@@ -20,7 +20,7 @@ const faults = [
 test('detects violations added to a screen that previously passed', async ({ page }) => {
   await page.setContent(screen)
   await expectAccessibleInBothThemes(page)
-  for (const [rule, before, after] of faults) {
+  for (const [rule, before, after] of violations) {
     await page.setContent(screen.replace(before, after))
     await expect(expectAccessibleInBothThemes(page), after).rejects.toThrow(rule)
   }

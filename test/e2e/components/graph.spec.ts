@@ -4,7 +4,7 @@ import { item, outline, screenBoxes } from '../map.ts'
 import { test } from './harness.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const status = { text: 'Ready', meaning: 'good' } as const
+const status = { text: 'Ready', tone: 'good' } as const
 const nodes = ['Deployment', 'ReplicaSet', 'Pod', 'ConfigMap', 'Secret'].map(id => ({
   id,
   caption: id,

@@ -8,9 +8,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BrowserContext, Page } from '@playwright/test'
 import { serveStaticFile } from '#main/hosts/staticFiles.ts'
-import { watchFaults } from '../faults.ts'
 import { test as base, expect } from '../fixtures.ts'
-import type { Rendered } from './page.tsx'
+import { collectPageErrors } from '../pageErrors.ts'
+import type { RenderArgs } from './page.tsx'
 
 const renderer = join(import.meta.dirname, '../../../renderer')
 
@@ -35,7 +35,7 @@ async function bundle(outdir: string): Promise<void> {
   await writeFile(join(outdir, 'index.html'), html.replace('index.tsx', 'page.js').replace('</head>', head))
 }
 
-async function openPage(profile: BrowserContext): Promise<{ page: Page; faults: readonly string[] }> {
+async function openPage(profile: BrowserContext): Promise<{ page: Page; pageErrors: readonly string[] }> {
   const folder = await mkdtemp(join(tmpdir(), 'gatehouse-components-'))
   await bundle(folder)
   const server = createServer(async ({ url = '' }, response) => {
@@ -49,26 +49,26 @@ async function openPage(profile: BrowserContext): Promise<{ page: Page; faults: 
     server.close()
     rmSync(folder, { recursive: true, force: true })
   })
-  const faults = await watchFaults(page)
+  const pageErrors = await collectPageErrors(page)
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
-  return { page, faults }
+  return { page, pageErrors }
 }
 
 /** Not a worker fixture, because Playwright would start another worker and browser for it. */
 let shared: ReturnType<typeof openPage> | undefined
 
-export const test = base.extend<{ readonly render: (...args: Rendered) => Promise<void> }>({
+export const test = base.extend<{ readonly render: (...args: RenderArgs) => Promise<void> }>({
   page: async ({ profile, viewport }, use) => {
     shared ??= openPage(profile)
-    const { page, faults } = await shared
+    const { page, pageErrors } = await shared
     if (viewport !== null) await page.setViewportSize(viewport)
     await page.emulateMedia({ colorScheme: 'light' })
     await use(page)
-    expect(faults).toEqual([])
+    expect(pageErrors).toEqual([])
   },
   render: async ({ page }, use) => {
     await use((...args) =>
-      page.evaluate(json => window.render(...(JSON.parse(json) as Rendered)), JSON.stringify(args)),
+      page.evaluate(json => window.render(...(JSON.parse(json) as RenderArgs)), JSON.stringify(args)),
     )
     await page.evaluate(() => window.render())
   },

@@ -86,12 +86,12 @@ function LoadingList({
   readonly row: number
   readonly counts: readonly number[]
 }): ReactNode {
-  const place = useRef<HTMLDivElement>(null)
+  const containerRef = useRef<HTMLDivElement>(null)
   const [step, setStep] = useState(0)
   const matching = counts[step] ?? 0
-  useScrollPosition(place, { row, matching, isLoaded: step === counts.length - 1, rowHeight: 10 })
+  useScrollPosition(containerRef, { row, matching, isLoaded: step === counts.length - 1, rowHeight: 10 })
   return (
-    <div ref={place}>
+    <div ref={containerRef}>
       <button type="button" onClick={() => setStep(step + 1)}>
         Load
       </button>
@@ -106,14 +106,14 @@ function LoadingList({
 const components = { DiffView, Graph, LoadingList, Shortcuts, Steps, Summary }
 
 /** The name of a component and its props. */
-export type Rendered = {
+export type RenderArgs = {
   [Name in keyof typeof components]: [Name, ComponentProps<(typeof components)[Name]>]
 }[keyof typeof components]
 
 declare global {
   interface Window {
     /** Replaces the rendered component. Without arguments, removes it. */
-    render(...args: Rendered | []): void
+    render(...args: RenderArgs | []): void
   }
 }
 

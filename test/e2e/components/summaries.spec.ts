@@ -15,7 +15,7 @@ for (const [kind, section, text] of [
   ['PolicyReport', 'Results', /fail.*require-labels.*The label team is required/],
 ] as const)
   test(`the ${kind} summary shows ${section}`, async ({ page, render }) => {
-    const object = objects.find(each => each.kind === kind)!
+    const object = objects.find(candidate => candidate.kind === kind)!
     const resource = { ...parseApiVersion(object.apiVersion), resource: `${kind.toLowerCase()}s` }
     const ref = { resource, namespace: 'shop', name: object.metadata.name }
     await render('Summary', { context: 'test', ref, object, discovery: null })

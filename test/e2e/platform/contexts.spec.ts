@@ -34,7 +34,7 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
   const topBar = page.getByRole('banner')
   const dialog = page.getByRole('dialog')
   const view = page.locator('[data-view-active]')
-  const tiles = page.getByRole('navigation', { name: 'Contexts' }).locator('[data-context-colour]')
+  const tiles = page.getByRole('navigation', { name: 'Contexts' }).locator('[data-context-color]')
 
   await test.step('shows distinct names, and tiles do not change when more contexts open', async () => {
     await page.getByRole('grid').getByText(labels[0], { exact: true }).click()
@@ -49,7 +49,7 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
       for (const line of label.split(' · ')) await expectUnclipped(topBar.getByTitle(name).getByText(line))
       await expectUnclipped(page.getByRole('contentinfo').getByText(label, { exact: true }))
       await expect(tiles).toContainText(['P1', 'P2', 'PS', 'PT'].slice(0, index + 1))
-      const next = await tiles.evaluateAll(all => all.map(tile => tile.dataset.contextColour))
+      const next = await tiles.evaluateAll(all => all.map(tile => tile.dataset.contextColor))
       expect(next.slice(0, -1)).toEqual(colors)
       colors = next
     }

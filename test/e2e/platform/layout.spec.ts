@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { routes } from '#renderer/routing/routes.ts'
 import { pathOf } from '../../support/platform/api.ts'
 import { admission, object, rule } from '../../support/platform/objects.ts'
-import { layoutFaults } from '../layoutFaults.ts'
+import { findLayoutProblems } from '../layoutProblems.ts'
 import { goTo, runCommand, sidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
@@ -90,10 +90,10 @@ async function checkScreen(page: Page, name: string, retries = 2): Promise<reado
     await page.setViewportSize(size)
     await nextFrame(page)
     const label = `${name} at ${size.width}`
-    if ((await layoutFaults(page)).length > 0) {
+    if ((await findLayoutProblems(page)).length > 0) {
       // Measured layouts take a few frames to follow a resize.
       await waitForLoad(page)
-      problems.push(...(await layoutFaults(page)).map(problem => `${label}: ${problem}`))
+      problems.push(...(await findLayoutProblems(page)).map(problem => `${label}: ${problem}`))
     }
     for (const colorScheme of process.env.LAYOUT_SHOTS ? (['dark', 'light'] as const) : []) {
       await page.emulateMedia({ colorScheme })
@@ -211,6 +211,6 @@ test('the checker detects each kind of layout problem', async ({ page }) => {
     ),
   ] as const) {
     await page.setContent(`<!doctype html>${html}`)
-    expect(await layoutFaults(page), html).toEqual([expect.stringContaining(problem)])
+    expect(await findLayoutProblems(page), html).toEqual([expect.stringContaining(problem)])
   }
 })

@@ -30,7 +30,7 @@ for (const release of ['release-1', 'release-2']) {
   test(`reads the settings, port forward, drafts and history of ${release}`, async () => {
     const released = JSON.parse(await readFile(join(recordedDir, 'settings.json'), 'utf8'))
     const app = await startApp({ dataFolder: await createHome(recordedDir) })
-    const client = await connectClient(app.address)
+    const client = await connectClient(app.url)
     const first = () => true
     try {
       expect(await client.open('settings.get', {}).until(first)).toMatchObject(released)

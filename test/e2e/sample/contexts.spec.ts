@@ -140,7 +140,7 @@ test('filters and navigates 500 contexts from 20 files by keyboard', async ({ pa
   const details = page.getByRole('complementary', { name: 'Context details' })
   await expect(details).toContainText(join(folder, 'team-19'))
   await details.getByRole('radio', { name: 'Color 10' }).press('Space')
-  await expect(details).toHaveAttribute('data-context-colour', '9')
+  await expect(details).toHaveAttribute('data-context-color', '9')
   await details.getByRole('button', { name: /Namespaces/ }).click()
   await page.getByRole('textbox', { name: 'Search namespaces' }).fill('shop')
   await page.keyboard.press('Enter')
@@ -205,7 +205,7 @@ test('a backend session', async ({ page, open, context }) => {
 
   await test.step('the link works once, and a second window explains what to do', async () => {
     const second = await context.newPage()
-    await second.goto(app.address)
+    await second.goto(app.url)
     await expect(second.getByText(/used|gatehouse serve/i).first()).toBeVisible()
     await second.close()
     // The first window keeps its session after a reload.
@@ -228,9 +228,9 @@ test('a backend session', async ({ page, open, context }) => {
 
 test('accepts a new token in an open tab', async ({ page }) => {
   const first = await startApp()
-  await page.goto(first.address)
+  await page.goto(first.url)
   await openPods(page)
-  const { port } = new URL(first.address)
+  const { port } = new URL(first.url)
   await first.stop()
   await expect(page.getByText('Lost the connection to the Gatehouse backend', { exact: true })).toBeVisible()
   const second = await startApp({ args: ['--port', port] })
@@ -239,7 +239,7 @@ test('accepts a new token in an open tab', async ({ page }) => {
     await expect(page.getByText('gatehouse serve')).toBeVisible()
     await page.evaluate(address => {
       location.href = address
-    }, second.address)
+    }, second.url)
     await openPods(page)
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
     expect(page.url()).not.toContain('token')
@@ -271,7 +271,7 @@ test('distinguishes contexts with the same name in the rail, the title and lists
   const tiles = rail.getByRole('button', { name: /^team · / })
   await expect(tiles).toHaveCount(2)
   expect((await tiles.allInnerTexts()).sort()).toEqual(['T1', 'T2'])
-  const colors = await tiles.evaluateAll(all => all.map(tile => tile.getAttribute('data-context-colour')))
+  const colors = await tiles.evaluateAll(all => all.map(tile => tile.getAttribute('data-context-color')))
   expect(new Set(colors).size).toBe(2)
   await goTo(page, 'l/core/v1/pods')
   await page.getByRole('button', { name: /^Contexts: team/ }).press('Enter')

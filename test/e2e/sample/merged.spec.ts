@@ -1,24 +1,24 @@
 import type { Page } from '@playwright/test'
 import type { AppOptions } from '../app.ts'
+import { type ClusterSet, startClusterSet } from '../clusterSet.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { type Fleet, startFleet } from '../fleet.ts'
 import { goTo, openPods } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
-let clusters: Fleet
+let clusters: ClusterSet
 
 type OpenApp = (options: AppOptions) => Promise<unknown>
 
 test.beforeAll(async () => {
-  clusters = await startFleet([
+  clusters = await startClusterSet([
     { name: 'east', pods: 40 },
     { name: 'west', pods: 30 },
     { name: 'asleep', pods: 10 },
-    { name: 'dead', ailment: 'refusing' },
-    { name: 'login', ailment: 'unauthorized' },
-    { name: 'denied', ailment: 'denying' },
-    { name: 'lacking', ailment: 'lacking' },
-    { name: 'silent', ailment: 'silent' },
+    { name: 'dead', failure: 'refusing' },
+    { name: 'login', failure: 'unauthorized' },
+    { name: 'denied', failure: 'denying' },
+    { name: 'lacking', failure: 'lacking' },
+    { name: 'silent', failure: 'silent' },
   ])
 })
 test.afterAll(() => clusters.stop())

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { isolatedEnv } from '../../support/cli.ts'
+import { startClusterSet } from '../clusterSet.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { startFleet } from '../fleet.ts'
 import {
   goTo,
   keepTab,
@@ -136,7 +136,7 @@ test('tabs and the dock', async ({ page, open }) => {
 })
 
 test("lists start in the kubeconfig's namespace unless the user chose otherwise", async ({ page, open }) => {
-  const clusters = await startFleet([{ name: 'team', pods: 20 }])
+  const clusters = await startClusterSet([{ name: 'team', pods: 20 }])
   try {
     const config = JSON.parse(await readFile(clusters.kubeconfig, 'utf8'))
     config.contexts[0].context.namespace = 'shop'

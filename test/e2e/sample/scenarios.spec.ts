@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
-import { catalogPod, linkChecker } from '../stories.ts'
+import { catalogPod, linkChecker } from '../traceExamples.ts'
 
 // Three admission failures on the sample cluster, investigated by keyboard.
 

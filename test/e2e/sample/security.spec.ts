@@ -2,9 +2,9 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect as baseExpect, test as baseTest } from '@playwright/test'
 import { startApp } from '../app.ts'
-import { watchFaults } from '../faults.ts'
 import { expect, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
+import { collectPageErrors } from '../pageErrors.ts'
 
 /** A local server on another origin, which the app must never contact. */
 let externalServer: Server
@@ -139,10 +139,10 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
 ]
 
 baseTest('the CSP blocks forbidden operations and the page monitor reports them', async ({ page }) => {
-  const errors = await watchFaults(page)
+  const errors = await collectPageErrors(page)
   const app = await startApp()
   try {
-    await page.goto(app.address)
+    await page.goto(app.url)
     await openPods(page)
     await baseExpect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
     baseExpect(errors).toEqual([])
@@ -161,7 +161,7 @@ baseTest('the CSP blocks forbidden operations and the page monitor reports them'
 })
 
 baseTest('the page monitor reports a remote request that no CSP blocks', async ({ page }) => {
-  const errors = await watchFaults(page)
+  const errors = await collectPageErrors(page)
   await page.route('http://127.0.0.1:9/', route =>
     route.fulfill({ contentType: 'text/html', body: `<img src="${externalOrigin()}/seen.png">` }),
   )
@@ -209,7 +209,7 @@ test('the page is granted no permissions', async ({ page, open, context }) => {
 
 test('the page cannot be embedded in a frame', async ({ page, open }) => {
   const app = await open({})
-  const headers = await page.request.get(new URL('/', app.address).href).then(response => response.headers())
+  const headers = await page.request.get(new URL('/', app.url).href).then(response => response.headers())
   expect(headers['content-security-policy']).toContain("frame-ancestors 'none'")
   expect(headers['content-security-policy']).not.toMatch(/unsafe|data:|\*/)
 })
@@ -220,7 +220,7 @@ test('another origin cannot fetch files or open a WebSocket', async ({ page, ope
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
   const other = await browser.newPage()
   await other.goto(externalOrigin())
-  const origin = new URL(app.address).origin
+  const origin = new URL(app.url).origin
   const result = await other.evaluate(async address => {
     const read = await fetch(address).then(
       response => response.text(),

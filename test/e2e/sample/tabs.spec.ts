@@ -3,20 +3,20 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { savedSettings, startApp } from '../app.ts'
+import { type ClusterSet, startClusterSet } from '../clusterSet.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { type Fleet, startFleet } from '../fleet.ts'
 import { keepTab, openPods } from '../navigation.ts'
 
-let clusters: Fleet
+let clusters: ClusterSet
 
 test.beforeAll(async () => {
-  clusters = await startFleet([
+  clusters = await startClusterSet([
     { name: 'east', pods: 400 },
     { name: 'west', pods: 300 },
     { name: 'north', pods: 20 },
   ])
 })
-test.afterEach(() => clusters.keep(['east', 'west', 'north']))
+test.afterEach(() => clusters.retainContexts(['east', 'west', 'north']))
 test.afterAll(() => clusters.stop())
 
 async function openByName(page: Page, name: string): Promise<void> {
@@ -139,7 +139,7 @@ test('restores tabs, their order and scroll position after a restart without con
   const dataFolder = await mkdtemp(join(tmpdir(), 'gatehouse-tabs-'))
   const first = await startApp({ kubeconfig: clusters.kubeconfig, dataFolder })
   try {
-    await page.goto(first.address)
+    await page.goto(first.url)
     await expect(contextRow(page)).toBeVisible()
     await openByName(page, 'east')
     await openByName(page, 'west')
@@ -164,7 +164,7 @@ test('restores tabs, their order and scroll position after a restart without con
     await first.stop()
     const second = await startApp({ kubeconfig: clusters.kubeconfig, dataFolder })
     try {
-      await page.goto(second.address)
+      await page.goto(second.url)
       await expect(contextRow(page)).toBeVisible()
       await expect(rail(page).getByRole('button', { name: 'east, not open' })).toBeVisible()
       await page.keyboard.press('ControlOrMeta+1')
@@ -236,7 +236,7 @@ test('opening, reordering and closing contexts', async ({ page, open }) => {
     await expect(pods(page).getByRole('row').nth(2)).toBeVisible()
     const route = new URL(page.url()).hash
     await rail(page).getByRole('button', { name: 'north' }).press('Delete')
-    await clusters.keep(['east', 'west'])
+    await clusters.retainContexts(['east', 'west'])
     await page.evaluate(hash => {
       location.hash = hash
     }, route)

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { reportBudget } from '../../support/budget.ts'
-import { admissionCrowd } from '../crowd.ts'
+import { generateAdmissionObjects } from '../admissionObjects.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { startHostileCluster } from '../hostile/cluster.ts'
 import { goTo, openTabs, sectionTabs, sidebar } from '../navigation.ts'
@@ -170,7 +170,7 @@ async function openHostileContext(page: Page): Promise<void> {
 }
 
 test('a read-only context asks before each dry run', async ({ page, open }) => {
-  const cluster = await startHostileCluster(admissionCrowd(10, 10))
+  const cluster = await startHostileCluster(generateAdmissionObjects(10, 10))
   try {
     await open({ kubeconfig: cluster.kubeconfig })
     await page.evaluate(() => {
@@ -242,7 +242,7 @@ test('reports the time to move through 200 webhooks and 50 policies', { tag: '@s
   page,
   open,
 }) => {
-  const cluster = await startHostileCluster(admissionCrowd(200, 50))
+  const cluster = await startHostileCluster(generateAdmissionObjects(200, 50))
   try {
     await open({ kubeconfig: cluster.kubeconfig })
     await openHostileContext(page)

@@ -1,12 +1,12 @@
 import { test as base, expect } from '@playwright/test'
 import { type App, startApp } from '../app.ts'
-import { watchFaults } from '../faults.ts'
 import { goTo, openPods, openTabs, runCommand } from '../navigation.ts'
+import { collectPageErrors } from '../pageErrors.ts'
 
 // The default fixture treats every pop-up as an error.
 const test = base.extend<{ app: App }>({
   app: async ({ page }, use) => {
-    const errors = await watchFaults(page)
+    const errors = await collectPageErrors(page)
     const app = await startApp()
     await use(app)
     await app.stop()
@@ -15,7 +15,7 @@ const test = base.extend<{ app: App }>({
 })
 
 test('New window opens a browser tab that keeps its own tabs across a reload', async ({ page, app }) => {
-  await page.goto(app.address)
+  await page.goto(app.url)
   await openPods(page)
   const [second] = await Promise.all([page.waitForEvent('popup'), runCommand(page, 'new window')])
   await goTo(second, 'policies')

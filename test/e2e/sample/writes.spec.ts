@@ -193,7 +193,7 @@ test('warns that the draft is unsaved after the backend stops, and prompts befor
 }) => {
   const app = await startApp()
   try {
-    await page.goto(app.address)
+    await page.goto(app.url)
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
     await setManifest(page, '# kept')

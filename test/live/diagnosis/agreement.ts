@@ -156,7 +156,7 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
       await findings.loaded()
       using catalog = open('admission.catalog', { context })
       return (await catalog.loaded()).policies.map(entry =>
-        failing(`policy ${entry.name}`, getPolicyStatus(entry).meaning === 'bad'),
+        failing(`policy ${entry.name}`, getPolicyStatus(entry).tone === 'bad'),
       )
     },
     backends: async () => {

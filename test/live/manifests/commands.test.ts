@@ -8,7 +8,7 @@ import { type KubeObject, parseExact } from '#shared/kube/index.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
 import { expandLists } from '#shared/manifest/lists.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
-import { creation } from '#shared/policy/findings/change.ts'
+import { createObjectDiff } from '#shared/policy/findings/change.ts'
 import { ensureBinary } from '../../cluster/harness/binary.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
 import type { CliOptions } from '../../support/cli.ts'
@@ -321,7 +321,7 @@ spec:
         .text ?? '',
     editor: (await client.open('writes.draft', draft).until(() => true)).text,
     tab: createYamlDocument(object, true).text,
-    fix: creation(object).after,
+    fix: createObjectDiff(object).after,
   }
   for (const [name, input] of Object.entries(exports)) {
     expect.soft(parseObjects(input), name).toMatchObject([object])

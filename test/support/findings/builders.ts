@@ -5,10 +5,10 @@ import type { Counts, ServingCertificate } from '#shared/admission/health/types.
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import { ExpressionCache } from '#shared/policy/findings/cache.ts'
-import { findings } from '#shared/policy/findings/find.ts'
-import type { FindingSources } from '#shared/policy/findings/scene.ts'
+import type { FindingSources } from '#shared/policy/findings/checkInput.ts'
+import { runChecks } from '#shared/policy/findings/runChecks.ts'
 import type { Trial } from '#shared/policy/findings/trials.ts'
-import { served as few, known, namespace, service, slice } from '../admission/cluster.ts'
+import { served as baseServed, known, namespace, service, slice } from '../admission/cluster.ts'
 import { createEngineTestCluster } from '../admission/engines.ts'
 
 type Fields = Record<string, unknown>
@@ -17,41 +17,58 @@ const group = 'admissionregistration.k8s.io'
 export const now = Date.UTC(2026, 5, 1)
 const day = 86_400_000
 
-function served(
+function resourceInfo(
   groupName: string,
   version: string,
   resource: string,
   kind: string,
-  over: object = {},
+  overrides: object = {},
 ): ResourceInfo {
-  const [first] = few.resources
+  const [first] = baseServed.resources
   if (first === undefined) throw new Error('the fixture has no served resources')
-  return { ...first, group: groupName, version, resource, kind, subresources: [], preferred: true, ...over }
+  return {
+    ...first,
+    group: groupName,
+    version,
+    resource,
+    kind,
+    subresources: [],
+    preferred: true,
+    ...overrides,
+  }
 }
 
 const clusterScoped = { namespaced: false }
 const resources = [
-  ...few.resources,
-  served('apps', 'v1', 'statefulsets', 'StatefulSet'),
-  served('autoscaling', 'v2', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
-  served('autoscaling', 'v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler', { preferred: false }),
-  served('coordination.k8s.io', 'v1', 'leases', 'Lease'),
-  served('authentication.k8s.io', 'v1', 'tokenreviews', 'TokenReview', clusterScoped),
-  served('', 'v1', 'events', 'Event'),
-  served('events.k8s.io', 'v1', 'events', 'Event'),
-  ...['Validating', 'Mutating'].flatMap(each => [
-    served(
+  ...baseServed.resources,
+  resourceInfo('apps', 'v1', 'statefulsets', 'StatefulSet'),
+  resourceInfo('autoscaling', 'v2', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
+  resourceInfo('autoscaling', 'v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler', {
+    preferred: false,
+  }),
+  resourceInfo('coordination.k8s.io', 'v1', 'leases', 'Lease'),
+  resourceInfo('authentication.k8s.io', 'v1', 'tokenreviews', 'TokenReview', clusterScoped),
+  resourceInfo('', 'v1', 'events', 'Event'),
+  resourceInfo('events.k8s.io', 'v1', 'events', 'Event'),
+  ...['Validating', 'Mutating'].flatMap(phase => [
+    resourceInfo(
       group,
       'v1',
-      `${each.toLowerCase()}webhookconfigurations`,
-      `${each}WebhookConfiguration`,
+      `${phase.toLowerCase()}webhookconfigurations`,
+      `${phase}WebhookConfiguration`,
       clusterScoped,
     ),
-    served(group, 'v1', `${each.toLowerCase()}admissionpolicies`, `${each}AdmissionPolicy`, clusterScoped),
+    resourceInfo(
+      group,
+      'v1',
+      `${phase.toLowerCase()}admissionpolicies`,
+      `${phase}AdmissionPolicy`,
+      clusterScoped,
+    ),
   ]),
 ]
 
-const noPods = (operations: readonly string[]): Fields => ({
+const configMapRule = (operations: readonly string[]): Fields => ({
   operations,
   apiGroups: [''],
   apiVersions: ['v1'],
@@ -59,7 +76,7 @@ const noPods = (operations: readonly string[]): Fields => ({
 })
 
 /** Returns a healthy webhook that produces no findings. */
-function hook(over: Fields): Fields {
+function hook(overrides: Fields): Fields {
   return {
     name: 'a.acme.io',
     failurePolicy: 'Fail',
@@ -67,12 +84,12 @@ function hook(over: Fields): Fields {
     timeoutSeconds: 5,
     sideEffects: 'None',
     admissionReviewVersions: ['v1'],
-    rules: [noPods(['CREATE', 'UPDATE'])],
+    rules: [configMapRule(['CREATE', 'UPDATE'])],
     clientConfig: {
       service: { namespace: 'acme', name: 'hook', port: 443, path: '/check' },
       caBundle: 'good',
     },
-    ...over,
+    ...overrides,
   }
 }
 
@@ -86,7 +103,7 @@ function configuration(phase: 'Validating' | 'Mutating', name: string, list: rea
 }
 
 function policy(phase: 'Validating' | 'Mutating', name: string, spec: Fields): KubeObject {
-  const work =
+  const body =
     phase === 'Validating'
       ? { validations: [{ expression: 'object.metadata.name != "x"' }] }
       : { reinvocationPolicy: 'Never', mutations: [] }
@@ -96,8 +113,8 @@ function policy(phase: 'Validating' | 'Mutating', name: string, spec: Fields): K
     metadata: { name, generation: 1, creationTimestamp: '2026-01-01T00:00:00Z' },
     spec: {
       failurePolicy: 'Fail',
-      matchConstraints: { resourceRules: [noPods(['CREATE', 'UPDATE'])] },
-      ...work,
+      matchConstraints: { resourceRules: [configMapRule(['CREATE', 'UPDATE'])] },
+      ...body,
       ...spec,
     },
   } as unknown as KubeObject
@@ -118,7 +135,7 @@ function binding(phase: 'Validating' | 'Mutating', name: string, spec: Fields): 
  * `mutatingHook`, `hooks`, `policy`, `mutatingPolicy`, `binding` and `mutatingBinding`. The `called` key sets
  * the object's name. Other documents are returned unchanged.
  */
-function expanded(document: Fields): KubeObject {
+function expandShorthand(document: Fields): KubeObject {
   const [[shorthand = '', value] = []] = Object.entries(document)
   const fields = (value ?? {}) as Fields
   const { called, ...spec } = fields
@@ -143,10 +160,10 @@ function expanded(document: Fields): KubeObject {
   }
 }
 
-export function objectsOf(yaml: string): readonly KubeObject[] {
+export function parseObjects(yaml: string): readonly KubeObject[] {
   return parseAllDocuments(yaml).map(document => {
     const value = 'toJS' in document ? document.toJS() : null
-    return expanded(value as Fields)
+    return expandShorthand(value as Fields)
   })
 }
 
@@ -174,21 +191,21 @@ const bundles: Readonly<Record<string, CertificateBundle>> = {
   garbage: { certificates: [], rejected: 0, failure: 'notBase64' },
 }
 
-export interface Around {
+export interface ClusterOverrides {
   readonly serving?: ServingCertificate
-  readonly measures?: Counts
+  readonly metrics?: Counts
   readonly trials?: readonly Trial[]
   readonly endpoints?: readonly boolean[]
 }
 
-export function sourcesOf(yaml: string, around: Around = {}): FindingSources {
-  const objects = objectsOf(yaml)
-  const of = (kind: string) => known(...objects.filter(object => object.kind === kind))
-  const { endpoints = [true, true] } = around
+export function createSources(yaml: string, overrides: ClusterOverrides = {}): FindingSources {
+  const objects = parseObjects(yaml)
+  const byKind = (kind: string) => known(...objects.filter(object => object.kind === kind))
+  const { endpoints = [true, true] } = overrides
   const services = [service('acme', 'hook'), ...objects.filter(object => object.kind === 'Service')]
-  const inside = (list: readonly KubeObject[], name: string) =>
+  const inNamespace = (list: readonly KubeObject[], name: string) =>
     known(...list.filter(object => object.metadata.namespace === name))
-  const spaces = [
+  const namespaces = [
     namespace('acme', { own: 'yes' }),
     namespace('kube-system'),
     namespace('kube-node-lease'),
@@ -196,32 +213,35 @@ export function sourcesOf(yaml: string, around: Around = {}): FindingSources {
   ]
   return {
     configurations: {
-      mutating: of('MutatingWebhookConfiguration'),
-      validating: of('ValidatingWebhookConfiguration'),
+      mutating: byKind('MutatingWebhookConfiguration'),
+      validating: byKind('ValidatingWebhookConfiguration'),
     },
-    policies: { validating: of('ValidatingAdmissionPolicy'), mutating: of('MutatingAdmissionPolicy') },
+    policies: {
+      validating: byKind('ValidatingAdmissionPolicy'),
+      mutating: byKind('MutatingAdmissionPolicy'),
+    },
     bindings: {
-      validating: of('ValidatingAdmissionPolicyBinding'),
-      mutating: of('MutatingAdmissionPolicyBinding'),
+      validating: byKind('ValidatingAdmissionPolicyBinding'),
+      mutating: byKind('MutatingAdmissionPolicyBinding'),
     },
-    namespaces: known(...spaces),
+    namespaces: known(...namespaces),
     served: { resources, failedGroups: new Set() },
-    services: name => inside(services, name),
-    slices: name => inside(endpoints.length === 0 ? [] : [slice('acme', 'hook', endpoints)], name),
-    parameters: ({ resource }) => of(resource.kind),
+    services: name => inNamespace(services, name),
+    slices: name => inNamespace(endpoints.length === 0 ? [] : [slice('acme', 'hook', endpoints)], name),
+    parameters: ({ resource }) => byKind(resource.kind),
     decode: text => bundles[text] ?? { certificates: [], rejected: 0, failure: 'notPem' },
     now,
     minor: 36,
-    definitions: of('CustomResourceDefinition'),
-    apiServices: of('APIService'),
+    crds: byKind('CustomResourceDefinition'),
+    apiServices: byKind('APIService'),
     engines: readEngines(createEngineTestCluster(objects)),
     expressions: new ExpressionCache(),
-    trials: around.trials ?? [],
-    serving: () => around.serving ?? { state: 'unknown', reason: 'nobody looked' },
-    calls: around.measures && {
+    trials: overrides.trials ?? [],
+    serving: () => overrides.serving ?? { state: 'unknown', reason: 'nobody looked' },
+    calls: overrides.metrics && {
       events: new Map(),
       getEvidence: () => ({
-        observations: [{ source: 'metrics', from: now - 1, at: now, counts: around.measures ?? {} }],
+        observations: [{ source: 'metrics', from: now - 1, at: now, counts: overrides.metrics ?? {} }],
         changedAt: 0,
         isChangeObserved: false,
       }),
@@ -229,34 +249,34 @@ export function sourcesOf(yaml: string, around: Around = {}): FindingSources {
   }
 }
 
-export function found(yaml: string, around: Around = {}): readonly Finding[] {
-  return findings(sourcesOf(yaml, around)).findings
+export function getFindings(yaml: string, overrides: ClusterOverrides = {}): readonly Finding[] {
+  return runChecks(createSources(yaml, overrides)).findings
 }
 
 export function serving(
-  over: object,
-  faults: Extract<ServingCertificate, { state: 'known' }>['errors'] = [],
+  overrides: object,
+  problems: Extract<ServingCertificate, { state: 'known' }>['errors'] = [],
 ) {
   return {
     state: 'known',
-    certificate: { ...certificate, ...over },
+    certificate: { ...certificate, ...overrides },
     source: {
       kind: 'Secret',
       ref: { resource: { group: '', version: 'v1', resource: 'secrets' }, namespace: 'acme', name: 'tls' },
     },
     foundBy: 'Mounted by Pod hook-0.',
-    errors: faults,
+    errors: problems,
   } as const satisfies ServingCertificate
 }
 
 /** Returns a bound mutating policy that sets the given fields. */
-export function writer(policy: string, binding: string, fields: string): string {
+export function mutatingPolicyYaml(policy: string, binding: string, fields: string): string {
   return `mutatingPolicy: {called: ${policy}, mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: 'Object{${fields}}'}}]}\n---\nmutatingBinding: {called: ${binding}, policyName: ${policy}}`
 }
 
 export interface Example {
-  readonly fires: string
-  readonly quiet: string
-  readonly around?: Around
-  readonly quietAround?: Around
+  readonly failing: string
+  readonly passing: string
+  readonly failingState?: ClusterOverrides
+  readonly passingState?: ClusterOverrides
 }

@@ -1,10 +1,10 @@
-const stored = "creationTimestamp: '2026-01-01T00:00:00Z'"
+const creationTimestamp = "creationTimestamp: '2026-01-01T00:00:00Z'"
 const rules = (resource: string) =>
   `[{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [${resource}]}]`
 
 export const documents = (...parts: readonly string[]) => parts.join('\n---\n')
 export const engineObject = (apiVersion: string, kind: string, name: string, rest: string, metadata = '') =>
-  `{apiVersion: ${apiVersion}, kind: ${kind}, metadata: {name: ${name}, ${stored}, ${metadata}}, ${rest}}`
+  `{apiVersion: ${apiVersion}, kind: ${kind}, metadata: {name: ${name}, ${creationTimestamp}, ${metadata}}, ${rest}}`
 export const validatingPolicy = (status = '{}') =>
   engineObject(
     'policies.kyverno.io/v1',
@@ -33,12 +33,12 @@ export const constraint = (action = 'deny', status = '{}') =>
     'owner',
     `spec: {enforcementAction: ${action}, match: {kinds: [{apiGroups: [''], kinds: [ConfigMap]}]}}, status: ${status}`,
   )
-export const exception = (name = 'v', more = '') =>
+export const exception = (name = 'v', extraFields = '') =>
   engineObject(
     'policies.kyverno.io/v1',
     'PolicyException',
     'e',
-    `spec: {policyRefs: [{kind: ValidatingPolicy, name: ${name}}], ${more}}`,
+    `spec: {policyRefs: [{kind: ValidatingPolicy, name: ${name}}], ${extraFields}}`,
     'namespace: shop',
   )
 const legacyException = (rule: string) =>
@@ -57,17 +57,17 @@ const controller = (args: string) =>
     `spec: {template: {spec: {containers: [{name: kyverno, args: [${args}]}]}}}`,
     'namespace: kyverno',
   )
-const webhook = (configuration: string, name: string, path: string, resource: string, more: string) =>
+const webhook = (configuration: string, name: string, path: string, resource: string, extraFields: string) =>
   engineObject(
     'admissionregistration.k8s.io/v1',
     'ValidatingWebhookConfiguration',
     configuration,
-    `webhooks: [{name: ${name}, admissionReviewVersions: [v1], rules: ${rules(resource)}, clientConfig: {caBundle: good, service: {namespace: acme, name: hook, port: 443, path: ${path}}}, ${more}}]`,
+    `webhooks: [{name: ${name}, admissionReviewVersions: [v1], rules: ${rules(resource)}, clientConfig: {caBundle: good, service: {namespace: acme, name: hook, port: 443, path: ${path}}}, ${extraFields}}]`,
   )
 export const kyvernoWebhook = (path = '/vpol/v', resource = 'configmaps') =>
   webhook('kyverno-resource-validating-webhook-cfg', 'validate.kyverno.svc', path, resource, '')
-export const gatekeeperWebhook = (more = 'failurePolicy: Ignore') =>
-  webhook('gatekeeper', 'validation.gatekeeper.sh', '/v1/admit', 'configmaps', more)
+export const gatekeeperWebhook = (extraFields = 'failurePolicy: Ignore') =>
+  webhook('gatekeeper', 'validation.gatekeeper.sh', '/v1/admit', 'configmaps', extraFields)
 
 const down = { endpoints: [false] }
 const enforcing = documents(template(), constraint(), gatekeeperWebhook())
@@ -75,67 +75,70 @@ const enforcing = documents(template(), constraint(), gatekeeperWebhook())
 export const engineCases = {
   'engine-policy-not-ready': [
     {
-      fires: validatingPolicy('{conditionStatus: {ready: false}}'),
-      quiet: validatingPolicy('{conditionStatus: {ready: true}}'),
+      failing: validatingPolicy('{conditionStatus: {ready: false}}'),
+      passing: validatingPolicy('{conditionStatus: {ready: true}}'),
     },
-    { fires: documents(template(), constraint('deny', '{byPod: [{enforced: false}]}')), quiet: enforcing },
+    {
+      failing: documents(template(), constraint('deny', '{byPod: [{enforced: false}]}')),
+      passing: enforcing,
+    },
   ],
   'template-errors': [
-    { fires: template('{byPod: [{errors: [{message: parse error}]}]}'), quiet: template() },
+    { failing: template('{byPod: [{errors: [{message: parse error}]}]}'), passing: template() },
   ],
-  'template-without-constraints': [{ fires: template(), quiet: enforcing }],
+  'template-without-constraints': [{ failing: template(), passing: enforcing }],
   'engine-policy-not-received': [
     {
-      fires: documents(validatingPolicy(), kyvernoWebhook('/vpol/other')),
-      quiet: documents(validatingPolicy(), kyvernoWebhook()),
+      failing: documents(validatingPolicy(), kyvernoWebhook('/vpol/other')),
+      passing: documents(validatingPolicy(), kyvernoWebhook()),
     },
     {
-      fires: documents(validatingPolicy(), kyvernoWebhook('/vpol/v', 'pods')),
-      quiet: validatingPolicy('{generated: true}'),
+      failing: documents(validatingPolicy(), kyvernoWebhook('/vpol/v', 'pods')),
+      passing: validatingPolicy('{generated: true}'),
     },
-    { fires: documents(template(), constraint()), quiet: documents(template(), constraint('dryrun')) },
+    { failing: documents(template(), constraint()), passing: documents(template(), constraint('dryrun')) },
   ],
   'engine-fails-open': [
-    { fires: enforcing, around: down, quiet: enforcing },
-    { fires: enforcing, around: { measures: { calls: 2, failed: 2 } }, quiet: enforcing },
+    { failing: enforcing, failingState: down, passing: enforcing },
+    { failing: enforcing, failingState: { metrics: { calls: 2, failed: 2 } }, passing: enforcing },
     {
-      fires: enforcing,
-      around: down,
-      quiet: documents(template(), constraint('warn'), gatekeeperWebhook()),
-      quietAround: down,
+      failing: enforcing,
+      failingState: down,
+      passing: documents(template(), constraint('warn'), gatekeeperWebhook()),
+      passingState: down,
     },
     {
-      fires: enforcing,
-      around: down,
-      quiet: documents(template(), constraint(), gatekeeperWebhook('')),
-      quietAround: down,
+      failing: enforcing,
+      failingState: down,
+      passing: documents(template(), constraint(), gatekeeperWebhook('')),
+      passingState: down,
     },
   ],
   'exception-disabled': [
     {
-      fires: documents(exception(), controller('')),
-      quiet: documents(exception(), controller('--enablePolicyException=true')),
+      failing: documents(exception(), controller('')),
+      passing: documents(exception(), controller('--enablePolicyException=true')),
     },
     {
-      fires: documents(exception(), controller('--enablePolicyException, --exceptionNamespace=other')),
-      quiet: exception(),
+      failing: documents(exception(), controller('--enablePolicyException, --exceptionNamespace=other')),
+      passing: exception(),
     },
   ],
   'exception-expired': [
     {
-      fires: exception('v', "expiresAt: '2026-01-01T00:00:00Z'"),
-      quiet: exception('v', "expiresAt: '2027-01-01T00:00:00Z'"),
+      failing: exception('v', "expiresAt: '2026-01-01T00:00:00Z'"),
+      passing: exception('v', "expiresAt: '2027-01-01T00:00:00Z'"),
     },
   ],
   'exception-matches-nothing': [
     {
-      fires: documents(validatingPolicy(), exception('other')),
-      quiet: documents(validatingPolicy(), exception()),
+      failing: documents(validatingPolicy(), exception('other')),
+      passing: documents(validatingPolicy(), exception()),
     },
     {
-      fires: documents(clusterPolicy(), legacyException('x')),
-      quiet: documents(clusterPolicy(), legacyException('r*')),
+      failing: documents(clusterPolicy(), legacyException('x')),
+      passing: documents(clusterPolicy(), legacyException('r*')),
     },
   ],
-  'kyverno-kind-deprecated': [{ fires: clusterPolicy(), quiet: validatingPolicy() }],
+  'kyverno-kind-deprecated': [{ failing: clusterPolicy(), passing: validatingPolicy() }],
 }

@@ -156,14 +156,14 @@ export const streamProbes: readonly Probe[] = [
     gaps: gapsOf(value.sources),
   })),
   probe('admission.webhooks', inContext, value => ({
-    facts: toFacts(value.webhooks, byId, item => item.endpoint.meaning),
+    facts: toFacts(value.webhooks, byId, item => item.endpoint.tone),
     gaps: gapsOf(value.sources),
   })),
   probe('admission.backends', inContext, value => ({
     facts: toFacts(
       value.backends,
       item => item.ref,
-      item => item.endpoint.meaning,
+      item => item.endpoint.tone,
     ),
     gaps: gapsOf(value.sources),
   })),
@@ -178,14 +178,14 @@ export const streamProbes: readonly Probe[] = [
         isManifest: false,
       },
     }),
-    ({ endpoint }) => ({ facts: { endpoint: endpoint.meaning }, gaps: [] }),
+    ({ endpoint }) => ({ facts: { endpoint: endpoint.tone }, gaps: [] }),
   ),
   probe(
     'admission.findings',
     ({ context }) => ({ context }),
     value =>
       value.loading === 0 &&
-      value.trials.done === value.trials.wanted && {
+      value.trials.done === value.trials.total && {
         facts: {
           ...toFacts(value.findings, item => item.key),
           ...toFacts(value.webhooks, byId, item => item.status === 'working' || undefined),

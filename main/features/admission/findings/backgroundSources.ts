@@ -2,7 +2,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ServingCertificate } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Clock } from '#shared/async/index.ts'
-import type { Scene } from '#shared/policy/findings/scene.ts'
+import type { CheckInput } from '#shared/policy/findings/checkInput.ts'
 import { ObservedCalls } from '../health/calls.ts'
 import { CertificateProber, type OpenPort } from '../health/certificateProber.ts'
 import { ServingCertificates } from '../health/serving.ts'
@@ -46,10 +46,10 @@ export class BackgroundSources {
   }
 
   /** Starts loading the data needed for the current webhooks and policies. */
-  update(input: Scene): void {
+  update(input: CheckInput): void {
     const { webhooks } = input.webhooks
     this.#stored?.update(webhooks, ({ webhook }) =>
-      input.content(
+      input.getObject(
         webhook.phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration',
         webhook.configuration,
       ),

@@ -3,7 +3,7 @@ import type { Reach } from '#shared/admission/inventory/reach.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { Failure, LinkedObject } from '#shared/kinds/index.ts'
-import type { Scene } from '#shared/policy/findings/scene.ts'
+import type { CheckInput } from '#shared/policy/findings/checkInput.ts'
 import { pluralize } from '#shared/text/index.ts'
 
 export function toLinkedObject({ kind, ref }: FindingObject): LinkedObject {
@@ -52,7 +52,7 @@ export function formatBlockedTitle(
   rules: readonly Rule[],
   reach: Reach,
   namespaces: readonly string[] | null,
-  { sources }: Scene,
+  { sources }: CheckInput,
 ): string {
   const kinds = rules.flatMap(({ apiGroups, resources }) =>
     resources.map(name =>

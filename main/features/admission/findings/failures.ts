@@ -4,7 +4,7 @@ import type { BindingEntry } from '#shared/admission/inventory/policyInventory.t
 import type { FailureReport } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
 import { itemsOf, textAt } from '#shared/kube/index.ts'
-import { objectOfPolicy, type Scene } from '#shared/policy/findings/scene.ts'
+import { type CheckInput, policyRef } from '#shared/policy/findings/checkInput.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import {
   createFailure,
@@ -22,7 +22,7 @@ const policyErrorPattern =
 const inactivePolicyPattern = /^(binding-without-policy|template-errors|engine-policy-not-(ready|received))$/
 const expiryPattern = /-(expires|expired)$/
 
-export function admissionFailures(view: FindingsView, input: Scene): FailureReport {
+export function admissionFailures(view: FindingsView, input: CheckInput): FailureReport {
   const webhooks = webhookFailures(view, input)
   const failures = [...webhooks.failures]
   const keyOf = ({ objects: [first] }: Finding): string => `${first?.kind}|${first?.ref.name}`
@@ -35,13 +35,13 @@ export function admissionFailures(view: FindingsView, input: Scene): FailureRepo
     failures.push(...findingFailures)
     if (findingFailures.length === 0 && finding.severity !== 'info') risks++
   }
-  const { sources, measures, trials, engineGaps = [] } = view
+  const { sources, metrics, trials, engineGaps = [] } = view
   const needsMetrics =
     !input.sources.served.isPartial && view.webhooks.some(({ status }) => status === 'notVerified')
   return {
     failures,
     risks,
-    complete: view.loading === 0 && trials.done === trials.wanted,
+    complete: view.loading === 0 && trials.done === trials.total,
     unreadable: [
       ...findUnverifiedWebhooks(input),
       ...sources.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
@@ -54,11 +54,11 @@ export function admissionFailures(view: FindingsView, input: Scene): FailureRepo
         kind: 'Policies',
         error: { kind: 'gone', message } as const,
       })),
-      ...(needsMetrics && measures.state === 'unreadable'
+      ...(needsMetrics && metrics.state === 'unreadable'
         ? [
             {
               kind: 'Webhook calls',
-              error: { ...measures.error, message: `Could not read /metrics: ${measures.error.message}` },
+              error: { ...metrics.error, message: `Could not read /metrics: ${metrics.error.message}` },
             },
           ]
         : []),
@@ -71,7 +71,7 @@ function toFailures(
   finding: Finding,
   object: FindingObject,
   related: readonly Finding[],
-  input: Scene,
+  input: CheckInput,
 ): readonly Failure[] {
   const { id, severity, evidence } = finding
   const { kind, ref } = object
@@ -92,9 +92,9 @@ function toFailures(
   return bindings.flatMap(entry => policyFailure(base, finding, entry, input) ?? [])
 }
 
-function backendFailure(base: Failure, findings: readonly Finding[], { sources }: Scene): Failure {
+function backendFailure(base: Failure, findings: readonly Finding[], { sources }: CheckInput): Failure {
   const { kind, name } = base.responsible
-  const crd = itemsOf(sources.definitions).find(({ metadata }) => metadata.name === name)
+  const crd = itemsOf(sources.crds).find(({ metadata }) => metadata.name === name)
   const customKind = textAt(crd, 'spec', 'names', 'kind')
   return {
     ...base,
@@ -113,7 +113,7 @@ function policyFailure(
   base: Failure,
   { id, severity }: Finding,
   entry: BindingEntry,
-  input: Scene,
+  input: CheckInput,
 ): Failure | null {
   const { binding, params, reach } = entry
   const owner = input.policyOf(entry)
@@ -132,7 +132,7 @@ function policyFailure(
     params.type !== 'kindNotServed' && binding.match?.rules.length ? binding.match.rules : policy.match.rules
   return {
     ...base,
-    affected: [toLinkedObject(objectOfPolicy(owner))],
+    affected: [toLinkedObject(policyRef(owner))],
     effect: isBlocking ? 'blocked' : 'bypassed',
     title: isBlocking
       ? formatBlockedTitle(rules, reach, namespaces, input)

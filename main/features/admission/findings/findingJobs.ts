@@ -1,8 +1,8 @@
 import { assertNever } from '#shared/errors/index.ts'
 import { itemsOf, type KubeObject, type ObjectQuery } from '#shared/kube/index.ts'
 import { ExpressionCache } from '#shared/policy/findings/cache.ts'
-import { conditionsHold } from '#shared/policy/findings/called.ts'
-import { seen } from '#shared/policy/findings/expressions.ts'
+import { toSerializable } from '#shared/policy/findings/expressions.ts'
+import { matchesConditions } from '#shared/policy/findings/probeConditions.ts'
 import { ExpressionTrial } from '#shared/policy/findings/trials.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import {
@@ -27,9 +27,9 @@ export function runFindingJob(
 ): FindingJobResults[FindingJob['type']] {
   switch (job.type) {
     case 'compile':
-      return seen(expressions.ofTexts(job.texts, job.minor))
+      return toSerializable(expressions.compileTexts(job.texts, job.minor))
     case 'holds':
-      return conditionsHold(expressions.ofTexts(job.texts, job.minor), job.probe)
+      return matchesConditions(expressions.compileTexts(job.texts, job.minor), job.probe)
     case 'try':
       return runTrial(job, getStore())
     default:
@@ -39,15 +39,15 @@ export function runFindingJob(
 
 function runTrial(job: Extract<FindingJob, { type: 'try' }>, store: ClusterStateStore): TrialResults {
   const { owner, matchers, params, samples } = job
-  const compiled = expressions.ofTexts(job.texts, job.minor)
+  const compiled = expressions.compileTexts(job.texts, job.minor)
   const locate = (field: string) => ({ ...owner, field: `${owner.field ?? ''}${field}` })
-  const trial = new ExpressionTrial({ at: locate, compiled, matchers, params })
+  const trial = new ExpressionTrial({ getFieldRef: locate, compiled, matchers, params })
   const namespaces = new Map(itemsOf(store.objects(namespaceQuery)).map(item => [item.metadata.name, item]))
   const deadline = performance.now() + totalTimeoutMs
   for (const { info, namespace } of samples) {
     for (const object of itemsOf(store.objects(sampleQuery(info, namespace))).slice(0, maxSamplesPerKind)) {
       const start = performance.now()
-      if (start > deadline) return { trials: trial.results, skipped: trial.leftAside }
+      if (start > deadline) return { trials: trial.results, skipped: trial.skipped }
       const objectDeadline = start + objectTimeoutMs
       trial.add(
         { object, info, namespace: namespaceOf(object, namespaces) },
@@ -55,7 +55,7 @@ function runTrial(job: Extract<FindingJob, { type: 'try' }>, store: ClusterState
       )
     }
   }
-  return { trials: trial.results, skipped: trial.leftAside }
+  return { trials: trial.results, skipped: trial.skipped }
 }
 
 function namespaceOf(object: KubeObject, namespaces: ReadonlyMap<string, KubeObject>): KubeObject | null {

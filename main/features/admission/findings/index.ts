@@ -90,15 +90,15 @@ export function openFindings(
         ...result,
         // Data that arrived during a pause is not part of this result.
         loading: result.loading || before.loading || expressions.completedJobs - before.completedJobs,
-        trials: { wanted, done: Math.min(done, before.done) },
+        trials: { total: wanted, done: Math.min(done, before.done) },
         readsSecrets: secretReadOptIns.has(api),
-        asksServers: serverProbeOptIns.has(api),
+        probesServers: serverProbeOptIns.has(api),
         webhooks: checkInput.health,
         policies: checkInput.policies.policies.map(({ id }) => ({
           id,
           counts: metrics?.series.get(`policy/${id}`) ?? null,
         })),
-        measures: note,
+        metrics: note,
       }
       await slicer.pause()
       return { view, report: admissionFailures(view, checkInput) }

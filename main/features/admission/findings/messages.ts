@@ -1,6 +1,6 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
-import type { ExpressionTexts, SeenExpressions } from '#shared/policy/findings/expressions.ts'
+import type { ExpressionSet, ExpressionTexts } from '#shared/policy/findings/expressions.ts'
 import type { Probe } from '#shared/policy/findings/probedRequest.ts'
 import type { Trial, TrialSubject } from '#shared/policy/findings/trials.ts'
 
@@ -46,7 +46,7 @@ export interface TrialResults {
 }
 
 export interface FindingJobResults {
-  readonly compile: SeenExpressions
+  readonly compile: ExpressionSet
   readonly holds: boolean
   readonly try: TrialResults
 }

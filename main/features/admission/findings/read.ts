@@ -6,9 +6,9 @@ import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { Steps } from '#shared/async/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import { itemsOf, type ObjectListState, type SourceNote, toSourceNote } from '#shared/kube/index.ts'
-import type { Expressions } from '#shared/policy/findings/expressions.ts'
-import { checkSteps } from '#shared/policy/findings/find.ts'
-import type { FindingSources, Scene } from '#shared/policy/findings/scene.ts'
+import type { CheckInput, FindingSources } from '#shared/policy/findings/checkInput.ts'
+import type { ExpressionProvider } from '#shared/policy/findings/expressions.ts'
+import { checkSteps } from '#shared/policy/findings/runChecks.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import { engineSnapshot } from '../engines.ts'
 import { policySnapshot } from '../policies.ts'
@@ -17,14 +17,14 @@ import type { BackgroundSources } from './backgroundSources.ts'
 
 export interface FindingsSetup {
   readonly decode: (caBundle: string) => CertificateBundle
-  readonly expressions: Expressions & { readonly pending: number }
+  readonly expressions: ExpressionProvider & { readonly pending: number }
   readonly minor: number
 }
 
 export type FindingsResult = Pick<
   FindingsView,
   'findings' | 'omitted' | 'sources' | 'notes' | 'engineGaps' | 'engines' | 'loading'
-> & { readonly checkInput: Scene }
+> & { readonly checkInput: CheckInput }
 
 /** @param background if omitted, only the configuration of webhooks and native policies is checked */
 export function* findingSteps(
@@ -52,8 +52,8 @@ export function* findingSteps(
     services: namespace => trackUnreadable('Service', webhooks.services(namespace)),
     slices: namespace => trackUnreadable('EndpointSlice', webhooks.slices(namespace)),
     minor: setup.minor,
-    definitions: crds,
-    schemaOf: name =>
+    crds,
+    loadCrd: name =>
       sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition', {
         fieldSelector: nameSelector(name),
       }),

@@ -6,8 +6,12 @@ import { resourceMatches } from '#shared/admission/model/rules.ts'
 import { type Clock, mapConcurrent, type Timer } from '#shared/async/index.ts'
 import { isAppError, isCancelled } from '#shared/errors/index.ts'
 import { itemsOf, type KubeObject, type ObjectRef, type ResourceInfo } from '#shared/kube/index.ts'
-import { type ExpressionTexts, textsOfPolicy, textsOfWebhook } from '#shared/policy/findings/expressions.ts'
-import { objectOfPolicy, objectOfWebhook, type Scene } from '#shared/policy/findings/scene.ts'
+import { type CheckInput, policyRef, webhookRef } from '#shared/policy/findings/checkInput.ts'
+import {
+  type ExpressionTexts,
+  getPolicyExpressions,
+  getWebhookExpressions,
+} from '#shared/policy/findings/expressions.ts'
 import type { Trial, TrialSubject } from '#shared/policy/findings/trials.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
@@ -80,7 +84,7 @@ export class Trials {
   }
 
   /** Replaces the task list and processes it in the background. */
-  update(input: Scene): void {
+  update(input: CheckInput): void {
     this.#tasks = createTasks(input)
     const keys = new Set(this.#tasks.map(({ key }) => key))
     for (const key of this.#results.keys()) if (!keys.has(key)) this.#results.delete(key)
@@ -261,11 +265,11 @@ function nameOf({ metadata }: KubeObject): string {
   return `${metadata.namespace ?? ''}/${metadata.name}`
 }
 
-function createTasks(input: Scene): readonly TrialTask[] {
+function createTasks(input: CheckInput): readonly TrialTask[] {
   const { minor, served } = input.sources
   const policies = input.policies.policies.flatMap(entry => {
     if (entry.policy.flavor === 'mutating' && entry.policy.matchConditions.length === 0) return []
-    const texts = textsOfPolicy(entry.policy)
+    const texts = getPolicyExpressions(entry.policy)
     return input
       .bindingsOf(entry)
       .slice(0, maxSampledBindings)
@@ -288,7 +292,7 @@ function createTasks(input: Scene): readonly TrialTask[] {
           paramKey,
           binding.reach?.namespaces?.slice(0, maxSampledNamespaces),
         ])
-        const owner = objectOfPolicy(entry)
+        const owner = policyRef(entry)
         const samples = selectSamples(
           findMatchingKinds(entry.policy.match.rules, served.resources),
           binding.reach,
@@ -299,11 +303,11 @@ function createTasks(input: Scene): readonly TrialTask[] {
   const webhooks = input.webhooks.webhooks.flatMap(entry => {
     const { webhook } = entry
     if (webhook.matchConditions.length === 0) return []
-    const webhookObject = objectOfWebhook(entry)
+    const webhookObject = webhookRef(entry)
     const owner = { ...webhookObject, field: `${webhookObject.field}.` }
     const { namespaceSelector, objectSelector, rules } = webhook
     const matchers = [{ namespaceSelector, objectSelector, rules }]
-    const texts = textsOfWebhook(webhook)
+    const texts = getWebhookExpressions(webhook)
     const key = JSON.stringify(['webhook', entry.id, webhook.matchConditions, webhook.rules])
     const samples = selectSamples(findMatchingKinds(rules, served.resources), entry.reach)
     return [{ key, texts, minor, owner, matchers, param: null, paramKey: '', samples }]

@@ -3,7 +3,7 @@ import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Coverage } from '#shared/ipc/index.ts'
 import type { Failure, LinkedObject } from '#shared/kinds/index.ts'
-import { objectOfWebhook, type Scene } from '#shared/policy/findings/scene.ts'
+import { type CheckInput, webhookRef } from '#shared/policy/findings/checkInput.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import { pluralize } from '#shared/text/index.ts'
 import {
@@ -22,7 +22,7 @@ const callErrorPattern =
 /** A failure for each failing webhook that requests can reach, and the findings that these failures cover. */
 export function webhookFailures(
   view: FindingsView,
-  input: Scene,
+  input: CheckInput,
 ): { readonly failures: readonly Failure[]; readonly covered: ReadonlySet<Finding> } {
   const failing = new Map(
     view.webhooks.filter(({ status }) => status === 'failing').map(item => [item.id, item]),
@@ -33,7 +33,7 @@ export function webhookFailures(
   const failures = input.webhooks.webhooks.flatMap(entry => {
     const health = failing.get(entry.id)
     if (health === undefined || entry.webhook.rules.length === 0 || !matchesAnything(entry.reach)) return []
-    const { kind, ref, field = '' } = objectOfWebhook(entry)
+    const { kind, ref, field = '' } = webhookRef(entry)
     const isAboutWebhook = ({ objects }: Finding): boolean =>
       objects.some(item => item.kind === kind && item.ref.name === ref.name && item.field?.startsWith(field))
     const [ownErrors, bypassed] = [errors.filter(isAboutWebhook), bypasses.filter(isAboutWebhook)]
@@ -49,10 +49,10 @@ function webhookFailure(
   { reason, observedAt }: WebhookHealth,
   findings: readonly Finding[],
   bypassed: readonly LinkedObject[],
-  input: Scene,
+  input: CheckInput,
 ): Failure {
   const { webhook, reach, path, bundle } = entry
-  const base = createFailure(objectOfWebhook(entry), findings[0])
+  const base = createFailure(webhookRef(entry), findings[0])
   const isBlocking = webhook.failurePolicy.value !== 'Ignore'
   const namespaces = getAffectedNamespaces(reach)
   const subject =
@@ -83,7 +83,10 @@ function webhookFailure(
  * Webhooks with failed calls that the metrics cannot tie to a time or to one webhook. Their current status is
  * unknown.
  */
-export function findUnverifiedWebhooks({ webhooks: { webhooks }, health }: Scene): Coverage['unreadable'] {
+export function findUnverifiedWebhooks({
+  webhooks: { webhooks },
+  health,
+}: CheckInput): Coverage['unreadable'] {
   return webhooks.flatMap(({ webhook: { name, configuration } }, index) => {
     const { status, counts, isTotal, reason } = health[index] ?? {}
     if (status !== 'notVerified' || !counts?.failed) return []

@@ -10,8 +10,8 @@ afterEach(() => {
   worker.close()
 })
 
-type Webhook = Parameters<WorkerExpressions['ofWebhook']>[0]
-type Probe = Parameters<WorkerExpressions['holds']>[1]
+type Webhook = Parameters<WorkerExpressions['compileWebhook']>[0]
+type Probe = Parameters<WorkerExpressions['matchesProbe']>[1]
 
 const webhook = (...expressions: readonly string[]): Webhook =>
   ({ matchConditions: expressions.map(expression => ({ name: 'c', expression })) }) as unknown as Webhook
@@ -39,13 +39,13 @@ it('returns empty results while jobs are pending, and deduplicates jobs', async 
   const { expressions, idle } = setUp()
   const hook = webhook('true', 'object.metadata.name == "x"', 'nonsense +')
   for (const _ of [1, 2, 3]) {
-    expect(expressions.ofWebhook(hook, 36).expressions).toEqual([])
-    expect(expressions.holds(webhook('object.metadata.name == "x"'), probe, 36)).toBe(false)
+    expect(expressions.compileWebhook(hook, 36).expressions).toEqual([])
+    expect(expressions.matchesProbe(webhook('object.metadata.name == "x"'), probe, 36)).toBe(false)
   }
   expect(expressions.pending).toBe(2)
   await idle
-  expect(expressions.holds(webhook('object.metadata.name == "x"'), probe, 36)).toBe(true)
-  const [first, second, third] = expressions.ofWebhook(hook, 36).expressions
+  expect(expressions.matchesProbe(webhook('object.metadata.name == "x"'), probe, 36)).toBe(true)
+  const [first, second, third] = expressions.compileWebhook(hook, 36).expressions
   expect(first).toMatchObject({ field: 'matchConditions[0].expression', constant: true })
   expect(second?.compiled).toMatchObject({ issues: [], expr: { kind: 'call' } })
   expect([third?.compiled.issues.length, third?.compiled.message]).toEqual([1, expect.any(String)])
@@ -56,9 +56,9 @@ it('does not block the main thread on expensive expressions, and reports those i
   const nested = `${'[1,2,3,4,5,6,7,8,9,10].all(a,'.repeat(10)}true${')'.repeat(10)}`
   const expensive = webhook('"a".matches("(a+)+$")', nested, `${'('.repeat(20_000)}1${')'.repeat(20_000)}`)
   const start = performance.now()
-  expressions.ofWebhook(expensive, 36)
+  expressions.compileWebhook(expensive, 36)
   reportBudget('findings.expressions', performance.now() - start, 'ms', 200)
   await idle
-  const { tooLong, expressions: list } = expressions.ofWebhook(expensive, 36)
+  const { tooLong, expressions: list } = expressions.compileWebhook(expensive, 36)
   expect(tooLong.length + list.length).toBe(3)
 }, 120_000)

@@ -1,35 +1,35 @@
 import { LRUCache } from 'lru-cache'
 import { isAppError, isCancelled } from '#shared/errors/index.ts'
 import {
-  type Expressions,
+  type ExpressionProvider,
+  type ExpressionSet,
   type ExpressionTexts,
-  type SeenExpressions,
-  textsOfPolicy,
-  textsOfWebhook,
+  getPolicyExpressions,
+  getWebhookExpressions,
 } from '#shared/policy/findings/expressions.ts'
 import type { Probe } from '#shared/policy/findings/probedRequest.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { createBatchRunner, type RunBatched } from './batches.ts'
 import type { FindingJob, FindingJobResults } from './messages.ts'
 
-type Policy = Parameters<typeof textsOfPolicy>[0]
-type Webhook = Parameters<typeof textsOfWebhook>[0]
+type Policy = Parameters<typeof getPolicyExpressions>[0]
+type Webhook = Parameters<typeof getWebhookExpressions>[0]
 
 const maxCacheEntries = 20_000
 /** Minimum interval between change notifications while jobs are pending. */
 const notifyIntervalMs = 2000
 const stateKey = 'expressions'
-const noExpressions: SeenExpressions = { expressions: [], tooLong: [] }
+const noExpressions: ExpressionSet = { expressions: [], tooLong: [] }
 
 /**
  * Compiles and evaluates expressions in a worker, since cluster-supplied CEL can be slow. On a cache miss,
  * methods return an empty result and `onChange` is called when the real one is ready.
  */
-export class WorkerExpressions implements Expressions {
+export class WorkerExpressions implements ExpressionProvider {
   readonly #send: RunBatched
   readonly #onChange: () => void
   readonly #abortController = new AbortController()
-  readonly #compileCache = new LRUCache<string, SeenExpressions>({ max: maxCacheEntries })
+  readonly #compileCache = new LRUCache<string, ExpressionSet>({ max: maxCacheEntries })
   readonly #matchCache = new LRUCache<string, boolean>({ max: maxCacheEntries })
   readonly #inFlight = new Set<string>()
   completedJobs = 0
@@ -46,16 +46,16 @@ export class WorkerExpressions implements Expressions {
     return this.#inFlight.size
   }
 
-  ofPolicy(policy: Policy, minor: number): SeenExpressions {
-    return this.#compile(textsOfPolicy(policy), minor)
+  compilePolicy(policy: Policy, minor: number): ExpressionSet {
+    return this.#compile(getPolicyExpressions(policy), minor)
   }
 
-  ofWebhook(webhook: Webhook, minor: number): SeenExpressions {
-    return this.#compile(textsOfWebhook(webhook), minor)
+  compileWebhook(webhook: Webhook, minor: number): ExpressionSet {
+    return this.#compile(getWebhookExpressions(webhook), minor)
   }
 
-  holds(webhook: Webhook, probe: Probe, minor: number): boolean {
-    const texts = textsOfWebhook(webhook)
+  matchesProbe(webhook: Webhook, probe: Probe, minor: number): boolean {
+    const texts = getWebhookExpressions(webhook)
     // Treat an unknown result as no match.
     return this.#getOrStart(this.#matchCache, { type: 'holds', texts, minor, probe }, () => false) ?? false
   }
@@ -64,9 +64,9 @@ export class WorkerExpressions implements Expressions {
     this.#abortController.abort()
   }
 
-  #compile(texts: ExpressionTexts, minor: number): SeenExpressions {
+  #compile(texts: ExpressionTexts, minor: number): ExpressionSet {
     if (texts.texts.length === 0) return noExpressions
-    const fallback = (): SeenExpressions => ({
+    const fallback = (): ExpressionSet => ({
       expressions: [],
       tooLong: texts.texts.map(({ field }) => field),
     })

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { type Finding, foldFindings } from '#shared/admission/findings/types.ts'
+import { type Finding, groupFindings } from '#shared/admission/findings/types.ts'
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { at, type KubeObject, listOf, pluralOf, stringsOf, textAt } from '#shared/kube/index.ts'
 import type { ImpactGroup, ImpactType } from '#shared/policy/audit/impact.ts'
@@ -65,7 +65,7 @@ export function findingEffects(
   resolved: readonly Finding[],
 ): readonly ImpactEffect[] {
   const effect = (id: string, level: Severity, verb: string, findings: readonly Finding[]) => {
-    const causes = foldFindings(findings).map(({ title, severity, members }) => {
+    const causes = groupFindings(findings).map(({ title, severity, members }) => {
       const names = [...new Set(members.map(({ objects }) => objects[0]?.ref.name))]
       const evidence = [...new Set(members.flatMap(item => item.evidence))]
       return cause(`${title} (${severity}) in ${names.join(', ')}`, evidence.slice(0, maxCauses).join(' '))

@@ -3,7 +3,7 @@ import { type Finding, severities } from '#shared/admission/findings/types.ts'
 import { matchesLabels, type ObjectListState, parseLabelSelector } from '#shared/kube/index.ts'
 import { applyChanges } from '#shared/policy/audit/overlay.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
-import type { Expressions } from '#shared/policy/findings/expressions.ts'
+import type { ExpressionProvider } from '#shared/policy/findings/expressions.ts'
 import type { FindingsResult, WorkerExpressions } from '../findings/index.ts'
 import type { Scope } from './scope.ts'
 
@@ -47,15 +47,15 @@ export function findingChanges(
 export function scopedExpressions(
   { policies, namespaces }: Scope,
   delegate: WorkerExpressions,
-): Expressions & { readonly pending: number } {
+): ExpressionProvider & { readonly pending: number } {
   const isAffected = (name: string): boolean => policies?.includes(name) ?? namespaces.length === 0
   return {
-    ofPolicy: (policy, minor) =>
+    compilePolicy: (policy, minor) =>
       policy.flavor === 'mutating' || isAffected(policy.name)
-        ? delegate.ofPolicy(policy, minor)
+        ? delegate.compilePolicy(policy, minor)
         : { expressions: [], tooLong: [] },
-    ofWebhook: (webhook, minor) => delegate.ofWebhook(webhook, minor),
-    holds: (webhook, probe, minor) => delegate.holds(webhook, probe, minor),
+    compileWebhook: (webhook, minor) => delegate.compileWebhook(webhook, minor),
+    matchesProbe: (webhook, probe, minor) => delegate.matchesProbe(webhook, probe, minor),
     get pending() {
       return delegate.pending
     },

@@ -10,7 +10,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { AuditFile, PlaygroundInput, PlaygroundResult } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import type { AuditCaveats, AuditedObject, AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
-import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery, AuthorizationResult } from '#shared/rbac/request.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoResults } from '../audit/messages.ts'
 import type { FindingJob, FindingJobResults } from '../findings/messages.ts'
 import type { Manifest } from './manifest.ts'
@@ -40,9 +40,9 @@ export type StateUpdate =
   | { readonly type: 'schema'; readonly key: string; readonly schema: SchemaLookup }
   | {
       readonly type: 'authorization'
-      readonly request: AuthorizationQuestion
+      readonly request: AuthorizationQuery
       /** Null clears an earlier result. */
-      readonly result: AuthorizationAnswer | null
+      readonly result: AuthorizationResult | null
     }
 
 /** `Known` without its items. */

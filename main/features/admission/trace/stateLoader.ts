@@ -13,7 +13,7 @@ import type { Clock } from '#shared/async/index.ts'
 import { assertNever, isAppError } from '#shared/errors/index.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import type { GroupVersionKind, KubeObject, ObjectListState, ObjectQuery } from '#shared/kube/index.ts'
-import type { AuthorizationAnswer, Subject } from '#shared/rbac/request.ts'
+import type { AuthorizationResult, Subject } from '#shared/rbac/request.ts'
 import { dependencyKey, kindKey, objectQueryKey } from './keys.ts'
 import type { ObjectsState, StateUpdate } from './messages.ts'
 
@@ -57,7 +57,7 @@ export class ClusterStateLoader {
   #sentServed: Discovery | null = null
   #sentObjects = new Map<string, SentObjects>()
   #sentSchemas = new Map<string, SchemaLookup>()
-  #sentReviews = new Map<string, AuthorizationAnswer>()
+  #sentReviews = new Map<string, AuthorizationResult>()
   #schemaDiscovery: Discovery | null = null
   #isClosed = false
 

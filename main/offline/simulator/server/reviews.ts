@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { at, fieldsOf, listOf } from '#shared/kube/index.ts'
-import type { AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
+import type { AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
 import { text } from '../tables/index.ts'
 import { mediaType, parseJson, readBody, unsupportedMediaType } from './body.ts'
 import { badRequest } from './status.ts'
@@ -78,7 +78,7 @@ function parseSubject({ spec }: Review): Subject {
   return { username: text(at(spec, 'user')), groups: listOf(at(spec, 'groups')).map(group => text(group)) }
 }
 
-function parseAttributes({ spec }: Review, subject: Subject): AuthorizationQuestion {
+function parseAttributes({ spec }: Review, subject: Subject): AuthorizationQuery {
   const path = at(spec, 'nonResourceAttributes')
   const attributes = at(spec, 'resourceAttributes')
   if (path === undefined && attributes === undefined)

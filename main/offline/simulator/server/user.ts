@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import { parseServiceAccountUsername, withImplicitGroups } from '#shared/kube/index.ts'
-import type { AuthorizationLookup, AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
+import type { AuthorizationLookup, AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
 import { badRequest, StatusError } from './status.ts'
 
 /**
@@ -43,23 +43,23 @@ export function resolveEffectiveUser(
 const decodeUtf8 = (header: string): string => Buffer.from(header, 'latin1').toString('utf8')
 
 type ImpersonationTarget = Pick<
-  Extract<AuthorizationQuestion, { kind: 'resource' }>['resource'],
+  Extract<AuthorizationQuery, { kind: 'resource' }>['resource'],
   'group' | 'resource' | 'namespace' | 'name'
 >
 
-function createUserCheck(user: Subject, username: string): AuthorizationQuestion {
+function createUserCheck(user: Subject, username: string): AuthorizationQuery {
   const account = parseServiceAccountUsername(username)
   return account === null
     ? createCheck(user, { group: '', resource: 'users', namespace: '', name: username })
     : createCheck(user, { group: '', resource: 'serviceaccounts', ...account })
 }
 
-function createCheck(subject: Subject, target: ImpersonationTarget): AuthorizationQuestion {
+function createCheck(subject: Subject, target: ImpersonationTarget): AuthorizationQuery {
   const resource = { ...target, subresource: '', fieldSelector: '', labelSelector: '' }
   return { kind: 'resource', subject, verb: 'impersonate', resource }
 }
 
-function forbiddenError(check: AuthorizationQuestion): StatusError {
+function forbiddenError(check: AuthorizationQuery): StatusError {
   if (check.kind === 'path') throw new Error('impersonation is about resources')
   const { group, resource, namespace, name } = check.resource
   const qualified = group === '' ? resource : `${resource}.${group}`

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { drawnEdges, edgeLabels } from '../flowNodes.tsx'
 import { type GroupLayout, nodeBox, type Size } from '../layout/geometry.ts'
@@ -11,7 +11,7 @@ import type { GraphGroup, GraphHeader, GraphNode, GraphStatus, Point } from '../
 
 export const fontFamily = '"Inter Variable", Inter, system-ui, sans-serif'
 
-const marks: Readonly<Record<Meaning, string>> = { good: '●', warning: '▲', bad: '■', unknown: '◆' }
+const marks: Readonly<Record<Tone, string>> = { good: '●', warning: '▲', bad: '■', unknown: '◆' }
 
 export function drawSvg({ groups, layout }: PositionedGraph): SVGSVGElement {
   const { width, height } = layout
@@ -129,7 +129,7 @@ function Node({
   readonly position: Point
   readonly nodeSize: Size
 }): ReactNode {
-  const { meaning } = node.status
+  const { tone } = node.status
   const width = nodeSize.width - 20
   const secondarySpans =
     node.secondaryStatus === undefined
@@ -140,8 +140,8 @@ function Node({
       <rect
         {...nodeSize}
         rx={8}
-        fill={meaning === 'bad' ? 'var(--bad-wash)' : 'var(--surface)'}
-        stroke={meaning === 'bad' || meaning === 'warning' ? `var(--${meaning})` : 'var(--line-strong)'}
+        fill={tone === 'bad' ? 'var(--bad-wash)' : 'var(--surface)'}
+        stroke={tone === 'bad' || tone === 'warning' ? `var(--${tone})` : 'var(--line-strong)'}
         strokeDasharray={node.shape === 'dashed' ? '4 3' : undefined}
       />
       <node.icon x={10} y={8} size={12} color="var(--text-2)" />
@@ -168,9 +168,9 @@ const small = (text: string, fontSize: number): Span => ({
   fill: 'var(--text-2)',
 })
 
-function statusSpan({ text, meaning }: GraphStatus, fontSize: number): Span {
-  if (meaning === null || text === '') return small(text, fontSize)
-  return { ...small(`${marks[meaning]} ${text}`, fontSize), fill: `var(--${meaning})` }
+function statusSpan({ text, tone }: GraphStatus, fontSize: number): Span {
+  if (tone === null || text === '') return small(text, fontSize)
+  return { ...small(`${marks[tone]} ${text}`, fontSize), fill: `var(--${tone})` }
 }
 
 /** Spans side by side, cut with an ellipsis at `width`. */

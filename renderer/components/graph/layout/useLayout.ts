@@ -92,9 +92,7 @@ function toGroupShape({ id, layoutKey = '', header, isExpanded, nodes, edges }: 
     isExpanded,
     nodes: nodes.map(node => node.id),
     important: nodes
-      .filter(
-        node => node.isHighlighted || [node.status.meaning, node.secondaryStatus?.meaning].includes('bad'),
-      )
+      .filter(node => node.isHighlighted || [node.status.tone, node.secondaryStatus?.tone].includes('bad'))
       .map(node => node.id),
     edges: edges.map(({ from, to }) => [from, to]),
   }

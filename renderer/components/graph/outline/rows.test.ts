@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { GraphGroup } from '../model.ts'
 import { outlineRows } from './rows.ts'
 
-const status = { text: '', meaning: null }
+const status = { text: '', tone: null }
 
 /** A group from text such as `a>b c~b`, where `~` is a dashed edge. */
 function group(text: string, title: string | null = null): GraphGroup {

@@ -24,7 +24,7 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
   if (view?.state === 'invalid' && isDraft)
     return (
       <EmptyState
-        meaning="warning"
+        tone="warning"
         title="Invalid draft"
         detail={`${view.error?.message ?? ''}${view.line === undefined ? '' : ` Line ${view.line}.`}`}
       />
@@ -36,12 +36,12 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
         <Progress view={view} isDraft={isDraft} hasEnded={error !== null} endedAt={run.endedAt} />
       )}
       {isStale && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           The audit options have changed. Run the audit again to update these results.
         </Banner>
       )}
       {error !== null && (
-        <Banner meaning="bad">{`The audit’s results are not available. ${error.message}`}</Banner>
+        <Banner tone="bad">{`The audit’s results are not available. ${error.message}`}</Banner>
       )}
       {view !== null && <AuditNotices view={view} />}
       <Violations
@@ -61,18 +61,18 @@ function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
   const omitted = describeOmittedFindings(allTotals(view))
   return (
     <>
-      {view.error !== undefined && <Banner meaning="bad">{`The audit failed: ${view.error.message}`}</Banner>}
+      {view.error !== undefined && <Banner tone="bad">{`The audit failed: ${view.error.message}`}</Banner>}
       {view.state === 'cancelled' && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           {`The audit was canceled ${partialText(view)}. The results, including saved files, are marked incomplete.`}
         </Banner>
       )}
       {gaps.length > 0 && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           The results are incomplete. Could not check: {visibleText(visibleGaps.join(' · '))}
         </Banner>
       )}
-      {omitted.length > 0 && <Banner meaning="unknown">{omitted.join(' ')}</Banner>}
+      {omitted.length > 0 && <Banner tone="unknown">{omitted.join(' ')}</Banner>}
     </>
   )
 }

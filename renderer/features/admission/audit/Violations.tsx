@@ -35,7 +35,7 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
   const updateQuery = (patch: Partial<ViolationQuery>): void =>
     setQuery(previous => ({ ...previous, ...('start' in patch ? {} : initialQuery), ...patch }))
   if (error !== null)
-    return <EmptyState meaning="bad" title="Could not load violations" detail={error.message} />
+    return <EmptyState tone="bad" title="Could not load violations" detail={error.message} />
   if (view === null || params === null) return <EmptyState title="Loading…" />
   // Changing the key remounts the table, so a new filter starts scrolled to the top.
   const tableKey = JSON.stringify({ ...params.query, start: 0, count: 0, sort: null })
@@ -94,8 +94,8 @@ function SourceNotices({ view: { gaps, caps, run } }: { readonly view: Violation
     gaps.length > 3 ? [`${pluralize(gaps.length - 3, 'more kind')} could not be fully loaded.`] : []
   return (
     <>
-      {gaps.length > 0 && <Banner meaning="unknown">{[...gaps.slice(0, 3), ...more].join(' ')}</Banner>}
-      {first !== undefined && <Banner meaning="unknown">{capMessages.filter(Boolean).join(' ')}</Banner>}
+      {gaps.length > 0 && <Banner tone="unknown">{[...gaps.slice(0, 3), ...more].join(' ')}</Banner>}
+      {first !== undefined && <Banner tone="unknown">{capMessages.filter(Boolean).join(' ')}</Banner>}
     </>
   )
 }
@@ -113,7 +113,7 @@ function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps
       id,
       count: byChange[id],
       label: changeLabels[id],
-      meaning: ({ new: 'warning', gone: 'good', same: undefined } as const)[id],
+      tone: ({ new: 'warning', gone: 'good', same: undefined } as const)[id],
     })),
     ...effects.map(id => ({ field: 'effect' as const, id, count: byEffect[id], ...effectDisplay[id] })),
   ]
@@ -146,11 +146,11 @@ function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps
           <Icon name="close" />
         </Button>
       )}
-      {chips.map(({ field, id, count = 0, label, meaning }) =>
+      {chips.map(({ field, id, count = 0, label, tone }) =>
         count === 0 && query[field] !== id ? null : (
           <ToggleChip
             key={id}
-            meaning={meaning}
+            tone={tone}
             isPressed={query[field] === id}
             onPress={() => onChange({ [field]: query[field] === id ? undefined : id })}
           >
@@ -197,14 +197,14 @@ function NoResults({
       />
     ) : (
       <EmptyState
-        meaning="unknown"
+        tone="unknown"
         title="Could not load policies"
         detail="Policies may still be enforced in this cluster."
       />
     )
   return (
     <EmptyState
-      meaning={isComplete ? 'good' : 'unknown'}
+      tone={isComplete ? 'good' : 'unknown'}
       title={isComplete ? outcome : 'No violations found in the data that could be loaded.'}
       detail={`Evaluated ${pluralize(policies, 'policy', 'policies')} against ${pluralize(audit.done, 'object')} (${pluralize(totals.evaluations, 'evaluation')}).`}
     />

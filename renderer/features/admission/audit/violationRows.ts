@@ -81,7 +81,7 @@ function violationRow(context: ContextId, violation: Violation): Row {
     object.namespace,
   ]
   const name = objects === undefined ? object.name : pluralize(objects, 'object')
-  const state = states[effectDisplay[effect].meaning ?? 'good']
+  const state = states[effectDisplay[effect].tone ?? 'good']
   const key = JSON.stringify({ ...violation, time: 0, members: null, count: 0 })
   return {
     ...rowDefaults,

@@ -101,7 +101,7 @@ function Comparison({ reference, other, getContextName }: ComparisonProps) {
   if (other.ref === null) return <EmptyState {...describeMissingCell(other, getContextName(other.context))} />
   const failed = [...before, ...after].find(state => state?.status.phase === 'failed')
   if (failed?.status.phase === 'failed')
-    return <EmptyState meaning="bad" title="Could not load the object" detail={failed.status.error.message} />
+    return <EmptyState tone="bad" title="Could not load the object" detail={failed.status.error.message} />
   return <EmptyState title="Loading both objects…" />
 }
 

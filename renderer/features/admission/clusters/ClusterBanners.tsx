@@ -27,17 +27,17 @@ export function ClusterBanners({ members, failures, getContextName }: ClusterBan
         ]
         return [
           error !== undefined && (
-            <Banner key={`${context} error`} meaning="bad">
+            <Banner key={`${context} error`} tone="bad">
               {`${name}: ${error.message} The data may be out of date.`}
             </Banner>
           ),
           since !== null && (
-            <Banner key={`${context} stale`} meaning="warning">
+            <Banner key={`${context} stale`} tone="warning">
               {`${name}: connection lost. Showing data from ${timeFormat.format(since)} while reconnecting.`}
             </Banner>
           ),
           warning !== null && (
-            <Banner key={`${context} lack`} meaning="unknown">
+            <Banner key={`${context} lack`} tone="unknown">
               {`${name}: ${warning}`}
             </Banner>
           ),
@@ -58,7 +58,7 @@ export function NoRows({ members, failures, getContextName }: ClusterBannersProp
   if (causes.length > 0)
     return (
       <EmptyState
-        meaning="unknown"
+        tone="unknown"
         title="Could not load policies and webhooks"
         detail="Policies and webhooks may still be active in these clusters."
         causes={causes}

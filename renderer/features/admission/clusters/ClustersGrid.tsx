@@ -185,13 +185,13 @@ function CellContent({
     case 'unreadable':
       return (
         <span className={styles.state}>
-          <StatusIcon meaning="unknown" /> unknown
+          <StatusIcon tone="unknown" /> unknown
         </span>
       )
     case 'notInDump':
       return (
         <span className={styles.state}>
-          <StatusIcon meaning="unknown" /> not in snapshot
+          <StatusIcon tone="unknown" /> not in snapshot
         </span>
       )
     case 'absent':
@@ -205,7 +205,7 @@ function CellContent({
         <>
           {differences.map((difference, index) => (
             <span key={difference} className={styles.state}>
-              {index === 0 ? <StatusIcon meaning="warning" /> : <span className={styles.indent} />}
+              {index === 0 ? <StatusIcon tone="warning" /> : <span className={styles.indent} />}
               <span>{visibleText(difference)}</span>
             </span>
           ))}
@@ -214,7 +214,7 @@ function CellContent({
     case 'same':
       return (
         <span className={styles.state}>
-          <StatusIcon meaning={hasParameters ? 'unknown' : 'good'} />
+          <StatusIcon tone={hasParameters ? 'unknown' : 'good'} />
           {hasParameters ? 'parameters not compared' : 'same'}
         </span>
       )

@@ -54,7 +54,7 @@ export function ClustersView({ context }: { readonly context: ContextId }) {
       </div>
       <ClusterBanners {...bannerProps} />
       {members.length === 1 && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           {`Only ${visibleText(getContextName(context))} is connected. Open another context to compare policies and webhooks.`}
         </Banner>
       )}

@@ -81,7 +81,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
         <MatrixPane {...{ context, rows, namespaces }} onOpenNamespace={show} />
       ) : (
         <EmptyState
-          meaning="unknown"
+          tone="unknown"
           title="Namespaces are not available"
           detail="Type a name under Namespace to see the policies and webhooks that may apply to it."
         />

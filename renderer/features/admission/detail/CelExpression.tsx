@@ -33,7 +33,7 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
       </section>
       {issues.map(issue => (
         <div key={`${issue.line}:${issue.column}:${issue.message}`} className={styles.warning}>
-          <StatusIcon meaning="warning" />
+          <StatusIcon tone="warning" />
           <span className={styles.warningText}>
             {visibleText(issue.message)}
             <span className={styles.location}>{formatLocation(issue)}</span>

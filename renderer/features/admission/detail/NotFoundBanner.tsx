@@ -12,8 +12,8 @@ export function NotFoundBanner({ subject, sources }: NotFoundBannerProps): React
   if (sources.some(({ state }) => state === 'loading')) return null
   const isComplete = sources.every(({ state }) => state === 'live' || state === 'notServed')
   return isComplete ? (
-    <Banner meaning="warning">{`${subject} was not found in this context.`}</Banner>
+    <Banner tone="warning">{`${subject} was not found in this context.`}</Banner>
   ) : (
-    <Banner meaning="unknown">{`${subject} is not among the objects that could be listed.`}</Banner>
+    <Banner tone="unknown">{`${subject} is not among the objects that could be listed.`}</Banner>
   )
 }

@@ -1,5 +1,5 @@
 import { Chip, Panel, Section, StatusIcon } from '#renderer/components/ui/index.ts'
-import { type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { type EntryFinding, toneOfFinding } from '#shared/admission/findings/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './ProblemList.module.css'
 
@@ -11,9 +11,9 @@ export function ProblemList({ problems }: { readonly problems: readonly EntryFin
       <ul className={styles.list}>
         {problems.map(problem => (
           <li key={problem.label}>
-            <Panel meaning={meaningOfFinding(problem)}>
+            <Panel tone={toneOfFinding(problem)}>
               <p className={styles.title}>
-                <StatusIcon meaning={meaningOfFinding(problem)} />
+                <StatusIcon tone={toneOfFinding(problem)} />
                 {visibleText(problem.title)}
               </p>
               <p className={styles.detail}>{visibleText(problem.detail)}</p>
@@ -36,7 +36,7 @@ export function ProblemChips({
   return (
     <>
       {problems.slice(0, max).map(problem => (
-        <Chip key={problem.label} meaning={meaningOfFinding(problem)} title={problem.detail}>
+        <Chip key={problem.label} tone={toneOfFinding(problem)} title={problem.detail}>
           {problem.label}
         </Chip>
       ))}

@@ -1,23 +1,23 @@
 import type { ReactNode } from 'react'
-import { type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
+import { StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 
 export interface StatusProps {
-  readonly meaning: Meaning
+  readonly tone: Tone
   readonly label: string
 }
 
-const ranks: readonly Meaning[] = ['bad', 'warning', 'unknown', 'good']
+const ranks: readonly Tone[] = ['bad', 'warning', 'unknown', 'good']
 
 /** A table cell value that sorts the worst status first. */
-export function statusCell({ meaning, label }: StatusProps): string {
-  return `${ranks.indexOf(meaning)} ${label}`
+export function statusCell({ tone, label }: StatusProps): string {
+  return `${ranks.indexOf(tone)} ${label}`
 }
 
-export function Status({ meaning, label }: StatusProps): ReactNode {
+export function Status({ tone, label }: StatusProps): ReactNode {
   return (
     <span title={visibleText(label)}>
-      <StatusIcon meaning={meaning} /> {visibleText(label)}
+      <StatusIcon tone={tone} /> {visibleText(label)}
     </span>
   )
 }

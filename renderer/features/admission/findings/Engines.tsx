@@ -18,7 +18,7 @@ export function Engines({ context, engines, isLoading, loadErrors }: EnginesProp
   if (engines.length === 0 && !isLoading && loadErrors.length > 0)
     return (
       <EmptyState
-        meaning="unknown"
+        tone="unknown"
         title="Cannot detect policy engines"
         detail="Policy engines are detected from webhooks and policies, and some of these could not be loaded."
         causes={loadErrors}

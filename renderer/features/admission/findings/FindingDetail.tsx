@@ -7,7 +7,7 @@ import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { CodeText } from '../detail/CodeText.tsx'
 import styles from './Findings.module.css'
 import { FixLines } from './FixLines.tsx'
-import { getFindingSubject, getSeverityMeaning, severityLabels } from './findingsModel.ts'
+import { getFindingSubject, getSeverityTone, severityLabels } from './findingsModel.ts'
 
 export interface FindingDetailProps {
   readonly context: ContextId
@@ -25,7 +25,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <article className={styles.detail} aria-label={`Finding: ${title}`} tabIndex={0}>
       <header className={styles.header}>
-        <Chip meaning={getSeverityMeaning(severity)}>{severityLabels[severity].toLowerCase()}</Chip>
+        <Chip tone={getSeverityTone(severity)}>{severityLabels[severity].toLowerCase()}</Chip>
         <h2 className={styles.title}>{visibleText(title)}</h2>
       </header>
       {row.members.length > 1 && (
@@ -81,7 +81,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
       >
         <p className={styles.paragraph}>
           <code className={styles.mono}>{id}</code>
-          {text !== null && <CodeText>{` · ${text.title}. ${text.means}`}</CodeText>}
+          {text !== null && <CodeText>{` · ${text.title}. ${text.description}`}</CodeText>}
         </p>
       </Section>
     </article>

@@ -7,12 +7,7 @@ import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { Finding, FindingRow } from '#shared/admission/findings/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Findings.module.css'
-import {
-  getFindingSubject,
-  getSeverityMeaning,
-  severityDescriptions,
-  severityLabels,
-} from './findingsModel.ts'
+import { getFindingSubject, getSeverityTone, severityDescriptions, severityLabels } from './findingsModel.ts'
 
 export interface FindingListProps {
   readonly findings: readonly FindingRow[]
@@ -91,8 +86,8 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
 }
 
 function SeverityMark({ severity }: { readonly severity: Finding['severity'] }) {
-  const meaning = getSeverityMeaning(severity)
-  return meaning === undefined ? null : <StatusIcon meaning={meaning} />
+  const tone = getSeverityTone(severity)
+  return tone === undefined ? null : <StatusIcon tone={tone} />
 }
 
 interface RowProps {

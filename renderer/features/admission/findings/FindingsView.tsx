@@ -7,7 +7,7 @@ import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import { default as viewStyles } from '#renderer/components/view/View.module.css'
 import { useFindings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import { foldFindings } from '#shared/admission/findings/types.ts'
+import { groupFindings } from '#shared/admission/findings/types.ts'
 import type { FindingsView as FindingsResult } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { Engines } from './Engines.tsx'
@@ -21,7 +21,7 @@ import {
   formatExtraChecks,
   formatLoadErrors,
   formatProgress,
-  getSeverityMeaning,
+  getSeverityTone,
   noFilter,
   severities,
   severityLabels,
@@ -89,7 +89,7 @@ interface FindingsTabProps {
 
 function FindingsTab({ context, view, selectedKey }: FindingsTabProps) {
   const [filter, setFilter] = useState(noFilter)
-  const rows = useMemo(() => foldFindings(filterFindings(view, filter)), [view, filter])
+  const rows = useMemo(() => groupFindings(filterFindings(view, filter)), [view, filter])
   const selected =
     rows.find(({ members }) => members.some(({ key }) => key === selectedKey)) ?? rows[0] ?? null
   const select = (key: string) => navigate(addressOf.findings(context, key), { replace: true })
@@ -147,7 +147,7 @@ function Toolbar({ view, filter, onChange }: ToolbarProps) {
         return (
           <ToggleChip
             key={severity}
-            meaning={getSeverityMeaning(severity)}
+            tone={getSeverityTone(severity)}
             isPressed={isPressed}
             onPress={() => onChange({ ...filter, severity: isPressed ? null : severity })}
           >
@@ -192,7 +192,7 @@ function NoFindings({ context, view }: { readonly context: ContextId; readonly v
   if (unreadable.length > 0)
     return (
       <EmptyState
-        meaning="unknown"
+        tone="unknown"
         title="Check incomplete"
         detail="Some resources could not be loaded, so they may have problems that are not shown."
         causes={formatLoadErrors(view)}
@@ -200,7 +200,7 @@ function NoFindings({ context, view }: { readonly context: ContextId; readonly v
     )
   return (
     <EmptyState
-      meaning="good"
+      tone="good"
       title="No findings"
       actions={<ReadSecretsButton context={context} view={view} />}
       detail={

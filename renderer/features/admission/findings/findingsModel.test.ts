@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Finding, foldFindings } from '#shared/admission/findings/types.ts'
+import { type Finding, groupFindings } from '#shared/admission/findings/types.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import {
   countBySeverity,
@@ -33,13 +33,13 @@ const finding = (key: string, severity: Finding['severity'], name: string): Find
 
 const view: FindingsView = {
   readsSecrets: false,
-  asksServers: false,
+  probesServers: false,
   findings: [finding('a', 'high', 'kyverno'), finding('b', 'low', 'images'), finding('c', 'high', 'images')],
   omitted: 0,
   sources: [],
   notes: [],
   loading: 0,
-  trials: { done: 0, wanted: 0 },
+  trials: { done: 0, total: 0 },
   engines: [
     {
       id: 'kyverno',
@@ -52,7 +52,7 @@ const view: FindingsView = {
   ],
   webhooks: [],
   policies: [],
-  measures: { state: 'notRead', reason: '' },
+  metrics: { state: 'notRead', reason: '' },
 }
 
 const keys = (filter: Partial<typeof noFilter>) =>
@@ -70,7 +70,7 @@ describe('findings', () => {
 
   it('groups by title and severity but counts each finding', () => {
     const duplicates = view.findings.map(item => ({ ...item, id: 'service-missing' as const, title: 'Same' }))
-    expect(foldFindings(duplicates).map(({ severity, members }) => [severity, members.length])).toEqual([
+    expect(groupFindings(duplicates).map(({ severity, members }) => [severity, members.length])).toEqual([
       ['high', 2],
       ['low', 1],
     ])
@@ -80,12 +80,12 @@ describe('findings', () => {
   it('formats the check progress', () => {
     expect(formatProgress(view)).toBe('')
     expect(formatProgress({ ...view, loading: 3 })).toBe('Loading 3 more resources…')
-    expect(formatProgress({ ...view, trials: { done: 4, wanted: 9 } })).toContain('4 of 9')
+    expect(formatProgress({ ...view, trials: { done: 4, total: 9 } })).toContain('4 of 9')
   })
 
   it('lists the additional checks and reports unavailable metrics', () => {
     const denied = { state: 'unreadable', error: { kind: 'denied', message: 'You may not.' } } as const
-    const text = formatExtraChecks({ ...view, measures: denied, readsSecrets: true })
+    const text = formatExtraChecks({ ...view, metrics: denied, readsSecrets: true })
     expect(text).toMatch(/last hour and serving certificates\. Metrics unavailable: You may not\.$/)
   })
 })

@@ -1,4 +1,4 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Finding, FindingSeverity } from '#shared/admission/findings/types.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '#shared/kube/index.ts'
@@ -32,7 +32,7 @@ export const severityDescriptions: Readonly<Record<FindingSeverity, string>> = {
 }
 
 /** Only high and medium severities have a color. */
-export function getSeverityMeaning(severity: FindingSeverity): Meaning | undefined {
+export function getSeverityTone(severity: FindingSeverity): Tone | undefined {
   return severity === 'high' ? 'bad' : severity === 'medium' ? 'warning' : undefined
 }
 
@@ -76,27 +76,27 @@ export function countBySeverity(findings: readonly Finding[]): Readonly<Record<F
 /** Describes the work in progress. Returns an empty string when all checks are done. */
 export function formatProgress({ loading, trials }: FindingsView): string {
   if (loading > 0) return `Loading ${loading} more ${loading === 1 ? 'resource' : 'resources'}…`
-  return trials.done < trials.wanted
-    ? `Testing expressions on existing objects: ${trials.done} of ${trials.wanted}`
+  return trials.done < trials.total
+    ? `Testing expressions on existing objects: ${trials.done} of ${trials.total}`
     : ''
 }
 
 /** Describes the data that was checked in addition to the admission configuration. */
-export function formatExtraChecks({ measures, sources, trials, ...consent }: FindingsView): string {
+export function formatExtraChecks({ metrics, sources, trials, ...consent }: FindingsView): string {
   const isLoaded = (kind: string): boolean =>
     sources.some(source => source.kind === kind && (source.state === 'live' || source.state === 'stale'))
   const parts = [
     ...(isLoaded('CustomResourceDefinition') ? ['CRDs'] : []),
     ...(isLoaded('APIService') ? ['aggregated APIs'] : []),
     'Warning events from the last hour',
-    ...(measures.state === 'read' ? ['API server metrics'] : []),
+    ...(metrics.state === 'read' ? ['API server metrics'] : []),
     ...(trials.done > 0 ? ['expressions against existing objects'] : []),
-    ...(consent.readsSecrets || consent.asksServers ? ['serving certificates'] : []),
+    ...(consent.readsSecrets || consent.probesServers ? ['serving certificates'] : []),
   ]
   const [first = '', ...others] = parts
   const last = others.pop()
   const list = `${[first, ...others].join(', ')}${last === undefined ? '' : ` and ${last}`}`
-  const missing = measures.state === 'unreadable' ? ` Metrics unavailable: ${measures.error.message}` : ''
+  const missing = metrics.state === 'unreadable' ? ` Metrics unavailable: ${metrics.error.message}` : ''
   return `Also checked: ${list}.${missing}`
 }
 

@@ -1,4 +1,4 @@
-import { Chip, EmptyState, type Meaning, StatusIcon } from '#renderer/components/ui/index.ts'
+import { Chip, EmptyState, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import type { EvaluatedExpression, KindSchema, PlaygroundResult } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
@@ -36,7 +36,7 @@ export function Results({
     return error === null ? (
       <EmptyState title="Evaluating…" />
     ) : (
-      <EmptyState meaning="bad" title="Evaluation failed" detail={error.message} causes={error.causes} />
+      <EmptyState tone="bad" title="Evaluation failed" detail={error.message} causes={error.causes} />
     )
   return (
     <section
@@ -48,13 +48,13 @@ export function Results({
     >
       {missingInputHint !== '' && (
         <p className={styles.missing}>
-          <StatusIcon meaning="unknown" />
+          <StatusIcon tone="unknown" />
           <span>{missingInputHint}</span>
         </p>
       )}
       {error !== null && (
         <p className={styles.problem} role="status">
-          <StatusIcon meaning="bad" /> {error.message} Showing results for the previous input.
+          <StatusIcon tone="bad" /> {error.message} Showing results for the previous input.
         </p>
       )}
       <ResultBody result={result} schema={schema} />
@@ -69,7 +69,7 @@ function ResultBody({
   if (result.state === 'invalid')
     return (
       <p className={styles.problem} role="status">
-        <StatusIcon meaning="warning" />
+        <StatusIcon tone="warning" />
         <span>
           {result.part === 'request' ? 'Invalid request: ' : 'Invalid input: '}
           {visibleText(result.error.message)}
@@ -119,7 +119,7 @@ function Expression({ expression, schema }: ExpressionProps) {
       )}
       {issues.map(({ message, line, column, offset }) => (
         <p key={`${offset} ${message}`} className={styles.problem}>
-          <StatusIcon meaning="bad" />
+          <StatusIcon tone="bad" />
           <span>
             {visibleText(describeIssue(message, source))}
             {offset >= 0 && <span className="secondary-text">{` · line ${line}, column ${column}`}</span>}
@@ -148,15 +148,15 @@ function ResultChip({
 }: {
   readonly expression: EvaluatedExpression
 }) {
-  if (issues.length > 0) return <Chip meaning="bad">does not compile</Chip>
-  if (result.type === 'error') return <Chip meaning="bad">error</Chip>
-  if (result.type === 'unknown') return <Chip meaning="unknown">unknown</Chip>
+  if (issues.length > 0) return <Chip tone="bad">does not compile</Chip>
+  if (result.type === 'error') return <Chip tone="bad">error</Chip>
+  if (result.type === 'unknown') return <Chip tone="unknown">unknown</Chip>
   if (type !== 'bool') return null
-  return <Chip meaning={boolMeaning(field, result.text)}>{result.text}</Chip>
+  return <Chip tone={boolTone(field, result.text)}>{result.text}</Chip>
 }
 
 /** Only a validation denies the request when it evaluates to false. */
-function boolMeaning(field: string, text: string): Meaning | undefined {
+function boolTone(field: string, text: string): Tone | undefined {
   if (!/validations\[\d+\]\.expression$/.test(field)) return undefined
   return text === 'true' ? 'good' : text === 'false' ? 'bad' : undefined
 }

@@ -4,7 +4,7 @@ import { Banner, Button, DefinitionList, Section } from '#renderer/components/ui
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
-import { meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
@@ -67,7 +67,7 @@ export function PolicyDetail({
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
       <section ref={scroller} className={styles.scroller} aria-label="Policy details" tabIndex={0}>
         {problems.map(({ key, title, detail, ...finding }) => (
-          <Banner key={key} meaning={meaningOfFinding(finding)}>
+          <Banner key={key} tone={toneOfFinding(finding)}>
             {visibleText(`${title}. ${detail}`)}
           </Banner>
         ))}

@@ -16,7 +16,7 @@ export function PolicyRules({ policy: { rules, check }, marked }: PolicyRulesPro
   const mark =
     marked.length === 1 ? 'Matches the error' : `One of ${marked.length} rules that match the error`
   return (
-    <Section title="Rules" aside={check && <Chip meaning={check.meaning}>{check.label}</Chip>}>
+    <Section title="Rules" aside={check && <Chip tone={check.tone}>{check.label}</Chip>}>
       {rules.map(rule => (
         <Rule key={rule.path} rule={rule} mark={marked.includes(rule.path) ? mark : undefined} />
       ))}

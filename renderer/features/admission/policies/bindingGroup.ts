@@ -2,7 +2,7 @@
 
 import { Folder, Layers, Link, ScrollText } from 'lucide-react'
 import type { GraphEdge, GraphGroup, GraphNode, GraphStatus } from '#renderer/components/graph/model.ts'
-import { type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { type EntryFinding, toneOfFinding } from '#shared/admission/findings/types.ts'
 import { describeResources, describeRules, formatNameList } from '#shared/admission/model/format.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { createNamespaceResolver, describeCondition } from '#shared/policy/catalog/coverage.ts'
@@ -10,10 +10,10 @@ import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/polic
 import { pluralize } from '#shared/text/index.ts'
 import type { Violations } from './violations.ts'
 
-const neutral = (text: string): GraphStatus => ({ text, meaning: null })
+const neutral = (text: string): GraphStatus => ({ text, tone: null })
 
 function problemStatus([worst]: readonly EntryFinding[], fallbackText: string): GraphStatus {
-  return worst === undefined ? neutral(fallbackText) : { text: worst.label, meaning: meaningOfFinding(worst) }
+  return worst === undefined ? neutral(fallbackText) : { text: worst.label, tone: toneOfFinding(worst) }
 }
 
 export function scopeTitle({ namespaces }: CatalogBinding): string {
@@ -48,7 +48,7 @@ export function bindingGroup(
       title: visibleText(node.title),
       status: { ...node.status, text: visibleText(node.status.text) },
     })
-    edges.push({ from, to: node.id, label: '', isDashed: false, isFailing: node.status.meaning === 'bad' })
+    edges.push({ from, to: node.id, label: '', isDashed: false, isFailing: node.status.tone === 'bad' })
     return node.id
   }
   for (const binding of policy.bindings) {
@@ -71,7 +71,7 @@ export function bindingGroup(
         binding.namespaces === null
           ? neutral('No namespace')
           : names === null
-            ? { text: 'Unknown', meaning: 'unknown' }
+            ? { text: 'Unknown', tone: 'unknown' }
             : neutral(
                 names.length > 2 ? pluralize(names.length, 'namespace') : formatNameList(names) || 'None',
               ),
@@ -93,7 +93,7 @@ function violationStatus({ name }: CatalogBinding, violations: Violations | null
   if (violations === null) return neutral('Not audited')
   const groups = violations.groups.filter(({ binding }) => binding === undefined || binding === name)
   const count = groups.reduce((sum, group) => sum + group.count, 0)
-  if (count > 0) return { text: pluralize(count, 'violation'), meaning: 'warning' }
+  if (count > 0) return { text: pluralize(count, 'violation'), tone: 'warning' }
   if (!violations.isAudited) return neutral('Not audited')
-  return violations.isPartial ? { text: 'Partly audited', meaning: 'unknown' } : neutral('No violations')
+  return violations.isPartial ? { text: 'Partly audited', tone: 'unknown' } : neutral('No violations')
 }

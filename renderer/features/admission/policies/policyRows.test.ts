@@ -46,7 +46,7 @@ it('lists problems first and counts namespaces', () => {
     ['all', '1 of 2'],
     ['keep', 'All'],
   ])
-  expect(policyRows(catalog, null, true).map(({ status }) => status.meaning)).not.toContain('good')
+  expect(policyRows(catalog, null, true).map(({ status }) => status.tone)).not.toContain('good')
 })
 
 it.each([

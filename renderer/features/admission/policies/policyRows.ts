@@ -64,7 +64,7 @@ export function policyRows(
   const rows = catalog.policies.flatMap(toListings).map(({ key, name, policy, constraint }): PolicyRow => {
     const current = getPolicyStatus(policy)
     const status: PolicyStatus =
-      isStale && current.meaning === 'good' ? { meaning: 'unknown', label: 'Unknown' } : current
+      isStale && current.tone === 'good' ? { tone: 'unknown', label: 'Unknown' } : current
     const cells = [
       name,
       statusCell(status),

@@ -25,7 +25,7 @@ export function DryRunConsent({ context, request, kind, hasPods, onConfirm, onCl
       primary={{ text: 'Run dry run', autoFocus: true, onPress: onConfirm }}
     >
       <p className={styles.context}>
-        <span className={styles.dot} data-context-colour={entry?.color ?? 0} />
+        <span className={styles.dot} data-context-color={entry?.color ?? 0} />
         <span className={styles.name} title={entry?.name}>
           {visibleText(entry?.label ?? '')}
         </span>

@@ -7,7 +7,7 @@ import { textAt, visibleText } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
 import { namespaceRef } from '../namespaceRef.ts'
 import type { AdmissionTabProps } from './AdmissionTab.tsx'
-import { outcomeLabel, severityOf, stateMeanings, stepState, stepTitle } from './steps.ts'
+import { outcomeLabel, severityOf, stateTones, stepState, stepTitle } from './steps.ts'
 import { getStepUrl } from './stepTarget.ts'
 import { matchingSteps, stepIdentity } from './verdict.ts'
 
@@ -48,7 +48,7 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
           <span key={stepIdentity(step)} title={visibleText(step.reason)}>
             <a href={getStepUrl(step, links)}>{visibleText(formatTitle(step, namespace?.object))}</a>{' '}
             {severityOf(step) >= 0 && (
-              <Chip meaning={stateMeanings[stepState(step)] ?? undefined}>{outcomeLabel(step)}</Chip>
+              <Chip tone={stateTones[stepState(step)] ?? undefined}>{outcomeLabel(step)}</Chip>
             )}
           </span>
         ))}

@@ -12,18 +12,18 @@ interface StageDiagramProps {
 export function StageDiagram({ stages, selected, onSelect }: StageDiagramProps) {
   return (
     <ol className={styles.stages} aria-label="Stages">
-      {stages.map(({ id, title, meaning, summary }) => (
+      {stages.map(({ id, title, tone, summary }) => (
         <li key={id}>
           <button
             type="button"
             className={styles.stage}
-            data-meaning={meaning}
+            data-tone={tone}
             aria-pressed={id === selected}
             onClick={() => onSelect(id === selected ? null : id)}
           >
             <strong>{title}</strong>{' '}
             <span className={styles.summary}>
-              {meaning !== null && <StatusIcon meaning={meaning} />}
+              {tone !== null && <StatusIcon tone={tone} />}
               {summary}
             </span>
           </button>

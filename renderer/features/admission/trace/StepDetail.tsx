@@ -104,10 +104,10 @@ function WebhookHealth({ context, step }: { readonly context: ContextId; readonl
   )
   const health = useWebhookStatuses(context).get(entry?.id ?? '')
   if (health === undefined) return null
-  const { meaning, label } = getStatusDisplay(health)
+  const { tone, label } = getStatusDisplay(health)
   return (
     <p className={styles.line}>
-      <Chip meaning={meaning}>{label}</Chip> {visibleText(health.reason)}
+      <Chip tone={tone}>{label}</Chip> {visibleText(health.reason)}
     </p>
   )
 }

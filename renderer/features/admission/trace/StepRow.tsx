@@ -4,7 +4,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import styles from './StepList.module.css'
 import { StepName } from './StepName.tsx'
-import { oneLineReason, outcomeLabel, stateMeanings, stepState, stepTitle } from './steps.ts'
+import { oneLineReason, outcomeLabel, stateTones, stepState, stepTitle } from './steps.ts'
 import type { StepLinks } from './stepTarget.ts'
 
 interface StepRowProps {
@@ -32,7 +32,7 @@ export const StepRow = memo(function StepRow({
   children,
 }: StepRowProps) {
   const { index, step, differs } = compared
-  const meaning = stateMeanings[stepState(step)]
+  const tone = stateTones[stepState(step)]
   return (
     <li>
       <div className={styles.row}>
@@ -46,7 +46,7 @@ export const StepRow = memo(function StepRow({
           onClick={() => onSelect(isExpanded ? null : index)}
         >
           <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
-          {meaning !== null && <StatusIcon meaning={meaning} />}
+          {tone !== null && <StatusIcon tone={tone} />}
         </button>
         <span className={isExpanded ? styles.fullText : styles.text}>
           <strong className={styles.name}>
@@ -55,7 +55,7 @@ export const StepRow = memo(function StepRow({
           {step.round > 0 && ' (reinvoked)'}{' '}
           {visibleText(oneLineReason(step).slice(0, isExpanded ? undefined : maxCollapsedLength))}
         </span>
-        {differs && <Chip meaning="warning">differs</Chip>}
+        {differs && <Chip tone="warning">differs</Chip>}
       </div>
       {children}
     </li>

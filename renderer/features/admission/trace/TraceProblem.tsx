@@ -11,7 +11,7 @@ export function TraceProblem({ request: { resolved, state } }: { readonly reques
   if (error !== null)
     return (
       <EmptyState
-        meaning="bad"
+        tone="bad"
         title="Could not trace the request"
         detail={error.message}
         causes={error.causes}
@@ -20,7 +20,7 @@ export function TraceProblem({ request: { resolved, state } }: { readonly reques
   if (view?.state === 'invalid')
     return (
       <EmptyState
-        meaning="warning"
+        tone="warning"
         title="Invalid request"
         detail={invalidMessage(resolved, view)}
         causes={view.error.causes}

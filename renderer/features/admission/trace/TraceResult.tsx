@@ -65,7 +65,7 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
   return (
     <div className={styles.result}>
       {trace !== null && invalid !== null && (
-        <Banner meaning="warning">{`${invalidMessage(resolved, invalid)} Showing the trace for the previous input.`}</Banner>
+        <Banner tone="warning">{`${invalidMessage(resolved, invalid)} Showing the trace for the previous input.`}</Banner>
       )}
       {trace !== null && verdict !== null && (
         <div

@@ -51,7 +51,7 @@ export function TraceView({ context, question }: TraceViewProps) {
         <DryRunButton context={context} request={request} />
       </RequestBar>
       {question.isTextAway && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           This link does not include the object’s YAML, because the YAML is too long or contains a Secret.
           Paste the YAML again.
         </Banner>

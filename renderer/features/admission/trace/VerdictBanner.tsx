@@ -24,8 +24,8 @@ const timeFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
   const { cause, dependencies, source } = verdict
   const caveats = getCaveats(request, verdict)
-  const meaning = verdict.meaning === 'good' && caveats.length > 0 ? 'unknown' : verdict.meaning
-  const isNeutral = request.isKindOnly && meaning === 'unknown' && source.gaps.length === 0
+  const tone = verdict.tone === 'good' && caveats.length > 0 ? 'unknown' : verdict.tone
+  const isNeutral = request.isKindOnly && tone === 'unknown' && source.gaps.length === 0
   const { result, predicted, error } = request.dryRun
   const assumed = request.state.traced?.request.assumeWebhooks ?? 'unknown'
   const message = source.status?.message ?? source.warnings[0]
@@ -38,14 +38,9 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
   ))
   const rest = dependencies.length > maxNames ? ` and ${dependencies.length - maxNames} more` : ''
   return (
-    <div
-      className={styles.verdict}
-      data-meaning={isNeutral ? null : meaning}
-      role="status"
-      aria-label="Verdict"
-    >
+    <div className={styles.verdict} data-tone={isNeutral ? null : tone} role="status" aria-label="Verdict">
       <h2 className={styles.headline}>
-        {!isNeutral && <StatusIcon meaning={meaning} />}
+        {!isNeutral && <StatusIcon tone={tone} />}
         {visibleText(verdict.headline)}
       </h2>
       {cause !== undefined && <Cause step={cause} links={links} />}

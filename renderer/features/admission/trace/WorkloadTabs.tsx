@@ -32,7 +32,7 @@ export function WorkloadTabs({ kind, trace, pods, isPod, onSelect }: WorkloadTab
       onClick={() => onSelect(isPodTab)}
     >
       {visibleText(title)}
-      <StatusIcon meaning={getRequestVerdict(tabTrace, title).meaning} />
+      <StatusIcon tone={getRequestVerdict(tabTrace, title).tone} />
     </button>
   )
   return (

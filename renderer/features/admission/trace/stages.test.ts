@@ -4,7 +4,7 @@ import { step, trace, webhook } from '#test/support/admission/trace.ts'
 import { buildStages } from './stages.ts'
 
 const summaries = (overrides: Partial<Trace>) =>
-  buildStages(trace(overrides)).map(({ title, summary, meaning }) => `${title}: ${summary}, ${meaning}`)
+  buildStages(trace(overrides)).map(({ title, summary, tone }) => `${title}: ${summary}, ${tone}`)
 
 it('assigns built-in steps to the stages before, in and after validation', () => {
   const steps = [

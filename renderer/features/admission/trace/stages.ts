@@ -1,8 +1,8 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { mentionsResource } from '../gaps.ts'
-import { type StepState, stateMeanings, stepState } from './steps.ts'
+import { type StepState, stateTones, stepState } from './steps.ts'
 
 interface StageDefinition {
   readonly title: string
@@ -39,7 +39,7 @@ export interface Stage {
   /** Indexes into the trace's steps. */
   readonly steps: readonly number[]
   /** Null if no step of the stage has an effect. */
-  readonly meaning: Meaning | null
+  readonly tone: Tone | null
   readonly summary: string
 }
 
@@ -86,10 +86,10 @@ const summaries: readonly (readonly [StepState, (count: number) => string])[] = 
   ['notMatched', () => 'No match'],
 ]
 
-function summarize(states: readonly StepState[], isIncomplete: boolean): Pick<Stage, 'meaning' | 'summary'> {
-  if (isIncomplete && !states.includes('denied')) return { meaning: 'unknown', summary: 'Not loaded' }
+function summarize(states: readonly StepState[], isIncomplete: boolean): Pick<Stage, 'tone' | 'summary'> {
+  if (isIncomplete && !states.includes('denied')) return { tone: 'unknown', summary: 'Not loaded' }
   const match = summaries.find(([state]) => states.includes(state))
-  if (match === undefined) return { meaning: null, summary: 'None' }
+  if (match === undefined) return { tone: null, summary: 'None' }
   const [state, summary] = match
-  return { meaning: stateMeanings[state], summary: summary(states.filter(value => value === state).length) }
+  return { tone: stateTones[state], summary: summary(states.filter(value => value === state).length) }
 }

@@ -3,7 +3,7 @@ import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { step, webhook } from '#test/support/admission/trace.ts'
 import { compareSteps } from './comparison.ts'
 import { groupSteps } from './stepGroups.ts'
-import { accessSource, outcomeLabel, stateMeanings, stepState } from './steps.ts'
+import { accessSource, outcomeLabel, stateTones, stepState } from './steps.ts'
 
 it.each<[Partial<TraceStep>, string | null, string]>([
   [{ outcome: 'denied' }, 'bad', 'denied'],
@@ -12,8 +12,8 @@ it.each<[Partial<TraceStep>, string | null, string]>([
   [{ outcome: 'error' }, 'warning', 'error ignored'],
   [{ outcome: 'mutated' }, 'good', 'changed'],
   [{ outcome: 'skipped', isNotReached: true }, null, 'not reached'],
-])('shows %j as %s, %s', (overrides, meaning, label) => {
-  expect([stateMeanings[stepState(step(overrides))], outcomeLabel(step(overrides))]).toEqual([meaning, label])
+])('shows %j as %s, %s', (overrides, tone, label) => {
+  expect([stateTones[stepState(step(overrides))], outcomeLabel(step(overrides))]).toEqual([tone, label])
 })
 
 it('names the source of an authorization result', () => {

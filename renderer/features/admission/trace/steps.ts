@@ -1,4 +1,4 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import { causeOfStep, originTitle } from '#shared/admission/trace/children.ts'
 import { templateStepKind } from '#shared/admission/trace/possibleDenial.ts'
 import type { TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
@@ -41,7 +41,7 @@ export const severityOf = (step: TraceStep): number =>
   ['warned', 'mayDeny', 'denied'].indexOf(stepState(step))
 
 /** Null for steps that have no effect on the request. */
-export const stateMeanings: Readonly<Record<StepState, Meaning | null>> = {
+export const stateTones: Readonly<Record<StepState, Tone | null>> = {
   denied: 'bad',
   mayDeny: 'unknown',
   warned: 'warning',

@@ -8,10 +8,8 @@ const denial = step({ outcome: 'denied' })
 const possibleDenial = step({ name: 'maybe', outcome: 'denied', certainty: 'unknown' })
 const deniedPod = trace({ verdict: 'denied', steps: [denial] })
 const template = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
-const print = ({ meaning, headline, cause, dependencies }: Verdict) =>
-  [meaning, headline, cause && stepTitle(cause), dependencies.map(stepTitle).join()]
-    .filter(Boolean)
-    .join(' | ')
+const print = ({ tone, headline, cause, dependencies }: Verdict) =>
+  [tone, headline, cause && stepTitle(cause), dependencies.map(stepTitle).join()].filter(Boolean).join(' | ')
 
 it.each<[string, Partial<Trace>]>([
   ['good | The Job is allowed', {}],

@@ -1,4 +1,4 @@
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import { withChildren } from '#shared/admission/trace/children.ts'
 import { podHeadline, unmodeledKind } from '#shared/admission/trace/headline.ts'
 import { findPossibleDenial, templateStepKind } from '#shared/admission/trace/possibleDenial.ts'
@@ -8,7 +8,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { denyingStep, isPolicyOrWebhook, severityOf, statusText, stepState, stepTitle } from './steps.ts'
 
 export interface Verdict {
-  readonly meaning: Meaning
+  readonly tone: Tone
   readonly headline: string
   /** The trace that the cause belongs to: the request's, or its Pod's. */
   readonly source: Trace
@@ -31,12 +31,12 @@ export function getVerdict(trace: Trace, subject: string): Verdict {
   if (denyingStep(trace.steps) !== undefined) {
     if (pods.verdict !== 'denied') return base
     const headline = `The ${subject} may be denied, and its Pods are denied`
-    return { ...base, meaning: 'bad', headline, podCause: denyingStep(pods.steps) }
+    return { ...base, tone: 'bad', headline, podCause: denyingStep(pods.steps) }
   }
   const headline = podHeadline(subject, trace.verdict, pods)
   const pod = getRequestVerdict(pods, 'Pod')
   if (pods.verdict === 'allowed')
-    return { ...(base.meaning === 'good' && pod.meaning !== 'good' ? pod : base), headline }
+    return { ...(base.tone === 'good' && pod.tone !== 'good' ? pod : base), headline }
   // The Pod's template step stands for the workload's mutating steps.
   const dependencies = pod.dependencies.flatMap(step =>
     step.kind === templateStepKind ? base.dependencies.filter(isMutating) : [step],
@@ -51,8 +51,8 @@ export function getRequestVerdict(trace: Trace, subject: string): Verdict {
   const { steps, verdict } = trace
   const denial = denyingStep(steps)
   const unknown = distinct(steps.filter(step => stepState(step) === 'unknown'))
-  const result = (meaning: Meaning, headline: string, cause = denial, dependencies = unknown): Verdict => ({
-    meaning,
+  const result = (tone: Tone, headline: string, cause = denial, dependencies = unknown): Verdict => ({
+    tone,
     headline,
     source: trace,
     cause,
@@ -90,7 +90,7 @@ export function getKindVerdict(trace: Trace, kind: string): Verdict {
   const base = getRequestVerdict(trace, 'request')
   if (trace.verdict === 'denied') return { ...base, headline: `This request is denied for any ${kind}` }
   if (trace.gaps.length > 0)
-    return { ...base, meaning: 'unknown', headline: incompleteHeadline(trace), dependencies: [] }
+    return { ...base, tone: 'unknown', headline: incompleteHeadline(trace), dependencies: [] }
   const { policies, rules, webhooks } = matchingSteps(trace.steps)
   const counts = [
     ...(policies.length > 0 || rules.length === 0 ? [pluralize(policies.length, 'policy', 'policies')] : []),
@@ -98,7 +98,7 @@ export function getKindVerdict(trace: Trace, kind: string): Verdict {
   ]
   const headline = `${counts.join(', ')} and ${pluralize(webhooks.length, 'webhook')} can match this ${kind} request`
   const cause = denyingStep(trace.steps)
-  return { meaning: 'unknown', headline, source: trace, cause, dependencies: cause ? base.dependencies : [] }
+  return { tone: 'unknown', headline, source: trace, cause, dependencies: cause ? base.dependencies : [] }
 }
 
 /** The worst step of each native policy, engine rule and webhook that matches or may match. */

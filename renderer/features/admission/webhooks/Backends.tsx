@@ -8,7 +8,7 @@ import { SourceBanners, SourceEmptyState } from '#renderer/components/view/Sourc
 import { default as styles } from '#renderer/components/view/View.module.css'
 import { useFindings, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import { type Finding, meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { type Finding, toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { BackendEntry } from '#shared/admission/inventory/backendHealth.ts'
 import type { Column } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -32,14 +32,13 @@ function getStatus(
   isOutdated: boolean,
 ): StatusProps {
   const worst = problems.find(({ severity }) => severity === 'high') ?? problems[0]
-  if (unavailable !== null && worst?.severity !== 'high') return { meaning: 'bad', label: 'Unavailable' }
-  if (worst !== undefined) return { meaning: meaningOfFinding(worst), label: worst.title }
-  if (isOutdated || endpoint.meaning === 'unknown') return { meaning: 'unknown', label: 'Unknown' }
-  if (type !== 'APIService' && endpoint.meaning === 'good')
-    return { meaning: 'unknown', label: 'Not verified' }
+  if (unavailable !== null && worst?.severity !== 'high') return { tone: 'bad', label: 'Unavailable' }
+  if (worst !== undefined) return { tone: toneOfFinding(worst), label: worst.title }
+  if (isOutdated || endpoint.tone === 'unknown') return { tone: 'unknown', label: 'Unknown' }
+  if (type !== 'APIService' && endpoint.tone === 'good') return { tone: 'unknown', label: 'Not verified' }
   return {
-    meaning: endpoint.meaning,
-    label: endpoint.meaning === 'good' ? 'Endpoints ready' : 'Endpoints not ready',
+    tone: endpoint.tone,
+    label: endpoint.tone === 'good' ? 'Endpoints ready' : 'Endpoints not ready',
   }
 }
 
@@ -49,7 +48,7 @@ function toRow(entry: BackendEntry, isOutdated: boolean, findings: readonly Find
     ({ id, objects: [first] }) =>
       id === 'webhook-failing' && first?.kind === 'CustomResourceDefinition' && first.ref.name === ref.name,
   )
-  const status: StatusProps = isFailing ? { meaning: 'bad', label: 'Failing' } : getStatus(entry, isOutdated)
+  const status: StatusProps = isFailing ? { tone: 'bad', label: 'Failing' } : getStatus(entry, isOutdated)
   const cells = [ref.name, type, endpoint.label, certificate.label, statusCell(status)]
   return { key: `${type} ${ref.name}`, namespace: '', name: ref.name, cells, metrics: {}, entry, status }
 }

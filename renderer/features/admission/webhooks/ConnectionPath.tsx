@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Chip, type Meaning } from '#renderer/components/ui/index.ts'
+import { Chip, type Tone } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ServicePath } from '#shared/admission/inventory/callPath.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
@@ -40,16 +40,16 @@ export function ConnectionPath({ context, entry }: ConnectionPathProps) {
 function Hop({
   children,
   state,
-  meaning,
+  tone,
 }: {
   readonly children: ReactNode
   readonly state?: string
-  readonly meaning?: Meaning | undefined
+  readonly tone?: Tone | undefined
 }) {
   return (
     <li className={styles.hop}>
       <span className={styles.label}>{children}</span>
-      {state !== undefined && <Chip meaning={meaning}>{state}</Chip>}
+      {state !== undefined && <Chip tone={tone}>{state}</Chip>}
     </li>
   )
 }
@@ -58,7 +58,7 @@ function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
   const { bundle, certificate, webhook } = entry
   if (bundle === null) {
     return (
-      <Hop state={certificate.label} meaning={certificate.meaning}>
+      <Hop state={certificate.label} tone={certificate.tone}>
         CA bundle{' '}
         <span className={styles.aside}>
           {' '}
@@ -83,9 +83,7 @@ function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
               {bundle.rejected > 0 && `, ${pluralize(bundle.rejected, 'invalid PEM block')}`}{' '}
             </span>
           </span>
-          <Chip meaning={certificate.meaning === 'good' ? undefined : certificate.meaning}>
-            {certificate.label}
-          </Chip>
+          <Chip tone={certificate.tone === 'good' ? undefined : certificate.tone}>{certificate.label}</Chip>
         </div>
         {certificates.slice(0, 5).map(cert => (
           <CertificateLine key={cert.fingerprint} certificate={cert} now={now} />
@@ -130,7 +128,7 @@ function getStateLabel(state: keyof typeof stateLabels, error: AppErrorBody | nu
   return state === 'unreadable' && isNotInSnapshot(error) ? 'not in snapshot' : stateLabels[state]
 }
 
-const stateMeanings = {
+const stateTones = {
   exists: undefined,
   missing: 'bad',
   unreadable: 'unknown',
@@ -141,7 +139,7 @@ function ServiceHops({ context, service }: { readonly context: ContextId; readon
   const { servicePort } = service
   return (
     <>
-      <Hop state={getStateLabel(service.state, service.error)} meaning={stateMeanings[service.state]}>
+      <Hop state={getStateLabel(service.state, service.error)} tone={stateTones[service.state]}>
         Service <ServiceName context={context} service={service} />{' '}
         <span className={styles.aside}>
           port {service.port}
@@ -150,7 +148,7 @@ function ServiceHops({ context, service }: { readonly context: ContextId; readon
         </span>
       </Hop>
       {service.state === 'exists' && servicePort === null && (
-        <Hop state="port not found" meaning="bad">
+        <Hop state="port not found" tone="bad">
           Port {service.port}
         </Hop>
       )}
@@ -174,7 +172,7 @@ function ServiceName({ context, service }: { readonly context: ContextId; readon
 function EndpointHops({ context, service }: { readonly context: ContextId; readonly service: ServicePath }) {
   if (service.slices.length === 0) {
     return (
-      <Hop state={stateLabels[service.slicesState]} meaning={stateMeanings[service.slicesState]}>
+      <Hop state={stateLabels[service.slicesState]} tone={stateTones[service.slicesState]}>
         EndpointSlice <span className={styles.aside}>for this Service</span>
       </Hop>
     )
@@ -185,7 +183,7 @@ function EndpointHops({ context, service }: { readonly context: ContextId; reado
         <Hop
           key={ref.name}
           state={`${ready}/${total} ready`}
-          meaning={ready === 0 ? 'bad' : ready < total ? 'warning' : undefined}
+          tone={ready === 0 ? 'bad' : ready < total ? 'warning' : undefined}
         >
           EndpointSlice{' '}
           <ObjectLink context={context} target={ref}>
@@ -197,7 +195,7 @@ function EndpointHops({ context, service }: { readonly context: ContextId; reado
         <Hop
           key={pod.ref.name}
           state={pod.isTerminating ? 'terminating' : pod.isReady ? 'ready' : 'not ready'}
-          meaning={pod.isReady && !pod.isTerminating ? undefined : 'bad'}
+          tone={pod.isReady && !pod.isTerminating ? undefined : 'bad'}
         >
           Pod{' '}
           <ObjectLink context={context} target={pod.ref}>

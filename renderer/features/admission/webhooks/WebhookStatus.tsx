@@ -31,7 +31,7 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
   )
   const health = view?.webhooks.find(({ id }) => id === entry.id)
   if (view === null || health === undefined) return null
-  const { meaning, label } = getStatusDisplay(health)
+  const { tone, label } = getStatusDisplay(health)
   const facts = Object.entries({
     [outcomes[test?.outcome ?? 'unknown']]: test?.message,
     'Dry run': test?.request && `${test.request} · ${test.durationMs}\u00a0ms`,
@@ -39,12 +39,12 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
     'Serving certificate': describeServing(health.serving),
     'Latest warning': health.events[0]?.message,
     'Metrics unavailable':
-      origin === 'kubeconfig' && view.measures.state === 'unreadable' && view.measures.error.message,
+      origin === 'kubeconfig' && view.metrics.state === 'unreadable' && view.metrics.error.message,
   }).flatMap(([term, text]) => (text ? [{ term, description: visibleText(text) }] : []))
   return (
     <Section title="Status">
       <p className={styles.text}>
-        <Chip meaning={meaning}>{label}</Chip> {visibleText(health.reason)}
+        <Chip tone={tone}>{label}</Chip> {visibleText(health.reason)}
         {health.observedAt > 0 && (
           <span className={styles.caption}>
             {' '}

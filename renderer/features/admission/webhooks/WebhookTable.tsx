@@ -144,7 +144,7 @@ const maxProblems = 2
 
 function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowProps) {
   const { webhook } = entry
-  const { meaning, label } = getStatusDisplay(health)
+  const { tone, label } = getStatusDisplay(health)
   const { counts = {}, reason = '', isTotal = false } = health ?? {}
   const [median, p99] = [quantile(counts, 0.5), quantile(counts, 0.99)]
   const hasDeadlock = entry.problems.some(problem => problem.id === 'webhook-deadlock')
@@ -166,9 +166,9 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
         </span>
       </td>
       <td className={styles.status} title={reason}>
-        <Chip meaning={meaning}>{label}</Chip>
+        <Chip tone={tone}>{label}</Chip>
         <ProblemChips problems={entry.problems} max={maxProblems} />
-        {(meaning === 'bad' || meaning === 'warning') && (
+        {(tone === 'bad' || tone === 'warning') && (
           <span className={styles.secondaryLine}>{visibleText(reason)}</span>
         )}
       </td>

@@ -197,12 +197,12 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
       )}
       {(failingCount > 0 || filter.only === 'broken') && (
         <Button variant="quiet" isPressed={filter.only === 'broken'} onPress={() => toggle('broken')}>
-          <Chip meaning="bad">{failingCount} failing</Chip>
+          <Chip tone="bad">{failingCount} failing</Chip>
         </Button>
       )}
       {(atRiskCount > 0 || filter.only === 'atRisk') && (
         <Button variant="quiet" isPressed={filter.only === 'atRisk'} onPress={() => toggle('atRisk')}>
-          <Chip meaning="warning">{atRiskCount} at risk</Chip>
+          <Chip tone="warning">{atRiskCount} at risk</Chip>
         </Button>
       )}
       <span className={styles.hint}>{formatTimeoutHint(visible, filter)}</span>

@@ -15,7 +15,7 @@ export function FullLine({ session, number }: FullLineProps) {
   if (error !== null)
     return (
       <EmptyState
-        meaning="warning"
+        tone="warning"
         title="Cannot load the line"
         detail={error.message}
         actions={<Button onPress={refetch}>Retry</Button>}

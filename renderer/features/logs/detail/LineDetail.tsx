@@ -55,7 +55,7 @@ function Line({ line, logs, params, actions }: LogViewerProps & { readonly line:
       <div className={styles.metadata}>
         {line.level !== null && (
           <Chip
-            meaning={
+            tone={
               line.level === 'error' || line.level === 'fatal'
                 ? 'bad'
                 : line.level === 'warn'

@@ -72,7 +72,7 @@ export class PaintedLine {
     const className = [
       styles.line,
       entry?.type === 'line' && entry.level !== null ? styles[entry.level] : '',
-      entry?.type === 'mark' ? `${styles.mark} ${styles[entry.meaning]}` : '',
+      entry?.type === 'mark' ? `${styles.mark} ${styles[entry.tone]}` : '',
       entry?.type === 'line' && entry.isContext ? styles.context : '',
       isSelected ? styles.selected : '',
       isActive ? styles.active : '',
@@ -123,7 +123,7 @@ export class PaintedLine {
     if (options.hasSources) {
       setText(this.#source, visibleText(tag?.label ?? ''))
       this.#source.title = visibleText(tag?.title ?? '')
-      this.#source.dataset.colour = String(tag?.color ?? 0)
+      this.#source.dataset.color = String(tag?.color ?? 0)
     }
     const level = entry.level === null ? '' : levelLabels[entry.level]
     if (this.#gutter.ariaLabel !== level) this.#gutter.ariaLabel = level

@@ -1,4 +1,4 @@
-import { Button, Icon, type Meaning, Menu, StatusIcon } from '#renderer/components/ui/index.ts'
+import { Button, Icon, Menu, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { type LogLevelName, logLevels } from '#shared/ipc/index.ts'
 import type { LogStats } from '../feed/LogFeed.ts'
 import styles from '../Logs.module.css'
@@ -55,7 +55,7 @@ function describeHiddenSources(hidden: readonly number[], tags: ReadonlyMap<numb
     : `${hidden.length} sources`
 }
 
-const levelMeanings: Readonly<Partial<Record<LogLevelName, Meaning>>> = {
+const levelTones: Readonly<Partial<Record<LogLevelName, Tone>>> = {
   warn: 'warning',
   error: 'bad',
   fatal: 'bad',
@@ -80,11 +80,11 @@ function LevelChips({ params, stats, onChange }: LevelChipsProps) {
   return (
     <fieldset className={styles.levels} aria-label="Levels">
       {levels.map(level => {
-        const meaning = level === 'none' ? undefined : levelMeanings[level]
+        const tone = level === 'none' ? undefined : levelTones[level]
         const count = stats?.levels[level] ?? 0
         return (
           <Button key={level} isPressed={filter.levels.includes(level)} onPress={() => toggle(level)}>
-            {meaning !== undefined && <StatusIcon meaning={meaning} />}
+            {tone !== undefined && <StatusIcon tone={tone} />}
             {levelLabels[level]}
             <span className={styles.count}>{shortCount(count)}</span>
           </Button>

@@ -2,7 +2,7 @@ import { CellContent } from '#renderer/components/table/index.ts'
 import { Age, Button, Chip, DefinitionList, useDelay } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { Column, Row } from '#shared/ipc/index.ts'
-import { healthLabel, healthMeaning } from '#shared/kinds/index.ts'
+import { healthLabel, healthTone } from '#shared/kinds/index.ts'
 import { type ObjectRef, type ResourceInfo, visibleText } from '#shared/kube/index.ts'
 import { ContainerFailureList } from '../object/summary/ContainerFailureList.tsx'
 import { getContainerFailures } from '../object/summary/containerFailures.ts'
@@ -53,7 +53,7 @@ export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, r
     <aside className={styles.inspector} aria-label="Row details">
       <div className={styles.inspectorHeader}>
         {contextDisplay !== null && (
-          <p className={styles.inspectorContext} data-context-colour={contextDisplay.colorOf(row)}>
+          <p className={styles.inspectorContext} data-context-color={contextDisplay.colorOf(row)}>
             {visibleText(contextDisplay.nameOf(row))}
           </p>
         )}
@@ -61,9 +61,9 @@ export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, r
         <h2 className={styles.inspectorTitle}>{visibleText(row.name)}</h2>
         <div className={styles.chips}>
           {health !== undefined && healthLabel(health) !== '' ? (
-            <Chip meaning={healthMeaning(health.state) ?? undefined}>{healthLabel(health)}</Chip>
+            <Chip tone={healthTone(health.state) ?? undefined}>{healthLabel(health)}</Chip>
           ) : (
-            row.deleting && <Chip meaning="warning">Terminating</Chip>
+            row.deleting && <Chip tone="warning">Terminating</Chip>
           )}
         </div>
       </div>

@@ -41,7 +41,7 @@ export function ListNotices({
     <>
       {liveness?.state === 'stale' && (
         <Banner
-          meaning="warning"
+          tone="warning"
           actions={<RetryButton contexts={snapshot.sources.map(({ context }) => context)} />}
         >
           <strong>Not live.</strong> This data is <Age since={liveness.since} /> old.{' '}
@@ -50,7 +50,7 @@ export function ListNotices({
         </Banner>
       )}
       {liveness?.state === 'relisting' && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           <strong>Reloading.</strong> This data is <Age since={liveness.since} /> old. Loaded{' '}
           {formatProgress(liveness.received, liveness.total)}.
         </Banner>
@@ -58,7 +58,7 @@ export function ListNotices({
       {notices.map(notice => (
         <Banner
           key={notice.title}
-          meaning={notice.meaning}
+          tone={notice.tone}
           actions={notice.canRetry ? <RetryButton contexts={contextsOf(notice)} /> : undefined}
         >
           {notice.readableNamespaces.length > 0 ? (
@@ -94,7 +94,7 @@ export function ListEmptyState({
   if (snapshot.error !== null) {
     return (
       <EmptyState
-        meaning="bad"
+        tone="bad"
         title={`Could not load ${plural}`}
         detail={snapshot.error.message}
         causes={snapshot.error.causes}
@@ -115,7 +115,7 @@ export function ListEmptyState({
   if (notice !== undefined) {
     return (
       <EmptyState
-        meaning={notice.meaning}
+        tone={notice.tone}
         title={notice.title}
         detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
         causes={notice.causes}

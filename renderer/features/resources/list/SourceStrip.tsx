@@ -45,10 +45,10 @@ export function SourceStrip({
     }),
     name: contextDisplay.name(context),
   }))
-  const unhealthy = statuses.filter(({ meaning, isPending }) => meaning !== 'good' && !isPending)
+  const unhealthy = statuses.filter(({ tone, isPending }) => tone !== 'good' && !isPending)
   const pending = statuses.filter(({ isPending }) => isPending)
   const isOpen = expandedOverride ?? (unhealthy.length > 0 && unhealthy.length <= maxAutoExpanded)
-  const healthy = statuses.filter(({ meaning }) => meaning === 'good')
+  const healthy = statuses.filter(({ tone }) => tone === 'good')
   const listed = expandedOverride === true ? [...unhealthy, ...pending, ...healthy] : unhealthy
   return (
     <section className={styles.strip} aria-label="Context status">
@@ -60,7 +60,7 @@ export function SourceStrip({
           onClick={() => setExpandedOverride(!isOpen)}
         >
           <Icon name={isOpen ? 'chevronDown' : 'chevronRight'} />
-          <StatusIcon meaning={unhealthy.length > 0 ? 'warning' : 'good'} />
+          <StatusIcon tone={unhealthy.length > 0 ? 'warning' : 'good'} />
           {summaryText(statuses)}
         </button>
         {!isOpen && <InlineContexts statuses={unhealthy} />}
@@ -89,7 +89,7 @@ function InlineContexts({ statuses }: { readonly statuses: readonly ContextListS
     <>
       {statuses.slice(0, maxInlineContexts).map(status => (
         <span key={status.context} className={styles.inlineContext} title={status.detail}>
-          <span className={styles.dot} data-context-colour={status.color} />
+          <span className={styles.dot} data-context-color={status.color} />
           <span className={styles.name}>{visibleText(status.name)}</span>
           <StatusLabel status={status} />
         </span>
@@ -103,10 +103,8 @@ function InlineContexts({ statuses }: { readonly statuses: readonly ContextListS
 
 function StatusLabel({ status }: { readonly status: ContextListStatus }) {
   return (
-    <span
-      className={`${styles.state} ${status.meaning === undefined ? '' : statusColorClass[status.meaning]}`}
-    >
-      {status.meaning !== undefined && <StatusIcon meaning={status.meaning} />}
+    <span className={`${styles.state} ${status.tone === undefined ? '' : statusColorClass[status.tone]}`}>
+      {status.tone !== undefined && <StatusIcon tone={status.tone} />}
       {status.state}
     </span>
   )
@@ -128,7 +126,7 @@ function ContextRow({ status, query, onChange }: ContextRowProps) {
     if (action === 'retry') engine.call('contexts.retry', { context }).catch(announceError)
   }
   return (
-    <li className={styles.context} data-context-colour={status.color}>
+    <li className={styles.context} data-context-color={status.color}>
       <span className={styles.name} title={name}>
         {visibleText(name)}
       </span>

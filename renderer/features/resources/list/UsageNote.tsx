@@ -6,7 +6,7 @@ export function UsageNote({ usage }: { readonly usage: ListUsage }) {
   const problem = usage.metrics.find(({ state, at }) => state === 'denied' || (state === 'failing' && at > 0))
   if (problem === undefined) return null
   return (
-    <Chip meaning={problem.state === 'denied' ? 'unknown' : 'warning'} title={problem.error?.message}>
+    <Chip tone={problem.state === 'denied' ? 'unknown' : 'warning'} title={problem.error?.message}>
       {problem.state === 'denied' ? (
         'No permission to list metrics'
       ) : (

@@ -1,5 +1,5 @@
 import { formatProgress } from '#renderer/components/table/index.ts'
-import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
 import { assertNever, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ContextEntry, SessionState, SourceStatus } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -11,7 +11,7 @@ export interface ContextListStatus {
   /** An index into the context color palette. */
   readonly color: number
   /** Undefined while connecting or loading. */
-  readonly meaning: Meaning | undefined
+  readonly tone: Tone | undefined
   /** A short label, such as `live`, `not open` or `login required`. */
   readonly state: string
   /** An explanation of the state. May be empty. */
@@ -40,7 +40,7 @@ export function getContextListStatus(input: ContextStatusInput): ContextListStat
 }
 
 const defaults: StatusFields = {
-  meaning: undefined,
+  tone: undefined,
   state: '',
   detail: '',
   action: null,
@@ -58,7 +58,7 @@ function describeSession({ entry, session, statuses, plural }: ContextStatusInpu
     case 'loginNeeded':
       return {
         ...defaults,
-        meaning: 'warning',
+        tone: 'warning',
         state: 'login required',
         detail: reason + staleNote,
         action: 'retry',
@@ -66,7 +66,7 @@ function describeSession({ entry, session, statuses, plural }: ContextStatusInpu
     case 'unreachable':
       return {
         ...defaults,
-        meaning: 'bad',
+        tone: 'bad',
         state: 'unreachable',
         detail: reason + staleNote,
         action: 'retry',
@@ -89,15 +89,15 @@ function describeClosed(entry: ContextEntry | null): StatusFields {
   if (entry === null)
     return {
       ...defaults,
-      meaning: 'warning',
+      tone: 'warning',
       state: 'context not found',
       detail: 'The context is no longer in any kubeconfig file.',
     }
   if (entry.problem !== undefined)
-    return { ...defaults, meaning: 'bad', state: 'cannot open', detail: entry.problem.message }
+    return { ...defaults, tone: 'bad', state: 'cannot open', detail: entry.problem.message }
   return {
     ...defaults,
-    meaning: 'unknown',
+    tone: 'unknown',
     state: 'not open',
     detail: `Gatehouse is not connected to ${entry.server === '' ? 'the API server' : entry.server}.`,
     action: 'open',
@@ -109,18 +109,18 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
   switch (status.phase) {
     case 'live':
       if (status.partial)
-        return { ...defaults, meaning: 'unknown', state: 'incomplete', detail: status.partial.message }
+        return { ...defaults, tone: 'unknown', state: 'incomplete', detail: status.partial.message }
       if (status.fallback === 'unconfirmed') return { ...defaults, state: 'starting watch', isPending: true }
       if (status.fallback === 'polling')
         return {
           ...defaults,
-          meaning: 'warning',
+          tone: 'warning',
           state: 'polling',
           detail: 'Changes can take up to 30 seconds to appear.',
         }
       return {
         ...defaults,
-        meaning: 'good',
+        tone: 'good',
         state: 'live',
         detail:
           resource === undefined ? '' : `Using ${resource.version}, the version that this cluster serves.`,
@@ -136,14 +136,14 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
     case 'relisting':
       return {
         ...defaults,
-        meaning: 'warning',
+        tone: 'warning',
         state: 'reloading',
         detail: `This context's rows are out of date. Loaded ${formatProgress(status.received, status.total)}.`,
       }
     case 'stale':
       return {
         ...defaults,
-        meaning: 'warning',
+        tone: 'warning',
         state: 'stale',
         detail: `${status.reason.message} This context's rows are out of date.`,
         action: 'retry',
@@ -151,7 +151,7 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
     case 'denied':
       return {
         ...defaults,
-        meaning: 'unknown',
+        tone: 'unknown',
         state: 'forbidden',
         detail: deniedText(status.error.message, status.readableNamespaces),
         readableNamespaces: status.readableNamespaces,
@@ -159,24 +159,24 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
     case 'loginNeeded':
       return {
         ...defaults,
-        meaning: 'warning',
+        tone: 'warning',
         state: 'login required',
         detail: status.error.message,
         action: 'retry',
       }
     case 'kindGone':
       if (isNotInSnapshot(status.error))
-        return { ...defaults, meaning: 'unknown', state: 'not in snapshot', detail: status.error.message }
+        return { ...defaults, tone: 'unknown', state: 'not in snapshot', detail: status.error.message }
       return {
         ...defaults,
-        meaning: 'warning',
+        tone: 'warning',
         state: 'kind not served',
         detail: `This cluster does not serve ${plural}.`,
       }
     case 'failed':
       return {
         ...defaults,
-        meaning: 'bad',
+        tone: 'bad',
         state: `failed to load${namespaceSuffix}`,
         detail: status.error.message,
         action: status.error.kind === 'invalid' ? null : 'retry',
@@ -192,19 +192,19 @@ function deniedText(message: string, readable: readonly string[]): string {
   return `${message} Showing only ${scope}.`
 }
 
-const severityOrder: readonly (Meaning | undefined)[] = ['bad', 'warning', 'unknown', undefined, 'good']
+const severityOrder: readonly (Tone | undefined)[] = ['bad', 'warning', 'unknown', undefined, 'good']
 
 /** Returns the most severe status among a context's namespaces. */
 function pickWorst(statuses: readonly StatusFields[]): StatusFields {
   const [first = { ...defaults, state: 'waiting', isPending: true }] = [...statuses].sort(
-    (a, b) => severityOrder.indexOf(a.meaning) - severityOrder.indexOf(b.meaning),
+    (a, b) => severityOrder.indexOf(a.tone) - severityOrder.indexOf(b.tone),
   )
   return first
 }
 
 /** For example `Live updates from 3 of 5 contexts`. */
 export function summaryText(statuses: readonly ContextListStatus[]): string {
-  const live = statuses.filter(({ meaning }) => meaning === 'good').length
+  const live = statuses.filter(({ tone }) => tone === 'good').length
   return live === statuses.length
     ? `Live updates from all ${statuses.length} contexts`
     : `Live updates from ${live} of ${statuses.length} contexts`

@@ -17,7 +17,7 @@ export function CoverageBanners({
   return (
     <div className={styles.banners}>
       {map.staleSince !== null && (
-        <Banner meaning="warning">
+        <Banner tone="warning">
           <span>
             The connection was lost <Age since={map.staleSince} /> ago. The map shows the last known state.
           </span>
@@ -25,16 +25,16 @@ export function CoverageBanners({
       )}
       <UnreadableKinds unreadable={map.unreadable} />
       {map.notices.map(notice => (
-        <Banner key={notice} meaning="warning">
+        <Banner key={notice} tone="warning">
           {notice}
         </Banner>
       ))}
       {map.omittedGroups > 0 && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           {`${pluralize(map.omittedGroups, 'more group')} not shown. Select a namespace or use Find in map.`}
         </Banner>
       )}
-      {omitted > 0 && <Banner meaning="unknown">{`${pluralize(omitted, 'more object')} not shown.`}</Banner>}
+      {omitted > 0 && <Banner tone="unknown">{`${pluralize(omitted, 'more object')} not shown.`}</Banner>}
     </div>
   )
 }
@@ -43,7 +43,7 @@ export function CoverageBanners({
 export function UnreadableKinds({ unreadable }: Pick<ResourceMap, 'unreadable'>): ReactNode {
   if (unreadable.length === 0) return null
   return (
-    <Banner meaning="unknown">
+    <Banner tone="unknown">
       <details>
         <summary>{`Could not fully read ${pluralize(unreadable.length, 'kind')}. Some objects may be missing.`}</summary>
         <ul className={styles.errors}>

@@ -105,7 +105,7 @@ function StatusFact({ label, status }: { readonly label: string; readonly status
     <div>
       <dt>{label}</dt>
       <dd>
-        <Chip meaning={status.meaning ?? undefined}>{status.text || 'No status'}</Chip>
+        <Chip tone={status.tone ?? undefined}>{status.text || 'No status'}</Chip>
       </dd>
     </div>
   )

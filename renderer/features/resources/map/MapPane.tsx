@@ -138,7 +138,7 @@ function Banners(props: {
   return (
     <>
       {error !== null && (
-        <Banner meaning="bad">{`The map stopped updating: ${error.message} Reopen the tab to retry.`}</Banner>
+        <Banner tone="bad">{`The map stopped updating: ${error.message} Reopen the tab to retry.`}</Banner>
       )}
       <CoverageBanners {...coverage} />
     </>

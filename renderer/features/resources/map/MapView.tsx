@@ -131,7 +131,7 @@ function Empty({ map, filter, onChange }: EmptyProps): ReactNode {
   if (filter.problemsOnly) {
     const isChecked = !isPartial && map.staleSince === null
     const title = isChecked ? 'No problems found' : 'No problems in the objects that could be checked'
-    return <EmptyState meaning={isChecked ? undefined : 'unknown'} title={title} actions={clear} />
+    return <EmptyState tone={isChecked ? undefined : 'unknown'} title={title} actions={clear} />
   }
   if (filter.group !== '')
     return (
@@ -139,7 +139,7 @@ function Empty({ map, filter, onChange }: EmptyProps): ReactNode {
     )
   return isPartial ? (
     <EmptyState
-      meaning="unknown"
+      tone="unknown"
       title="No readable objects"
       detail="Select a namespace that you have access to."
     />

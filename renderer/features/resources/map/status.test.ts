@@ -5,8 +5,8 @@ it.each([
   [true, null, 'good'],
   [false, null, null],
   [true, 1000, null],
-])('shows healthy with complete=%s and staleSince=%s as %s', (complete, staleSince, meaning) => {
+])('shows healthy with complete=%s and staleSince=%s as %s', (complete, staleSince, tone) => {
   const coverage = { complete, staleSince, unreadable: [] }
-  expect(stateStatus('healthy', coverage).meaning).toBe(meaning)
-  expect(stateStatus('degraded', coverage).meaning).toBe('bad')
+  expect(stateStatus('healthy', coverage).tone).toBe(tone)
+  expect(stateStatus('degraded', coverage).tone).toBe('bad')
 })

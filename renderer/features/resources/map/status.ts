@@ -1,6 +1,6 @@
 import type { GraphStatus } from '#renderer/components/graph/model.ts'
 import type { Coverage, MapNode } from '#shared/ipc/index.ts'
-import { type HealthState, healthLabel, healthMeaning } from '#shared/kinds/index.ts'
+import { type HealthState, healthLabel, healthTone } from '#shared/kinds/index.ts'
 
 const stateNames: Readonly<Record<HealthState, string>> = {
   healthy: 'Healthy',
@@ -12,14 +12,14 @@ const stateNames: Readonly<Record<HealthState, string>> = {
 
 /** Nothing is green while the map is loading or out of date. */
 export function stateStatus(state: HealthState | null, { complete, staleSince }: Coverage): GraphStatus {
-  if (state === 'healthy' && !complete) return { text: 'Loading…', meaning: null }
-  const meaning = state === 'healthy' && staleSince !== null ? null : healthMeaning(state)
-  return { text: state === null ? '' : stateNames[state], meaning }
+  if (state === 'healthy' && !complete) return { text: 'Loading…', tone: null }
+  const tone = state === 'healthy' && staleSince !== null ? null : healthTone(state)
+  return { text: state === null ? '' : stateNames[state], tone }
 }
 
 /** The node's own health. */
 export function nodeStatus({ type, health }: MapNode, coverage: Coverage): GraphStatus {
-  const { text, meaning } = stateStatus(health.state, coverage)
+  const { text, tone } = stateStatus(health.state, coverage)
   const fallback = type === 'missing' ? 'Not found' : text
-  return { text: healthLabel(health) || fallback, meaning }
+  return { text: healthLabel(health) || fallback, tone }
 }

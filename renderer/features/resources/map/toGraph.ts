@@ -110,7 +110,7 @@ function toNode(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
     icon: iconOf(node.kind),
     caption: joinParts(node.kind, status.text === '' ? '' : node.detail),
     title: node.title,
-    status: status.text === '' ? { text: node.detail, meaning: null } : status,
+    status: status.text === '' ? { text: node.detail, tone: null } : status,
     secondaryStatus: getSecondaryStatus(node, map),
     shape: node.type === 'stack' ? 'stacked' : node.type === 'object' ? undefined : 'dashed',
     isHighlighted: node.isMatch || node.isSubject,
@@ -125,8 +125,8 @@ function getSecondaryStatus(
   map: ResourceMap,
 ): GraphNode['secondaryStatus'] {
   if (descendantHealth !== null && descendantHealth !== 'healthy' && descendantHealth !== health.state) {
-    const { text, meaning } = stateStatus(descendantHealth, map)
-    return { text: `${text} downstream`, meaning, label: 'downstream' }
+    const { text, tone } = stateStatus(descendantHealth, map)
+    return { text: `${text} downstream`, tone, label: 'downstream' }
   }
   if (cause === null || cause.state === health.state || health.state === 'degraded') return undefined
   return { ...stateStatus(cause.state, map), text: cause.title, label: 'problem' }

@@ -33,7 +33,7 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
   return (
     <>
       <Banner
-        meaning="warning"
+        tone="warning"
         actions={
           <>
             <Button onPress={refetch}>Recheck</Button>

@@ -15,7 +15,7 @@ export function EventList({ limit }: { readonly limit: number }) {
   const isSlow = useDelay(200)
   if (!hasUid) return <NoUid />
   if (value === null) {
-    if (error !== null) return <Banner meaning="bad">{error.message}</Banner>
+    if (error !== null) return <Banner tone="bad">{error.message}</Banner>
     return isSlow ? <p className={styles.hint}>Loading events…</p> : null
   }
   const { events, omitted } = value
@@ -41,7 +41,7 @@ export function EventsNote({ events: { source } }: { readonly events: ObjectEven
   const isDisconnected = useIsDisconnected(useSubject().context)
   if (source.state !== 'stale' || isDisconnected) return null
   return (
-    <Banner meaning="warning">
+    <Banner tone="warning">
       Events were last updated <Age since={source.since} /> ago. {source.error?.message}
     </Banner>
   )
@@ -54,7 +54,7 @@ export function NoEvents({ events: { source } }: { readonly events: ObjectEvents
       return <p className={styles.hint}>Loading events…</p>
     case 'unreadable':
       return (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           {isNotInSnapshot(source.error) ? (
             'The snapshot contains no events.'
           ) : (

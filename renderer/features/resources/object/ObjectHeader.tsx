@@ -9,8 +9,8 @@ import {
   applicationGroupId,
   detectApplication,
   healthLabel,
-  healthMeaning,
   healthOf,
+  healthTone,
   mainOwner,
 } from '#shared/kinds/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
@@ -29,7 +29,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
   const health = healthOf(object)
   const created = Date.parse(String(object.metadata.creationTimestamp))
   return (
-    <header className={styles.header} data-context-colour={entry?.color ?? 0}>
+    <header className={styles.header} data-context-color={entry?.color ?? 0}>
       <p className={styles.breadcrumbs}>
         <a
           href={addressOf.list(
@@ -52,7 +52,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
       <div className={styles.titleLine}>
         <h1 className={styles.title}>{visibleText(ref.name)}</h1>
         {healthLabel(health) !== '' && (
-          <Chip meaning={healthMeaning(health.state) ?? undefined}>{healthLabel(health)}</Chip>
+          <Chip tone={healthTone(health.state) ?? undefined}>{healthLabel(health)}</Chip>
         )}
         <PhaseChip phase={state.status} />
         {!Number.isNaN(created) && (
@@ -103,11 +103,11 @@ function ApplicationLink() {
 }
 
 function PhaseChip({ phase }: { readonly phase: ObjectPhase }) {
-  if (phase.phase === 'live') return phase.isPolling ? <Chip meaning="warning">polling</Chip> : null
+  if (phase.phase === 'live') return phase.isPolling ? <Chip tone="warning">polling</Chip> : null
   if (phase.phase === 'loading') return <Chip>loading…</Chip>
-  if (phase.phase === 'deleted') return <Chip meaning="bad">deleted</Chip>
-  if (phase.phase === 'stale') return <Chip meaning="warning">not live</Chip>
-  return <Chip meaning="bad">failed to load</Chip>
+  if (phase.phase === 'deleted') return <Chip tone="bad">deleted</Chip>
+  if (phase.phase === 'stale') return <Chip tone="warning">not live</Chip>
+  return <Chip tone="bad">failed to load</Chip>
 }
 
 /** Shows the primary container action as a button and the rest in a menu. */

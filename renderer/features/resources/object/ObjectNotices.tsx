@@ -24,20 +24,20 @@ function PhaseNotice({ state: { status } }: { readonly state: ObjectState }) {
   const isDisconnected = useIsDisconnected(useSubject().context)
   if (status.phase === 'deleted')
     return (
-      <Banner meaning="bad">
+      <Banner tone="bad">
         <strong>Deleted</strong> <Age since={status.at} /> ago. Showing the last known version. This page
         updates if the object is recreated.
       </Banner>
     )
   if (status.phase === 'stale' && !isDisconnected)
     return (
-      <Banner meaning="warning">
+      <Banner tone="warning">
         <strong>Not live</strong> for <Age since={status.since} />. {status.reason.message}
       </Banner>
     )
   if (status.phase === 'failed')
     return (
-      <Banner meaning="bad">
+      <Banner tone="bad">
         <strong>Could not refresh.</strong> {status.error.message} Showing the last known version.
       </Banner>
     )
@@ -67,7 +67,7 @@ export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
   }[failure.kind as string]
   return (
     <EmptyState
-      meaning={failure.kind === 'gone' || failure.kind === 'notOpen' ? 'unknown' : 'bad'}
+      tone={failure.kind === 'gone' || failure.kind === 'notOpen' ? 'unknown' : 'bad'}
       title={title ?? `Could not load ${name}`}
       detail={failure.message}
       causes={failure.causes}

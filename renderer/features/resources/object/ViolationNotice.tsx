@@ -5,7 +5,7 @@ import type { PodSecurityViolation } from '#shared/ipc/index.ts'
 /** The Pod Security checks from the error that led to this Namespace. */
 export function ViolationNotice({ violation }: { readonly violation: PodSecurityViolation }): ReactNode {
   return (
-    <Banner meaning="warning">
+    <Banner tone="warning">
       <strong>{`The error reports violations of Pod Security ${violation.level}`}</strong>
       <ul aria-label="Violated checks">
         {[...new Set(violation.checks)].map(check => (

@@ -62,10 +62,10 @@ const controller = (...args: readonly string[]): KubeObject =>
     { namespace: 'kyverno' },
   )
 
-function respond(objects: readonly KubeObject[], known = {}, request = createRequest(pod())) {
-  const world = createEngineTestCluster(objects, known)
-  const state = readEngines(world)
-  return engineResponse(state, 'kyverno', evaluateEngines(state, request, world), request)
+function respond(objects: readonly KubeObject[], overrides = {}, request = createRequest(pod())) {
+  const cluster = createEngineTestCluster(objects, overrides)
+  const state = readEngines(cluster)
+  return engineResponse(state, 'kyverno', evaluateEngines(state, request, cluster), request)
 }
 
 describe('legacy matching', () => {
@@ -359,8 +359,8 @@ describe('the engine', () => {
   })
 
   test('reads each object once, and ignores kinds of other groups', () => {
-    const world = createEngineTestCluster([legacy()])
-    expect(readEngines(world).policies[0]).toBe(readEngines(world).policies[0])
+    const cluster = createEngineTestCluster([legacy()])
+    expect(readEngines(cluster).policies[0]).toBe(readEngines(cluster).policies[0])
     expect(
       engineResources(
         createEngineTestCluster([createObject('nvidia.com/v1', 'ClusterPolicy', 'gpu')]).served,

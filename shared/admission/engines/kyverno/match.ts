@@ -65,14 +65,14 @@ export function matchesKind(selector: KindSelector, { kind, subresource }: Trace
 
 /** Returns the `any` or `all` filters of a `match` or `exclude` block. */
 export function filtersOf(block: unknown): readonly Fields[] {
-  const listed = [listAt(block, 'any'), listAt(block, 'all')].find(list => list.length > 0)
-  return (listed ?? [block]).map(fieldsOf)
+  const entries = [listAt(block, 'any'), listAt(block, 'all')].find(list => list.length > 0)
+  return (entries ?? [block]).map(fieldsOf)
 }
 
 export const kindsOf = (block: unknown): readonly string[] =>
   filtersOf(block).flatMap(filter => stringsOf(at(filter, 'resources', 'kinds')))
 
-function combine<Part>(
+function mapFilters<Part>(
   block: unknown,
   field: string,
   read: (filter: Fields, field: string) => Part,
@@ -82,15 +82,15 @@ function combine<Part>(
 }
 
 export function readMatch(block: unknown, field: string): Matcher {
-  const filters = combine(block, field, (filter, path) => readFilter(filter, path, true))
+  const filters = mapFilters(block, field, (filter, path) => readFilter(filter, path, true))
   return listAt(block, 'any').length > 0 ? anyOf(filters) : allOf(filters)
 }
 
 export function readExclude(block: unknown, field: string): Matcher {
   if (!isMapping(block)) return always
   const read = (filter: Fields, path: string): Matcher => readFilter(filter, path, false)
-  if (listAt(block, 'any').length === 0) return excluding(field, allOf(combine(block, field, read)))
-  return allOf(combine(block, field, (filter, path) => excluding(path, read(filter, path))))
+  if (listAt(block, 'any').length === 0) return excluding(field, allOf(mapFilters(block, field, read)))
+  return allOf(mapFilters(block, field, (filter, path) => excluding(path, read(filter, path))))
 }
 
 function readFilter(filter: Fields, field: string, matchesWithoutUser: boolean): Matcher {
@@ -108,8 +108,8 @@ function kindCriterion(kinds: readonly string[], field: string): Matcher {
     // A rule for Pods also covers their ephemeral containers.
     const alternatives =
       subresource === 'ephemeralcontainers' ? [request, { ...request, subresource: '' }] : [request]
-    if (selectors.some(selector => alternatives.some(each => matchesKind(selector, each)))) return null
-    const isOtherVersion = selectors.some(each => each.kind === kind.kind && each.version !== '*')
+    if (selectors.some(selector => alternatives.some(item => matchesKind(selector, item)))) return null
+    const isOtherVersion = selectors.some(item => item.kind === kind.kind && item.version !== '*')
     const name = isOtherVersion ? `${apiVersionOf(kind)}/${kind.kind}` : kind.kind
     return notListed(field, kinds, subresource === '' ? name : `${name}/${subresource}`)
   }
@@ -117,9 +117,9 @@ function kindCriterion(kinds: readonly string[], field: string): Matcher {
 
 function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
   const criteria: Matcher[] = []
-  const add = (key: string, make: (values: readonly string[], field: string) => Matcher): void => {
+  const add = (key: string, createMatcher: (values: readonly string[], field: string) => Matcher): void => {
     const values = stringsOf(key === 'name' ? [resources.name || null] : resources[key])
-    if (values.length > 0) criteria.push(make(values, `${path}.${key}`))
+    if (values.length > 0) criteria.push(createMatcher(values, `${path}.${key}`))
   }
   add('kinds', kindCriterion)
   add(
@@ -132,7 +132,7 @@ function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
     'namespaces',
     (values, field) =>
       ({ namespace }) =>
-        values.some(each => matchesWildcard(each, namespace))
+        values.some(item => matchesWildcard(item, namespace))
           ? null
           : notListed(field, values, namespace || 'cluster-scoped objects'),
   )
@@ -140,7 +140,7 @@ function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
     add(key, (values, field) =>
       onObject(field, object => {
         const name = textAt(object, 'metadata', 'name') || textAt(object, 'metadata', 'generateName')
-        return values.some(each => matchesWildcard(each, name)) ? null : notListed(field, values, name)
+        return values.some(item => matchesWildcard(item, name)) ? null : notListed(field, values, name)
       }),
     )
   const annotations = Object.entries(textsAt(resources, 'annotations') ?? {})
@@ -225,7 +225,7 @@ function userCriteria(filter: Fields, path: string, matchesWithoutUser: boolean)
         const { user } = subject.request
         const mismatch = noMatch(field, `${field} does not match user ${user.username}.`)
         if (user.username === '' && user.groups.length === 0) return matchesWithoutUser ? null : mismatch
-        if (key === 'subjects') return values.some(each => isSubject(each, user)) ? null : mismatch
+        if (key === 'subjects') return values.some(item => isSubject(item, user)) ? null : mismatch
         const roles = subject.roles()
         if (roles === null) return unknown(field, 'RoleBindings that could not be read')
         return roles[key].some(role => values.includes(role)) ? null : mismatch
@@ -237,7 +237,7 @@ const namespaceFields = (isNamespace: boolean): readonly [selector: string, ...l
   isNamespace ? ['selector', 'namespaces', 'names', 'name'] : ['namespaceSelector', 'namespaces']
 
 /** @param isNamespace the rule matches only Namespace objects, so their names and labels select namespaces */
-function conditionsOf(
+function toNamespaceConditions(
   { resources }: Fields,
   field: string,
   isNamespace: boolean,
@@ -246,10 +246,10 @@ function conditionsOf(
   if (isNamespace && isMapping(at(resources, 'namespaceSelector')))
     return [{ type: 'any', field: `${field}.resources.namespaceSelector`, alternatives: [] }]
   const [selector, ...lists] = namespaceFields(isNamespace)
-  const requirements = readSelector(at(resources, selector)).requirements.map(each =>
-    each.operator === '=' && each.values[0] === '*'
-      ? { key: each.key, operator: 'Exists', values: [] }
-      : each,
+  const requirements = readSelector(at(resources, selector)).requirements.map(item =>
+    item.operator === '=' && item.values[0] === '*'
+      ? { key: item.key, operator: 'Exists', values: [] }
+      : item,
   )
   return [
     ...lists.flatMap(key =>
@@ -266,9 +266,9 @@ function isNamespaceWide(
   isNamespace: boolean,
 ): boolean {
   const { kinds, ...others } = fieldsOf(resources)
-  const listed = stringsOf(kinds)
+  const entries = stringsOf(kinds)
   const coversKinds =
-    listed.length === 0 || listed.includes('*') || matchedKinds.every(kind => listed.includes(kind))
+    entries.length === 0 || entries.includes('*') || matchedKinds.every(kind => entries.includes(kind))
   return (
     coversKinds &&
     Object.keys({ ...user, ...others }).every(key => namespaceFields(isNamespace).includes(key))
@@ -277,24 +277,26 @@ function isNamespaceWide(
 
 export function namespaceScope({ match, exclude }: Fields, field: string): readonly NamespaceCondition[] {
   const kinds = kindsOf(match)
-  const isNamespace = kinds.length > 0 && kinds.every(each => parseKind(each).kind === 'Namespace')
-  const included = combine(match, `${field}.match`, (filter, path) => conditionsOf(filter, path, isNamespace))
+  const isNamespace = kinds.length > 0 && kinds.every(item => parseKind(item).kind === 'Namespace')
+  const included = mapFilters(match, `${field}.match`, (filter, path) =>
+    toNamespaceConditions(filter, path, isNamespace),
+  )
   const isAny = listAt(match, 'any').length > 1
   const conditions: NamespaceCondition[] = isAny ? [] : included.flat()
-  if (isAny && included.every(each => each.length > 0))
+  if (isAny && included.every(item => item.length > 0))
     conditions.push({ type: 'any', field: `${field}.match.any`, alternatives: included })
-  const excluded = combine(exclude, `${field}.exclude`, (filter, path) =>
-    isNamespaceWide(filter, kinds, isNamespace) ? conditionsOf(filter, path, isNamespace) : [],
+  const excluded = mapFilters(exclude, `${field}.exclude`, (filter, path) =>
+    isNamespaceWide(filter, kinds, isNamespace) ? toNamespaceConditions(filter, path, isNamespace) : [],
   )
   const isAll = listAt(exclude, 'any').length === 0
-  if (isAll && excluded.some(each => each.length === 0)) return conditions
-  for (const all of isAll ? [excluded.flat()] : excluded) {
-    const [only] = all
-    if (only === undefined) continue
+  if (isAll && excluded.some(item => item.length === 0)) return conditions
+  for (const group of isAll ? [excluded.flat()] : excluded) {
+    const [first] = group
+    if (first === undefined) continue
     conditions.push(
-      all.length === 1
-        ? { ...only, excludes: true }
-        : { type: 'any', field: `${field}.exclude`, alternatives: [all], excludes: true },
+      group.length === 1
+        ? { ...first, excludes: true }
+        : { type: 'any', field: `${field}.exclude`, alternatives: [group], excludes: true },
     )
   }
   return conditions

@@ -59,34 +59,34 @@ function compile(spec: Fields, type: Program['type']): Program {
     dialect: kyvernoDialects[type],
   })
   let problem: Program['problem']
-  const checked = (field: string, compiled: Compiled): Compiled => {
+  const recordIssues = (field: string, compiled: Compiled): Compiled => {
     if (compiled.issues.length > 0) problem ??= { field, compiled }
     return compiled
   }
   for (const [index, { name, expression }] of policy.variables.entries())
-    checked(`spec.variables[${index}].expression`, compiler.addVariable(name, expression))
+    recordIssues(`spec.variables[${index}].expression`, compiler.addVariable(name, expression))
   const expressions = {
     variables: compiler.variables,
     auditAnnotations: [],
     matchConditions: policy.matchConditions.map(({ expression }, index) =>
-      checked(
+      recordIssues(
         `spec.matchConditions[${index}].expression`,
         compiler.compile('policyMatchCondition', expression),
       ),
     ),
     validations: policy.validations.map(({ expression }, index) =>
-      checked(`spec.validations[${index}].expression`, compiler.compile('validation', expression)),
+      recordIssues(`spec.validations[${index}].expression`, compiler.compile('validation', expression)),
     ),
     messages: policy.validations.map(({ messageExpression }, index) =>
       messageExpression === ''
         ? null
-        : checked(
+        : recordIssues(
             `spec.validations[${index}].messageExpression`,
             compiler.compile('messageExpression', messageExpression),
           ),
     ),
     mutations: policy.mutations.map(({ patchType, expression }, index) =>
-      checked(
+      recordIssues(
         mutationField(patchType, index),
         compiler.compile(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', expression),
       ),
@@ -96,37 +96,39 @@ function compile(spec: Fields, type: Program['type']): Program {
 }
 
 /** Stops an evaluation that needs data that Gatehouse does not have. */
-class MissingData extends Error {}
+class MissingDataError extends Error {}
 
-function hostOf({ cluster, images, point, policy }: EngineContext, allowances: Allowances): KyvernoHost {
-  const kindOf = (apiVersion: string, resource: string, namespace: string): LookupKind => {
+function createHost({ cluster, images, point, policy }: EngineContext, allowances: Allowances): KyvernoHost {
+  const resolveKind = (apiVersion: string, resource: string, namespace: string): LookupKind => {
     const { group, version } = parseApiVersion(apiVersion)
-    const info = cluster.served.resources.find(each => each.group === group && each.resource === resource)
+    const info = cluster.served.resources.find(
+      candidate => candidate.group === group && candidate.resource === resource,
+    )
     if (info === undefined)
-      throw new MissingData(`The policy reads ${resource}, which Gatehouse cannot find.`)
+      throw new MissingDataError(`The policy reads ${resource}, which Gatehouse cannot find.`)
     if (info.kind === 'Secret' && point !== 'test')
-      throw new MissingData('The policy reads Secrets, which Gatehouse does not load.')
+      throw new MissingDataError('The policy reads Secrets, which Gatehouse does not load.')
     if (policy.kind.startsWith('Namespaced') && namespace !== policy.ref.namespace)
-      throw new MissingData('The namespaced policy reads resources outside its namespace.')
+      throw new MissingDataError('The namespaced policy reads resources outside its namespace.')
     return { group, version, kind: info.kind }
   }
   return {
     ...allowances,
     now: cluster.now,
     get: (apiVersion, resource, namespace, name) => {
-      const found = findObject(cluster, kindOf(apiVersion, resource, namespace), namespace, name)
-      if (found.state === 'unknown')
-        throw new MissingData(`The policy reads ${resource} that are not loaded.`)
-      return found.state === 'found' ? found.object : null
+      const lookup = findObject(cluster, resolveKind(apiVersion, resource, namespace), namespace, name)
+      if (lookup.state === 'unknown')
+        throw new MissingDataError(`The policy reads ${resource} that are not loaded.`)
+      return lookup.state === 'found' ? lookup.object : null
     },
     list: (apiVersion, resource, namespace) => {
-      const known = cluster.objects({ ...kindOf(apiVersion, resource, namespace), namespace, name: '' })
-      if (known.state !== 'known' || getListError(known) !== null)
-        throw new MissingData(`The policy reads ${resource} that are not loaded.`)
-      return itemsOf(known)
+      const result = cluster.objects({ ...resolveKind(apiVersion, resource, namespace), namespace, name: '' })
+      if (result.state !== 'known' || getListError(result) !== null)
+        throw new MissingDataError(`The policy reads ${resource} that are not loaded.`)
+      return itemsOf(result)
     },
     imageMetadata: image => {
-      if (!images?.has(image)) throw new MissingData('The policy reads image metadata from a registry.')
+      if (!images?.has(image)) throw new MissingDataError('The policy reads image metadata from a registry.')
       return images.get(image)
     },
   }
@@ -134,7 +136,7 @@ function hostOf({ cluster, images, point, policy }: EngineContext, allowances: A
 
 export function runProgram(program: Program, context: EngineContext, allowances: Allowances): Outcome {
   const base = celInput(context, program.variables)
-  const input = { ...base, input: { ...base.input, extras: kyvernoValues(hostOf(context, allowances)) } }
+  const input = { ...base, input: { ...base.input, extras: kyvernoValues(createHost(context, allowances)) } }
   const expressions: ExpressionTrace[] = []
   try {
     const run = program.type === 'validate' ? runValidations : runMutations
@@ -142,7 +144,7 @@ export function runProgram(program: Program, context: EngineContext, allowances:
       checkConditions(program, input, context, expressions) ?? run(program, input, context, expressions)
     return { ...outcome, expressions }
   } catch (error) {
-    if (!(error instanceof MissingData)) throw error
+    if (!(error instanceof MissingDataError)) throw error
     return { ...notEvaluated(error.message, 'spec'), expressions }
   }
 }
@@ -185,7 +187,7 @@ function checkConditions(
 }
 
 /** Kyverno reports CEL's error without the API server's wrapping. */
-function bareError(message: string, compiled: Compiled | undefined): string {
+function unwrapError(message: string, compiled: Compiled | undefined): string {
   return message
     .replace(`expression '${compiled?.source}' resulted in error: `, '')
     .replace(/composited variable "\w+" fails to evaluate: /g, '')
@@ -200,7 +202,7 @@ function failure(
   // Kyverno does not apply the API server's cost limits.
   if (/cost limit exceeded|out of cost budget/.test(message))
     return notEvaluated('The expression exceeds Gatehouse’s cost limit.', field)
-  const cause = bareError(message, compiled)
+  const cause = unwrapError(message, compiled)
   return { outcome: 'error', field, reason: `Evaluation failed: ${cause}`, messages: [`${prefix}${cause}`] }
 }
 
@@ -227,7 +229,7 @@ function runValidations(
       traces.push(text.trace)
       if (text.type === 'value') message = text.isHidden ? hiddenText : String(text.value)
       if (text.type === 'error')
-        message = `failed to evaluate message expression: ${bareError(text.message, expression)}`
+        message = `failed to evaluate message expression: ${unwrapError(text.message, expression)}`
     }
     message ||= `CEL expression validation failed at index ${index}`
     return { outcome: 'fail', field, reason: message, messages: [message], ...evidence }
@@ -249,8 +251,8 @@ function runMutations(
     const patchType = program.policy.mutations[index]?.patchType ?? ''
     const field = mutationField(patchType, index)
     // Kyverno applies JSON patches without a schema.
-    const found = patchType === 'JSONPatch' ? null : cluster.schema(request.kind)
-    const schema = found?.state === 'known' ? found : ({ state: 'loading' } as const)
+    const lookup = patchType === 'JSONPatch' ? null : cluster.schema(request.kind)
+    const schema = lookup?.state === 'known' ? lookup : ({ state: 'loading' } as const)
     const result = mutate(
       { compiled, patchType, field, object, schema },
       { ...input, input: { ...input.input, object } },

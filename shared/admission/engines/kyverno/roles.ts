@@ -4,11 +4,11 @@ import type { UserRoles } from '../matcher.ts'
 import type { EngineObjects } from '../model.ts'
 
 /** The roles that are bound to a user in any namespace. Null if the bindings are not all known. */
-export function rolesOf({ username, groups }: Subject, source: EngineObjects): UserRoles | null {
+export function findUserRoles({ username, groups }: Subject, source: EngineObjects): UserRoles | null {
   const lists = ['RoleBinding', 'ClusterRoleBinding'].map(kind =>
     source.objects({ group: 'rbac.authorization.k8s.io', version: 'v1', kind, namespace: '', name: '' }),
   )
-  if (lists.some(known => known.state === 'loading' || getListError(known) !== null)) return null
+  if (lists.some(result => result.state === 'loading' || getListError(result) !== null)) return null
   const roles: string[] = []
   const clusterRoles: string[] = []
   for (const binding of lists.flatMap(itemsOf)) {

@@ -6,7 +6,7 @@ export interface CheckText {
   readonly severity: FindingSeverity
   readonly title: string
   /** One or two sentences. */
-  readonly means: string
-  readonly why: string
+  readonly description: string
+  readonly impact: string
   readonly fix: string
 }

@@ -1,10 +1,10 @@
 import { parseQuantity } from '#shared/quantity/parse.ts'
 import {
-  type Amount,
-  addAmounts,
+  addQuantities,
   compareScaled as compareAmounts,
-  integerAmount,
-  printAmount,
+  integerQuantity,
+  printQuantity,
+  type Quantity,
 } from '#shared/quantity/quantity.ts'
 import { emptyFields, type Fields } from '../read.ts'
 import { asString, ensureChild, getChild, getChildren, isEmpty, setDefault } from './rule.ts'
@@ -18,9 +18,9 @@ export function defaultRequestsFromLimits(container: Fields): void {
   for (const [name, quantity] of Object.entries(limits)) setDefault(requests, name, quantity ?? '0')
 }
 
-type ResourceList = Map<string, Amount>
+type ResourceList = Map<string, Quantity>
 
-const zero = integerAmount(0n)
+const zero = integerQuantity(0n)
 
 function getResourceList(container: Fields, field: 'requests' | 'limits'): ResourceList {
   const quantities = getChild(getChild(container, 'resources'), field)
@@ -35,7 +35,7 @@ function getResourceList(container: Fields, field: 'requests' | 'limits'): Resou
 function addResourceList(total: ResourceList, other: ResourceList): void {
   for (const [name, quantity] of other) {
     const current = total.get(name)
-    const sum = current === undefined ? quantity : addAmounts(current, quantity)
+    const sum = current === undefined ? quantity : addQuantities(current, quantity)
     // Addition fails if the magnitudes are too far apart to represent the sum.
     if (typeof sum !== 'string') total.set(name, sum)
   }
@@ -83,14 +83,14 @@ export function defaultPodResources(spec: Fields): void {
   const podLimits = limits ?? emptyFields()
   for (const [name, quantity] of aggregateResources(spec, 'limits')) {
     if (isHugePages(name) && getChild(resources, 'requests')?.[name] === undefined) {
-      setDefault(podLimits, name, printAmount(quantity))
+      setDefault(podLimits, name, printQuantity(quantity))
     }
   }
   if (!isEmpty(podLimits)) resources.limits = podLimits
   else return
   const requests = getChild(resources, 'requests') ?? emptyFields()
   for (const [name, quantity] of aggregateResources(spec, 'requests')) {
-    if (isPodLevelResource(name) && !isHugePages(name)) setDefault(requests, name, printAmount(quantity))
+    if (isPodLevelResource(name) && !isHugePages(name)) setDefault(requests, name, printQuantity(quantity))
   }
   for (const [name, quantity] of Object.entries(podLimits)) {
     if (isPodLevelResource(name)) setDefault(requests, name, quantity ?? '0')

@@ -8,7 +8,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { resourcesOf, sumPodResources } from '#shared/quantity/podResources.ts'
-import { type Amount, compareScaled as compareAmounts, printAmount } from '#shared/quantity/quantity.ts'
+import { compareScaled as compareAmounts, printQuantity, type Quantity } from '#shared/quantity/quantity.ts'
 import { milliValue, type ResourceList, resourceListAt } from '#shared/quantity/resourceList.ts'
 
 /** A LimitRange violation, with the API server's message. */
@@ -63,7 +63,7 @@ function getRequirements(
   return [{ requests: sum('requests'), limits: sum('limits') }]
 }
 
-type Check = (name: string, bound: Amount) => string | null
+type Check = (name: string, bound: Quantity) => string | null
 
 function checkConstraint(
   limit: JsonObject,
@@ -109,10 +109,10 @@ function checkClaimLimits(
       checkMinimum(type, name, bound, requests.get(name), undefined),
     ),
     ...checkConstraint(limit, 'max', index, (name, bound) => {
-      const usage = `maximum ${name} usage per ${type} is ${printAmount(bound)}`
+      const usage = `maximum ${name} usage per ${type} is ${printQuantity(bound)}`
       const request = requests.get(name)
       if (request === undefined) return `${usage}.  No request is specified`
-      return compareAmounts(request, bound) > 0 ? `${usage}, but request is ${printAmount(request)}` : null
+      return compareAmounts(request, bound) > 0 ? `${usage}, but request is ${printQuantity(request)}` : null
     }),
   ]
 }
@@ -120,41 +120,41 @@ function checkClaimLimits(
 function checkMinimum(
   type: string,
   name: string,
-  bound: Amount,
-  request: Amount | undefined,
-  limit: Amount | undefined,
+  bound: Quantity,
+  request: Quantity | undefined,
+  limit: Quantity | undefined,
 ): string | null {
-  const usage = `minimum ${name} usage per ${type} is ${printAmount(bound)}`
+  const usage = `minimum ${name} usage per ${type} is ${printQuantity(bound)}`
   if (request === undefined) return `${usage}.  No request is specified`
-  if (compareAmounts(request, bound) < 0) return `${usage}, but request is ${printAmount(request)}`
+  if (compareAmounts(request, bound) < 0) return `${usage}, but request is ${printQuantity(request)}`
   if (limit !== undefined && compareAmounts(limit, bound) < 0)
-    return `${usage}, but limit is ${printAmount(limit)}`
+    return `${usage}, but limit is ${printQuantity(limit)}`
   return null
 }
 
 function checkMaximum(
   type: string,
   name: string,
-  bound: Amount,
-  request: Amount | undefined,
-  limit: Amount | undefined,
+  bound: Quantity,
+  request: Quantity | undefined,
+  limit: Quantity | undefined,
 ): string | null {
-  const usage = `maximum ${name} usage per ${type} is ${printAmount(bound)}`
+  const usage = `maximum ${name} usage per ${type} is ${printQuantity(bound)}`
   if (limit === undefined) return `${usage}.  No limit is specified`
-  if (compareAmounts(limit, bound) > 0) return `${usage}, but limit is ${printAmount(limit)}`
+  if (compareAmounts(limit, bound) > 0) return `${usage}, but limit is ${printQuantity(limit)}`
   if (request !== undefined && compareAmounts(request, bound) > 0)
-    return `${usage}, but request is ${printAmount(request)}`
+    return `${usage}, but request is ${printQuantity(request)}`
   return null
 }
 
 function checkRatio(
   type: string,
   name: string,
-  bound: Amount,
-  request: Amount | undefined,
-  limit: Amount | undefined,
+  bound: Quantity,
+  request: Quantity | undefined,
+  limit: Quantity | undefined,
 ): string | null {
-  const usage = `${name} max limit to request ratio per ${type} is ${printAmount(bound)}`
+  const usage = `${name} max limit to request ratio per ${type} is ${printQuantity(bound)}`
   const [requestMilli, limitMilli] = [request, limit].map(quantity =>
     quantity === undefined ? 0 : milliValue(quantity),
   )

@@ -10,7 +10,7 @@ import {
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import { compareScaled as compareAmounts, printAmount } from '#shared/quantity/quantity.ts'
+import { compareScaled as compareAmounts, printQuantity } from '#shared/quantity/quantity.ts'
 import {
   addLists,
   maskResources,
@@ -169,7 +169,7 @@ function checkQuota(
   const step = createPluginStep(plugin, 'passed', reason, { name, field })
   if (requested.size === 0) return { steps: [step], object }
   const total = Object.fromEntries(
-    [...newUsage].map(([resource, quantity]) => [resource, printAmount(quantity)]),
+    [...newUsage].map(([resource, quantity]) => [resource, printQuantity(quantity)]),
   )
   const { metadata, spec } = quota
   const chargedQuota = objectOf({
@@ -190,5 +190,5 @@ const sortNames = (names: readonly string[]): readonly string[] => names.toSorte
 const formatQuantities = (quantities: ResourceList): string =>
   [...quantities]
     .toSorted(([a], [b]) => compareNames(a, b))
-    .map(([name, quantity]) => `${name}=${printAmount(quantity)}`)
+    .map(([name, quantity]) => `${name}=${printQuantity(quantity)}`)
     .join(',')

@@ -9,7 +9,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { isPodLevelResource, resourcesOf, sumPodResources } from '#shared/quantity/podResources.ts'
-import { type Amount, compareScaled as compareAmounts } from '#shared/quantity/quantity.ts'
+import { compareScaled as compareAmounts, type Quantity } from '#shared/quantity/quantity.ts'
 import {
   countQuantity,
   type ResourceList,
@@ -123,7 +123,7 @@ function isFinished(pod: JsonObject, now: number): boolean {
 }
 
 function computeUsage(requests: ResourceList, limits: ResourceList): ResourceList {
-  const used = new Map<string, Amount>([['pods', countQuantity(1)]])
+  const used = new Map<string, Quantity>([['pods', countQuantity(1)]])
   for (const [name, quantity] of requests) {
     const isPlain = ['cpu', 'memory', 'ephemeral-storage'].includes(name) || name.startsWith('hugepages-')
     if (isPlain) used.set(name, quantity)
@@ -202,9 +202,9 @@ function claimEvaluator(request: TraceRequest): Evaluator {
 }
 
 function claimUsage(claim: JsonObject): ResourceList {
-  const used = new Map<string, Amount>([['count/persistentvolumeclaims', countQuantity(1)]])
+  const used = new Map<string, Quantity>([['count/persistentvolumeclaims', countQuantity(1)]])
   const name = getStorageClassName(claim)
-  const charge = (resource: string, quantity: Amount): void => {
+  const charge = (resource: string, quantity: Quantity): void => {
     used.set(resource, quantity)
     if (name !== '') used.set(`${name}${storageClassSuffix}${resource}`, quantity)
   }

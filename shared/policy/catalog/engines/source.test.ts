@@ -4,7 +4,7 @@ import { enginePolicyParams } from '#shared/admission/engines/engineIds.ts'
 import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
 import { createEngineTestCluster, forbidden } from '#test/support/admission/engines.ts'
-import { objectsOf, sourcesOf } from '#test/support/findings/builders.ts'
+import { createSources, parseObjects } from '#test/support/findings/builders.ts'
 import {
   clusterPolicy,
   constraint,
@@ -29,8 +29,8 @@ function buildRows(
   isPartial = false,
 ): readonly CatalogPolicy[] {
   const yaml = documents(...parts)
-  const clusterState = createEngineTestCluster(objectsOf(yaml), overrides)
-  const sources = { ...sourcesOf(yaml), served: { ...clusterState.served, isPartial } }
+  const clusterState = createEngineTestCluster(parseObjects(yaml), overrides)
+  const sources = { ...createSources(yaml), served: { ...clusterState.served, isPartial } }
   const cluster = createEngineCluster(
     readEngines(clusterState),
     sources,

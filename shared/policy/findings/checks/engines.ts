@@ -1,7 +1,7 @@
 import { createEngineCluster, engineProblems } from '#shared/policy/catalog/engines/problems.ts'
-import { type Draft, objectOfWebhook, type Scene } from '../scene.ts'
+import { type CheckInput, type FindingDraft, webhookRef } from '../checkInput.ts'
 
-export function engines({ sources, webhooks, health }: Scene): readonly Draft[] {
+export function checkEngines({ sources, webhooks, health }: CheckInput): readonly FindingDraft[] {
   if (sources.engines === undefined) return []
   const { policies, exceptions } = sources.engines
   const problems = engineProblems(createEngineCluster(sources.engines, sources, webhooks.webhooks, health))
@@ -9,11 +9,11 @@ export function engines({ sources, webhooks, health }: Scene): readonly Draft[] 
   return [
     ...problems.map(({ id, subject: { kind, ref }, problem, webhooks = [] }) => ({
       id,
-      objects: [{ kind, ref }, ...webhooks.map(entry => objectOfWebhook(entry))],
+      objects: [{ kind, ref }, ...webhooks.map(entry => webhookRef(entry))],
       evidence: [problem.detail],
     })),
     ...[...Map.groupBy(deprecated, ({ kind }) => kind)].map(
-      ([kind, objects]): Draft => ({
+      ([kind, objects]): FindingDraft => ({
         id: 'kyverno-kind-deprecated',
         objects: objects.slice(0, 20).map(({ ref }) => ({ kind, ref })),
         evidence: [
@@ -25,7 +25,7 @@ export function engines({ sources, webhooks, health }: Scene): readonly Draft[] 
 }
 
 /** Returns notes on the data that the engine checks could not read. */
-export function engineGaps({ sources }: Scene): readonly string[] {
+export function engineGaps({ sources }: CheckInput): readonly string[] {
   const gaps = (sources.engines?.gaps ?? []).map(
     ({ kind, reason }) => `${kind} objects were not fully checked. ${reason}`,
   )

@@ -5,55 +5,57 @@ import { parseTypeWarning } from '#shared/admission/model/typeChecking.ts'
 import { serviceOf } from '#shared/admission/model/webhooks.ts'
 import { getServicePorts } from '#shared/kinds/index.ts'
 import { identityOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
-import { pointer, setting } from '../change.ts'
-import { excludingNamespaces, firstBinding, withoutOperation } from '../fixes.ts'
+import { pointer, setFieldOperation } from '../change.ts'
 import {
-  contentOfWebhook,
-  type Draft,
-  objectOfBinding,
-  objectOfPolicy,
-  objectOfWebhook,
-  type Scene,
+  bindingRef,
+  type CheckInput,
+  type FindingDraft,
+  getWebhookConfiguration,
+  policyRef,
   serviceObject,
-} from '../scene.ts'
+  webhookRef,
+} from '../checkInput.ts'
+import { addNamespaceExclusions, createInitialBinding, removeOperation } from '../fixes.ts'
 
 /** Returns null for a check that could not run, which is reported as a note instead. */
-export function withObjects(
+export function toFindingDraft(
   { id, severity, title, detail }: EntryFinding,
   objects: readonly FindingObject[],
-): Draft | null {
+): FindingDraft | null {
   return id === 'unchecked' ? null : { id, severity, title, objects, evidence: [detail] }
 }
 
 /** Adds the objects and the fix to each webhook's findings. */
-export function webhookProblems(scene: Scene): readonly Draft[] {
-  return chainsOnce(draftsOfWebhooks(scene))
+export function webhookProblems(input: CheckInput): readonly FindingDraft[] {
+  return mergeSlowChains(getWebhookDrafts(input))
 }
 
 /** Merges the identical findings of all webhooks in a slow chain. */
-function chainsOnce(drafts: readonly Draft[]): readonly Draft[] {
+function mergeSlowChains(drafts: readonly FindingDraft[]): readonly FindingDraft[] {
   const chains = Map.groupBy(
     drafts.filter(({ id }) => id === 'slow-chain'),
     ({ evidence }) => evidence.join(),
   )
-  const together = [...chains.values()].flatMap(([first, ...others]) => {
+  const merged = [...chains.values()].flatMap(([first, ...others]) => {
     if (first === undefined) return []
-    const objects = [first, ...others].flatMap(each => each.objects).slice(0, mostObjects)
+    const objects = [first, ...others].flatMap(draft => draft.objects).slice(0, maxObjects)
     return [{ ...first, objects }]
   })
-  return [...drafts.filter(({ id }) => id !== 'slow-chain'), ...together]
+  return [...drafts.filter(({ id }) => id !== 'slow-chain'), ...merged]
 }
 
 /** The maximum number of objects listed in one finding. */
-const mostObjects = 20
+const maxObjects = 20
 
-function draftsOfWebhooks(scene: Scene): readonly Draft[] {
-  return scene.webhooks.webhooks.flatMap(entry =>
+function getWebhookDrafts(input: CheckInput): readonly FindingDraft[] {
+  return input.webhooks.webhooks.flatMap(entry =>
     entry.problems.flatMap(problem => {
-      const draft = withObjects(problem, objectsOfWebhook(entry, problem.id))
+      const draft = toFindingDraft(problem, getAffectedObjects(entry, problem.id))
       if (draft === null) return []
-      const of = contentOfWebhook(scene, entry)
-      return [{ ...draft, change: { of, operations: changesOfWebhook(scene, entry, problem.id, of) } }]
+      const target = getWebhookConfiguration(input, entry)
+      return [
+        { ...draft, change: { target, operations: suggestWebhookFix(input, entry, problem.id, target) } },
+      ]
     }),
   )
 }
@@ -70,34 +72,38 @@ const webhookFields: readonly (readonly [RegExp, string])[] = [
   [/rules/, 'rules'],
 ]
 
-function objectsOfWebhook(entry: WebhookEntry, id: EntryFinding['id']): readonly FindingObject[] {
-  const own = objectOfWebhook(entry, webhookFields.find(([pattern]) => pattern.test(id))?.[1])
+function getAffectedObjects(entry: WebhookEntry, id: EntryFinding['id']): readonly FindingObject[] {
+  const ref = webhookRef(entry, webhookFields.find(([pattern]) => pattern.test(id))?.[1])
   const { service } = entry.path
-  return service !== null && /^service-|deadlock/.test(id) ? [own, serviceObject(service.ref)] : [own]
+  return service !== null && /^service-|deadlock/.test(id) ? [ref, serviceObject(service.ref)] : [ref]
 }
 
-function changesOfWebhook(
-  scene: Scene,
+function suggestWebhookFix(
+  input: CheckInput,
   entry: WebhookEntry,
   id: EntryFinding['id'],
   content: KubeObject | null,
 ): readonly FixOperation[] {
-  const at = ['webhooks', entry.webhook.index]
+  const basePath = ['webhooks', entry.webhook.index]
   switch (id) {
     case 'webhook-deadlock':
     case 'blocks-own-namespace': {
       const namespace = serviceOf(entry.webhook)?.namespace ?? ''
-      return excludingNamespaces(content, [...at, 'namespaceSelector'], [namespace])
+      return addNamespaceExclusions(content, [...basePath, 'namespaceSelector'], [namespace])
     }
     case 'slow-chain':
-      return entry.webhook.timeoutSeconds.value > 5 ? [setting(content, [...at, 'timeoutSeconds'], 5)] : []
+      return entry.webhook.timeoutSeconds.value > 5
+        ? [setFieldOperation(content, [...basePath, 'timeoutSeconds'], 5)]
+        : []
     case 'blocks-dry-run':
-      return [setting(content, [...at, 'sideEffects'], 'NoneOnDryRun')]
+      return [setFieldOperation(content, [...basePath, 'sideEffects'], 'NoneOnDryRun')]
     case 'review-versions':
-      return [setting(content, [...at, 'admissionReviewVersions'], ['v1'])]
+      return [setFieldOperation(content, [...basePath, 'admissionReviewVersions'], ['v1'])]
     case 'service-port-missing': {
-      const port = onlyPort(scene, entry)
-      return port === null ? [] : [setting(content, [...at, 'clientConfig', 'service', 'port'], port)]
+      const port = findSinglePort(input, entry)
+      return port === null
+        ? []
+        : [setFieldOperation(content, [...basePath, 'clientConfig', 'service', 'port'], port)]
     }
     default:
       return []
@@ -105,10 +111,10 @@ function changesOfWebhook(
 }
 
 // Returns the Service's port if it has exactly one.
-function onlyPort(scene: Scene, entry: WebhookEntry): number | null {
+function findSinglePort(input: CheckInput, entry: WebhookEntry): number | null {
   const target = serviceOf(entry.webhook)
   if (target === null) return null
-  const service = itemsOf(scene.sources.services(target.namespace)).find(
+  const service = itemsOf(input.sources.services(target.namespace)).find(
     object => identityOf(object).name === target.name && identityOf(object).namespace === target.namespace,
   )
   const ports = service === undefined ? [] : getServicePorts(service)
@@ -116,56 +122,59 @@ function onlyPort(scene: Scene, entry: WebhookEntry): number | null {
 }
 
 /** Adds the objects and the fix to the findings of each policy and binding. */
-export function policyProblems(scene: Scene): readonly Draft[] {
+export function policyProblems(input: CheckInput): readonly FindingDraft[] {
   return [
-    ...scene.policies.policies.flatMap(entry => problemsOfEntry(scene, entry)),
-    ...scene.policies.bindings.flatMap(entry => problemsOfBinding(scene, entry)),
+    ...input.policies.policies.flatMap(entry => getPolicyDrafts(input, entry)),
+    ...input.policies.bindings.flatMap(entry => getBindingDrafts(input, entry)),
   ]
 }
 
-function problemsOfEntry(scene: Scene, entry: PolicyEntry): readonly Draft[] {
-  const object = objectOfPolicy(entry)
-  const of = scene.content(object.kind, entry.policy.name)
+function getPolicyDrafts(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
+  const object = policyRef(entry)
+  const target = input.getObject(object.kind, entry.policy.name)
   return entry.problems.flatMap(problem => {
-    const draft = withObjects(problem, [object])
+    const draft = toFindingDraft(problem, [object])
     if (draft === null) return []
-    if (problem.id === 'policy-not-bound' && of !== null) return [{ ...draft, create: firstBinding(of) }]
+    if (problem.id === 'policy-not-bound' && target !== null)
+      return [{ ...draft, create: createInitialBinding(target) }]
     if (problem.id === 'type-warnings')
-      return [{ ...draft, evidence: [...draft.evidence, ...complaints(entry)] }]
+      return [{ ...draft, evidence: [...draft.evidence, ...formatTypeErrors(entry)] }]
     if (problem.id !== 'object-null-on-delete') return [draft]
     const rules = ['spec', 'matchConstraints', 'resourceRules']
-    return [{ ...draft, change: { of, operations: withoutOperation(of, rules, 'DELETE') } }]
+    return [{ ...draft, change: { target, operations: removeOperation(target, rules, 'DELETE') } }]
   })
 }
 
-const mostComplaints = 5
+const maxTypeErrors = 5
 
-function complaints({ policy }: PolicyEntry): readonly string[] {
+function formatTypeErrors({ policy }: PolicyEntry): readonly string[] {
   if (policy.typeChecking.state !== 'warnings') return []
-  const said = policy.typeChecking.warnings.flatMap(warning =>
+  const messages = policy.typeChecking.warnings.flatMap(warning =>
     parseTypeWarning(warning).map(
       ({ message, kinds }) =>
         `${warning.fieldRef}: ${message}${kinds.length > 0 ? ` (${kinds.join(', ')})` : ''}`,
     ),
   )
-  return [...new Set(said)].slice(0, mostComplaints)
+  return [...new Set(messages)].slice(0, maxTypeErrors)
 }
 
-function problemsOfBinding(scene: Scene, entry: BindingEntry): readonly Draft[] {
-  const object = objectOfBinding(entry)
-  const of = scene.content(object.kind, entry.binding.name)
-  const policy = scene.policyOf(entry)
-  const objects = policy === null ? [object] : [object, objectOfPolicy(policy)]
+function getBindingDrafts(input: CheckInput, entry: BindingEntry): readonly FindingDraft[] {
+  const object = bindingRef(entry)
+  const target = input.getObject(object.kind, entry.binding.name)
+  const policy = input.policyOf(entry)
+  const objects = policy === null ? [object] : [object, policyRef(policy)]
   return entry.problems.flatMap(problem => {
-    const draft = withObjects(problem, objects)
-    return draft === null ? [] : [{ ...draft, change: { of, operations: changesOfBinding(problem.id, of) } }]
+    const draft = toFindingDraft(problem, objects)
+    return draft === null
+      ? []
+      : [{ ...draft, change: { target, operations: suggestBindingFix(problem.id, target) } }]
   })
 }
 
-function changesOfBinding(id: EntryFinding['id'], content: KubeObject | null): readonly FixOperation[] {
+function suggestBindingFix(id: EntryFinding['id'], content: KubeObject | null): readonly FixOperation[] {
   switch (id) {
     case 'parameter-action-unset':
-      return [setting(content, ['spec', 'paramRef', 'parameterNotFoundAction'], 'Allow')]
+      return [setFieldOperation(content, ['spec', 'paramRef', 'parameterNotFoundAction'], 'Allow')]
     case 'parameter-ignored':
       return [{ op: 'remove', path: pointer('spec', 'paramRef') }]
     default:
@@ -174,12 +183,12 @@ function changesOfBinding(id: EntryFinding['id'], content: KubeObject | null): r
 }
 
 /** Returns deduplicated notes for the checks that could not run. */
-export function unknowns(scene: Scene): readonly string[] {
-  const entries = [...scene.webhooks.webhooks, ...scene.policies.policies, ...scene.policies.bindings]
-  const said = entries.flatMap(entry =>
+export function getUncheckedNotes(input: CheckInput): readonly string[] {
+  const entries = [...input.webhooks.webhooks, ...input.policies.policies, ...input.policies.bindings]
+  const messages = entries.flatMap(entry =>
     entry.problems
       .filter(({ id }) => id === 'unchecked')
       .map(({ title, detail }) => `${entry.ref.name}: ${title}. ${detail}`.trim()),
   )
-  return [...new Set(said)]
+  return [...new Set(messages)]
 }

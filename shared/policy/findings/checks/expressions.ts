@@ -1,123 +1,142 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { Expr } from '#shared/cel/index.ts'
 import { newestMinor } from '#shared/kube/index.ts'
-import { isCondition, nodesOf, type PlacedExpression, rootsOf, type SeenExpressions } from '../expressions.ts'
-import { type Draft, objectOfPolicy, objectOfWebhook, type Scene } from '../scene.ts'
+import { type CheckInput, type FindingDraft, policyRef, webhookRef } from '../checkInput.ts'
+import {
+  type ExpressionSet,
+  type FieldExpression,
+  findRootVariables,
+  isCondition,
+  walkExpr,
+} from '../expressions.ts'
 
-interface Owner {
+interface ExpressionOwner {
   readonly name: string
-  readonly isInForce: boolean
-  readonly at: (field: string) => FindingObject
-  readonly compiled: SeenExpressions
+  readonly isActive: boolean
+  readonly getFieldRef: (field: string) => FindingObject
+  readonly compiled: ExpressionSet
 }
 
 /** Static checks of CEL expressions. */
-export function expressions(scene: Scene): readonly Draft[] {
-  return ownersOf(scene).flatMap(owner =>
+export function checkExpressionsStatically(input: CheckInput): readonly FindingDraft[] {
+  return listOwners(input).flatMap(owner =>
     owner.compiled.expressions.flatMap(expression => [
-      ...invalid(scene, owner, expression),
-      ...constant(owner, expression),
-      ...namespaceInCondition(owner, expression),
-      ...checks(owner, expression),
-      ...squares(owner, expression),
+      ...checkCompiles(input, owner, expression),
+      ...checkConstant(owner, expression),
+      ...checkNamespaceObject(owner, expression),
+      ...checkAuthorizerCost(owner, expression),
+      ...checkNestedLoops(owner, expression),
     ]),
   )
 }
 
-function ownersOf(scene: Scene): readonly Owner[] {
-  const { expressions: cache, minor } = scene.sources
+function listOwners(input: CheckInput): readonly ExpressionOwner[] {
+  const { expressions: cache, minor } = input.sources
   return [
-    ...scene.webhooks.webhooks.map(entry => ({
+    ...input.webhooks.webhooks.map(entry => ({
       name: `webhook ${entry.webhook.name}`,
-      isInForce: true,
-      at: (field: string) => objectOfWebhook(entry, field),
-      compiled: cache.ofWebhook(entry.webhook, minor),
+      isActive: true,
+      getFieldRef: (field: string) => webhookRef(entry, field),
+      compiled: cache.compileWebhook(entry.webhook, minor),
     })),
-    ...scene.policies.policies.map(entry => ({
+    ...input.policies.policies.map(entry => ({
       name: `policy ${entry.policy.name}`,
-      isInForce: entry.bindings.length > 0,
-      at: (field: string) => objectOfPolicy(entry, field),
-      compiled: cache.ofPolicy(entry.policy, minor),
+      isActive: entry.bindings.length > 0,
+      getFieldRef: (field: string) => policyRef(entry, field),
+      compiled: cache.compilePolicy(entry.policy, minor),
     })),
   ]
 }
 
 /** Returns a note for each expression that was too long to analyze. */
-export function notLookedAt(scene: Scene): readonly string[] {
-  return ownersOf(scene).flatMap(({ name, compiled }) =>
+export function getSkippedExpressionNotes(input: CheckInput): readonly string[] {
+  return listOwners(input).flatMap(({ name, compiled }) =>
     compiled.tooLong.map(field => `${field} of ${name} is too long to analyze.`),
   )
 }
 
-function invalid(scene: Scene, owner: Owner, { field, compiled }: PlacedExpression): readonly Draft[] {
-  if (compiled.issues.length === 0 || scene.sources.minor > newestMinor) return []
+function checkCompiles(
+  input: CheckInput,
+  owner: ExpressionOwner,
+  { field, compiled }: FieldExpression,
+): readonly FindingDraft[] {
+  if (compiled.issues.length === 0 || input.sources.minor > newestMinor) return []
   const text = compiled.message.length > 600 ? `${compiled.message.slice(0, 600)} …` : compiled.message
-  const severity = owner.isInForce ? 'high' : 'medium'
-  return [{ id: 'expression-invalid', severity, objects: [owner.at(field)], evidence: [text] }]
+  const severity = owner.isActive ? 'high' : 'medium'
+  return [{ id: 'expression-invalid', severity, objects: [owner.getFieldRef(field)], evidence: [text] }]
 }
 
-function constant(
-  owner: Owner,
-  { place, field, compiled, constant: value }: PlacedExpression,
-): readonly Draft[] {
-  const decides = isCondition(place)
+function checkConstant(
+  owner: ExpressionOwner,
+  { role, field, compiled, constant: value }: FieldExpression,
+): readonly FindingDraft[] {
+  const isMatchCondition = isCondition(role)
   // An always-false validation may be an intentional deny-all, so it is not reported.
-  if (decides ? value !== false : value !== true) return []
-  const evidence = decides
+  if (isMatchCondition ? value !== false : value !== true) return []
+  const evidence = isMatchCondition
     ? [`The match condition “${compiled.source}” is always false, so ${owner.name} never runs.`]
     : [`The validation “${compiled.source}” is always true, so it never denies a request.`]
-  const severity = decides ? 'medium' : 'low'
-  return [{ id: 'condition-constant', severity, objects: [owner.at(field)], evidence }]
+  const severity = isMatchCondition ? 'medium' : 'low'
+  return [{ id: 'condition-constant', severity, objects: [owner.getFieldRef(field)], evidence }]
 }
 
-function namespaceInCondition(owner: Owner, { place, field, compiled }: PlacedExpression): readonly Draft[] {
-  if (!isCondition(place) || !rootsOf(compiled.expr).has('namespaceObject')) return []
+function checkNamespaceObject(
+  owner: ExpressionOwner,
+  { role, field, compiled }: FieldExpression,
+): readonly FindingDraft[] {
+  if (!isCondition(role) || !findRootVariables(compiled.expr).has('namespaceObject')) return []
   const evidence = [`“${compiled.source.trim().slice(0, 300)}” in ${owner.name} reads namespaceObject.`]
-  return [{ id: 'condition-namespace-object', objects: [owner.at(field)], evidence }]
+  return [{ id: 'condition-namespace-object', objects: [owner.getFieldRef(field)], evidence }]
 }
 
 /** The CEL cost of one authorizer check. */
-const checkCost = 350_000
-const expressionLimit = 1_000_000
+const authorizerCheckCost = 350_000
+const expressionCostLimit = 1_000_000
 
-function checks(owner: Owner, { field, compiled }: PlacedExpression): readonly Draft[] {
+function checkAuthorizerCost(
+  owner: ExpressionOwner,
+  { field, compiled }: FieldExpression,
+): readonly FindingDraft[] {
   let count = 0
   let inLoop = false
-  for (const node of nodesOf(compiled.expr)) {
-    if (isCheck(node)) count += 1
+  for (const node of walkExpr(compiled.expr)) {
+    if (isAuthorizerCheck(node)) count += 1
     if (node.kind === 'comprehension')
-      for (const inner of nodesOf(node.step)) if (isCheck(inner)) inLoop = true
+      for (const inner of walkExpr(node.step)) if (isAuthorizerCheck(inner)) inLoop = true
   }
-  if (!inLoop && count * checkCost <= expressionLimit) return []
+  if (!inLoop && count * authorizerCheckCost <= expressionCostLimit) return []
   const evidence = inLoop
     ? ['The expression calls the authorizer in a loop. Three or more calls exceed the CEL cost limit.']
     : [
-        `The expression calls the authorizer ${count} times, for a CEL cost of up to ${(count * checkCost).toLocaleString('en')}. The limit is 1,000,000.`,
+        `The expression calls the authorizer ${count} times, for a CEL cost of up to ${(count * authorizerCheckCost).toLocaleString('en')}. The limit is 1,000,000.`,
       ]
-  return [{ id: 'cost-near-limit', objects: [owner.at(field)], evidence }]
+  return [{ id: 'cost-near-limit', objects: [owner.getFieldRef(field)], evidence }]
 }
 
-function isCheck(node: Expr): boolean {
+function isAuthorizerCheck(node: Expr): boolean {
   return node.kind === 'call' && node.name === 'check' && node.target !== null
 }
 
-function squares(owner: Owner, { field, compiled }: PlacedExpression): readonly Draft[] {
-  for (const node of nodesOf(compiled.expr)) {
-    if (node.kind !== 'comprehension' || !readsLists(node.range)) continue
-    for (const inner of nodesOf(node.step)) {
-      if (inner.kind !== 'comprehension' || !readsLists(inner.range)) continue
+function checkNestedLoops(
+  owner: ExpressionOwner,
+  { field, compiled }: FieldExpression,
+): readonly FindingDraft[] {
+  for (const node of walkExpr(compiled.expr)) {
+    if (node.kind !== 'comprehension' || !readsObject(node.range)) continue
+    for (const inner of walkExpr(node.step)) {
+      if (inner.kind !== 'comprehension' || !readsObject(inner.range)) continue
       const [outerText, innerText] = [node, inner].map(({ range }) =>
         compiled.source.slice(range.start, range.end),
       )
       const evidence = [`The expression iterates over ${innerText} for each item of ${outerText}.`]
-      return [{ id: 'cost-grows', objects: [owner.at(field)], evidence }]
+      return [{ id: 'cost-grows', objects: [owner.getFieldRef(field)], evidence }]
     }
   }
   return []
 }
 
 // Only lists from the object count, because literal lists have a fixed size.
-function readsLists(range: Expr): boolean {
-  const named = rootsOf(range)
-  return named.has('object') || named.has('oldObject')
+function readsObject(range: Expr): boolean {
+  const roots = findRootVariables(range)
+  return roots.has('object') || roots.has('oldObject')
 }

@@ -1,11 +1,12 @@
-import { type Draft, fails, namedWebhook, objectOfWebhook, type Scene } from '../scene.ts'
+import { type CheckInput, type FindingDraft, failsClosed, webhookLabel, webhookRef } from '../checkInput.ts'
 
 /** Reports webhooks whose observed calls fail or are slow. Other checks cover configuration errors. */
-export function measured(scene: Scene): readonly Draft[] {
-  return scene.webhooks.webhooks.flatMap((entry, index): readonly Draft[] => {
-    const { status, reason, observedAt } = scene.health[index] ?? {}
+export function checkObservedCalls(input: CheckInput): readonly FindingDraft[] {
+  return input.webhooks.webhooks.flatMap((entry, index): readonly FindingDraft[] => {
+    const { status, reason, observedAt } = input.health[index] ?? {}
     if (!observedAt || status === 'working') return []
-    const id = status === 'slow' ? 'webhook-slow' : fails(entry) ? 'webhook-failing' : 'webhook-failing-open'
-    return [{ id, objects: [objectOfWebhook(entry)], evidence: [`${namedWebhook(entry)}: ${reason}.`] }]
+    const id =
+      status === 'slow' ? 'webhook-slow' : failsClosed(entry) ? 'webhook-failing' : 'webhook-failing-open'
+    return [{ id, objects: [webhookRef(entry)], evidence: [`${webhookLabel(entry)}: ${reason}.`] }]
   })
 }

@@ -2,36 +2,36 @@ import type { PolicyEntry } from '#shared/admission/inventory/policyInventory.ts
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { isEmptySelector, selectorMatches } from '#shared/admission/model/selectors.ts'
 import { identityOf, itemsOf } from '#shared/kube/index.ts'
-import { atomicAt } from '../atomic.ts'
-import { builtInKinds } from '../builtIn.ts'
-import { setting } from '../change.ts'
-import type { PlacedExpression } from '../expressions.ts'
-import { canMeet } from '../ruleSets.ts'
-import { type Draft, objectOfPolicy, objectOfWebhook, type Scene } from '../scene.ts'
-import { appliedFields, hasBareObjects, isGuarded, patchOperations } from '../written.ts'
+import { findAtomicField } from '../atomic.ts'
+import { createBuiltInPredicate } from '../builtIn.ts'
+import { setFieldOperation } from '../change.ts'
+import { type CheckInput, type FindingDraft, policyRef, webhookRef } from '../checkInput.ts'
+import type { FieldExpression } from '../expressions.ts'
+import { appliedFields, hasBareObjects, isGuarded, patchOperations } from '../mutationAnalysis.ts'
+import { rulesOverlap } from '../ruleSets.ts'
 
 /** Checks the fields that mutating policies set, and the reinvocation of mutating webhooks. */
-export function mutations(scene: Scene): readonly Draft[] {
-  const policies = scene.policies.policies.filter(entry => entry.policy.flavor === 'mutating')
+export function checkMutations(input: CheckInput): readonly FindingDraft[] {
+  const policies = input.policies.policies.filter(entry => entry.policy.flavor === 'mutating')
   return [
     ...policies.flatMap(entry => [
-      ...atomic(scene, entry),
-      ...panicking(scene, entry),
-      ...repeated(scene, entry),
+      ...checkAtomicFields(input, entry),
+      ...checkServerPanic(input, entry),
+      ...checkIdempotence(input, entry),
     ]),
-    ...twoWriters(
-      scene,
+    ...checkConflictingWrites(
+      input,
       policies.filter(entry => entry.bindings.length > 0),
     ),
-    ...mutual(scene),
+    ...checkMutualReinvocation(input),
   ]
 }
 
-function mutationsOf(scene: Scene, entry: PolicyEntry): readonly PlacedExpression[] {
-  const { expressions, minor } = scene.sources
+function getMutations(input: CheckInput, entry: PolicyEntry): readonly FieldExpression[] {
+  const { expressions, minor } = input.sources
   return expressions
-    .ofPolicy(entry.policy, minor)
-    .expressions.filter(each => ['applyConfiguration', 'jsonPatch'].includes(each.place))
+    .compilePolicy(entry.policy, minor)
+    .expressions.filter(item => ['applyConfiguration', 'jsonPatch'].includes(item.role))
 }
 
 interface NamedResource {
@@ -45,22 +45,21 @@ function resourcesOf({ policy }: PolicyEntry): readonly NamedResource[] {
   )
 }
 
-function atomic(scene: Scene, entry: PolicyEntry): readonly Draft[] {
-  const definitions = itemsOf(scene.sources.definitions)
-  const isBuiltIn = builtInKinds(scene.sources)
-  return mutationsOf(scene, entry)
-    .filter(({ place }) => place === 'applyConfiguration')
+function checkAtomicFields(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
+  const crds = itemsOf(input.sources.crds)
+  const isBuiltIn = createBuiltInPredicate(input.sources)
+  return getMutations(input, entry)
+    .filter(({ role }) => role === 'applyConfiguration')
     .flatMap(({ field, compiled }) => {
       const hits = new Set<string>()
       for (const { path } of appliedFields(compiled)) {
         for (const { group, resource } of resourcesOf(entry)) {
-          const definition =
-            definitions.find(each => identityOf(each).name === `${resource}.${group}`) ?? null
+          const crd = crds.find(item => identityOf(item).name === `${resource}.${group}`) ?? null
           // A custom resource may have the same name as a built-in one.
-          if (definition === null && !isBuiltIn(group, resource)) continue
-          const whole = definition && scene.sources.schemaOf?.(definition.metadata.name)
-          const found = atomicAt(resource, path, (whole && itemsOf(whole)[0]) ?? definition)
-          if (found !== null) hits.add(`${found} of ${resource}`)
+          if (crd === null && !isBuiltIn(group, resource)) continue
+          const fullCrd = crd && input.sources.loadCrd?.(crd.metadata.name)
+          const atomicField = findAtomicField(resource, path, (fullCrd && itemsOf(fullCrd)[0]) ?? crd)
+          if (atomicField !== null) hits.add(`${atomicField} of ${resource}`)
         }
       }
       if (hits.size === 0) return []
@@ -68,31 +67,31 @@ function atomic(scene: Scene, entry: PolicyEntry): readonly Draft[] {
       const evidence = [
         `The mutation sets atomic fields, which can only be replaced as a whole: ${[...hits].join(', ')}.`,
       ]
-      return [{ id: 'mutation-atomic', severity, objects: [objectOfPolicy(entry, field)], evidence } as const]
+      return [{ id: 'mutation-atomic', severity, objects: [policyRef(entry, field)], evidence } as const]
     })
 }
 
-function panicking(scene: Scene, entry: PolicyEntry): readonly Draft[] {
-  return mutationsOf(scene, entry)
-    .filter(({ place, compiled }) => place === 'jsonPatch' && hasBareObjects(compiled))
+function checkServerPanic(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
+  return getMutations(input, entry)
+    .filter(({ role, compiled }) => role === 'jsonPatch' && hasBareObjects(compiled))
     .map(({ field }) => ({
       id: 'mutation-panics-server',
-      objects: [objectOfPolicy(entry, field)],
+      objects: [policyRef(entry, field)],
       evidence: [
         `In ${field}, a JSONPatch sets its value to a list or map that contains CEL Object{...} literals.`,
       ],
     }))
 }
 
-function repeated(scene: Scene, entry: PolicyEntry): readonly Draft[] {
+function checkIdempotence(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
   const { policy } = entry
   if (policy.reinvocationPolicy?.value !== 'IfNeeded' || policy.matchConditions.length > 0) return []
-  return mutationsOf(scene, entry).flatMap(({ place, field, compiled }) => {
-    if (place !== 'jsonPatch' || isGuarded(compiled)) return []
+  return getMutations(input, entry).flatMap(({ role, field, compiled }) => {
+    if (role !== 'jsonPatch' || isGuarded(compiled)) return []
     const appended = patchOperations(compiled).filter(({ op, path }) => op === 'add' && path?.endsWith('/-'))
     if (appended.length === 0) return []
-    const object = objectOfPolicy(entry, field)
-    const of = scene.content(object.kind, policy.name)
+    const object = policyRef(entry, field)
+    const target = input.getObject(object.kind, policy.name)
     return [
       {
         id: 'mutation-not-idempotent',
@@ -100,29 +99,32 @@ function repeated(scene: Scene, entry: PolicyEntry): readonly Draft[] {
         evidence: [
           `The mutation appends to ${appended.map(({ path }) => path).join(', ')}, and reinvocationPolicy is IfNeeded.`,
         ],
-        change: { of, operations: [setting(of, ['spec', 'reinvocationPolicy'], 'Never')] },
+        change: { target, operations: [setFieldOperation(target, ['spec', 'reinvocationPolicy'], 'Never')] },
       } as const,
     ]
   })
 }
 
-interface Writing {
+interface FieldWrite {
   readonly entry: PolicyEntry
   readonly field: string
   readonly value: string | null
 }
 
-function twoWriters(scene: Scene, policies: readonly PolicyEntry[]): readonly Draft[] {
-  const writers = new Map<string, Writing[]>()
+function checkConflictingWrites(
+  input: CheckInput,
+  policies: readonly PolicyEntry[],
+): readonly FindingDraft[] {
+  const writers = new Map<string, FieldWrite[]>()
   for (const entry of policies) {
-    for (const { place, field, compiled } of mutationsOf(scene, entry)) {
+    for (const { role, field, compiled } of getMutations(input, entry)) {
       const targets =
-        place === 'jsonPatch'
+        role === 'jsonPatch'
           ? patchOperations(compiled).flatMap(({ op, path, value }) =>
               path === null || op === 'test' || path.endsWith('/-') ? [] : [{ path: path.slice(1), value }],
             )
           : appliedFields(compiled).flatMap(({ path, item, value }) =>
-              isKeyOfItem(path, item)
+              isMergeKey(path, item)
                 ? []
                 : [{ path: [...path, ...(item === '' ? [] : [item])].join('/'), value }],
             )
@@ -130,53 +132,57 @@ function twoWriters(scene: Scene, policies: readonly PolicyEntry[]): readonly Dr
         writers.set(path, [...(writers.get(path) ?? []), { entry, field, value }])
     }
   }
-  return [...writers].flatMap(([path, all]) => clashing(path, all))
+  return [...writers].flatMap(([path, writes]) => findConflict(path, writes))
 }
 
 // A list item's `name` is its merge key, so it does not count as a write.
-function isKeyOfItem(path: readonly string[], item: string): boolean {
+function isMergeKey(path: readonly string[], item: string): boolean {
   return item !== '' && path.at(-1) === 'name' && path.length > 2
 }
 
-function clashing(path: string, all: readonly Writing[]): readonly Draft[] {
-  const [first, ...others] = all
+function findConflict(path: string, writes: readonly FieldWrite[]): readonly FindingDraft[] {
+  const [first, ...others] = writes
   if (first === undefined) return []
-  const rival = others
-    .slice(0, mostCompared)
+  const conflicting = others
+    .slice(0, maxCompared)
     .find(
       ({ entry, value }) =>
-        entry.id !== first.entry.id && (value === null || value !== first.value) && meets(first.entry, entry),
+        entry.id !== first.entry.id &&
+        (value === null || value !== first.value) &&
+        policiesOverlap(first.entry, entry),
     )
-  if (rival === undefined) return []
-  const objects = [objectOfPolicy(first.entry, first.field), objectOfPolicy(rival.entry, rival.field)]
-  const evidence = [`Policies ${first.entry.policy.name} and ${rival.entry.policy.name} both set ${path}.`]
-  return [{ id: 'mutation-two-writers', objects, evidence, about: path }]
+  if (conflicting === undefined) return []
+  const objects = [policyRef(first.entry, first.field), policyRef(conflicting.entry, conflicting.field)]
+  const evidence = [
+    `Policies ${first.entry.policy.name} and ${conflicting.entry.policy.name} both set ${path}.`,
+  ]
+  return [{ id: 'mutation-two-writers', objects, evidence, discriminator: path }]
 }
 
 // Match conditions may be mutually exclusive, so two policies that both have them are not reported.
-function meets(a: PolicyEntry, b: PolicyEntry): boolean {
+function policiesOverlap(a: PolicyEntry, b: PolicyEntry): boolean {
   if (a.policy.matchConditions.length > 0 && b.policy.matchConditions.length > 0) return false
-  return a.policy.match.rules.some(left => b.policy.match.rules.some(right => canMeet(left, right)))
+  return a.policy.match.rules.some(left => b.policy.match.rules.some(right => rulesOverlap(left, right)))
 }
 
 /** Limits pairwise comparisons. Real clusters have only a few reinvoked webhooks. */
-const mostCompared = 300
+const maxCompared = 300
 
-function mutual(scene: Scene): readonly Draft[] {
-  const again = scene.webhooks.webhooks
+function checkMutualReinvocation(input: CheckInput): readonly FindingDraft[] {
+  const reinvoked = input.webhooks.webhooks
     .filter(({ webhook }) => webhook.phase === 'mutating' && webhook.reinvocationPolicy?.value === 'IfNeeded')
-    .slice(0, mostCompared)
-  const left = new Set(again)
+    .slice(0, maxCompared)
+  const ungrouped = new Set(reinvoked)
   const groups: WebhookEntry[][] = []
-  for (const entry of again) {
-    if (!left.delete(entry)) continue
-    const together = [entry, ...[...left].filter(other => shareRequests(scene, entry, other))]
-    for (const other of together) left.delete(other)
-    if (together.length > 1) groups.push(together)
+  for (const entry of reinvoked) {
+    if (!ungrouped.delete(entry)) continue
+    const overlapping = [entry, ...[...ungrouped].filter(other => shareRequests(input, entry, other))]
+    for (const other of overlapping) ungrouped.delete(other)
+    if (overlapping.length > 1) groups.push(overlapping)
   }
   return groups.map(group => ({
     id: 'reinvocation-mutual',
-    objects: group.slice(0, 20).map(each => objectOfWebhook(each, 'reinvocationPolicy')),
+    objects: group.slice(0, 20).map(item => webhookRef(item, 'reinvocationPolicy')),
     evidence: [
       `These webhooks match the same requests and use reinvocationPolicy IfNeeded: ${group
         .slice(0, 8)
@@ -186,16 +192,16 @@ function mutual(scene: Scene): readonly Draft[] {
   }))
 }
 
-function shareRequests(scene: Scene, a: WebhookEntry, b: WebhookEntry): boolean {
-  const meet = a.webhook.rules.some(left => b.webhook.rules.some(right => canMeet(left, right)))
-  if (!meet) return false
+function shareRequests(input: CheckInput, a: WebhookEntry, b: WebhookEntry): boolean {
+  const hasOverlap = a.webhook.rules.some(left => b.webhook.rules.some(right => rulesOverlap(left, right)))
+  if (!hasOverlap) return false
   const objects = [a, b].map(({ webhook }) => webhook.objectSelector)
   // If both have an objectSelector, it is unknown whether any object matches both.
-  if (objects.every(each => !isEmptySelector(each))) return false
-  const namespaces = scene.sources.namespaces.state === 'known' ? itemsOf(scene.sources.namespaces) : []
+  if (objects.every(item => !isEmptySelector(item))) return false
+  const namespaces = input.sources.namespaces.state === 'known' ? itemsOf(input.sources.namespaces) : []
   const selectors = [a, b].map(({ webhook }) => webhook.namespaceSelector)
   if (namespaces.length === 0) return selectors.some(isEmptySelector)
-  return namespaces.some(each =>
-    selectors.every(selector => selectorMatches(selector, identityOf(each).labels) === true),
+  return namespaces.some(item =>
+    selectors.every(selector => selectorMatches(selector, identityOf(item).labels) === true),
   )
 }

@@ -5,16 +5,16 @@ import type { Rule } from '#shared/admission/model/rules.ts'
 import { isEmptySelector } from '#shared/admission/model/selectors.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { pointer } from '../change.ts'
-import { canMeet, covers } from '../ruleSets.ts'
 import {
-  contentOfWebhook,
-  type Draft,
-  namedWebhook,
-  objectOfBinding,
-  objectOfPolicy,
-  objectOfWebhook,
-  type Scene,
-} from '../scene.ts'
+  bindingRef,
+  type CheckInput,
+  type FindingDraft,
+  getWebhookConfiguration,
+  policyRef,
+  webhookLabel,
+  webhookRef,
+} from '../checkInput.ts'
+import { covers, rulesOverlap } from '../ruleSets.ts'
 
 const policyKinds = [
   'validatingadmissionpolicies',
@@ -22,12 +22,12 @@ const policyKinds = [
   'validatingadmissionpolicybindings',
   'mutatingadmissionpolicybindings',
 ]
-const ownGroup = 'admissionregistration.k8s.io'
-const neverToWebhooks: ReadonlyMap<string, readonly string[]> = new Map([
-  [ownGroup, ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations', ...policyKinds]],
+const admissionGroup = 'admissionregistration.k8s.io'
+const exemptFromWebhooks: ReadonlyMap<string, readonly string[]> = new Map([
+  [admissionGroup, ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations', ...policyKinds]],
 ])
-const neverToPolicies: ReadonlyMap<string, readonly string[]> = new Map([
-  [ownGroup, policyKinds],
+const exemptFromPolicies: ReadonlyMap<string, readonly string[]> = new Map([
+  [admissionGroup, policyKinds],
   ['authentication.k8s.io', ['selfsubjectreviews', 'tokenreviews']],
   [
     'authorization.k8s.io',
@@ -41,121 +41,129 @@ const neverToPolicies: ReadonlyMap<string, readonly string[]> = new Map([
 ])
 
 /** Checks for rules that are redundant or can never match. */
-export function rules(scene: Scene): readonly Draft[] {
+export function checkRules(input: CheckInput): readonly FindingDraft[] {
   return [
-    ...scene.webhooks.webhooks.flatMap(entry => ofWebhook(scene, entry)),
-    ...scene.policies.policies.flatMap(entry => ofPolicy(scene, entry)),
-    ...scene.policies.bindings.flatMap(entry => ofBinding(scene, entry)),
+    ...input.webhooks.webhooks.flatMap(entry => checkWebhookRules(input, entry)),
+    ...input.policies.policies.flatMap(entry => checkPolicyRules(input, entry)),
+    ...input.policies.bindings.flatMap(entry => checkBindingRules(input, entry)),
   ]
 }
 
-function ofWebhook(scene: Scene, entry: WebhookEntry): readonly Draft[] {
+function checkWebhookRules(input: CheckInput, entry: WebhookEntry): readonly FindingDraft[] {
   const { webhook } = entry
-  const object = objectOfWebhook(entry, 'rules')
+  const object = webhookRef(entry, 'rules')
   const path = ['webhooks', webhook.index, 'rules']
-  const of = contentOfWebhook(scene, entry)
-  const who = namedWebhook(entry)
+  const target = getWebhookConfiguration(input, entry)
+  const subject = webhookLabel(entry)
   return [
-    ...exempt(webhook.rules, neverToWebhooks, object, who),
-    ...redundant(webhook.rules, object, path, of),
-    ...connects(webhook.rules, isEmptySelector(webhook.objectSelector), object),
-    ...reachesNothing(entry),
+    ...checkExempt(webhook.rules, exemptFromWebhooks, object, subject),
+    ...checkRedundant(webhook.rules, object, path, target),
+    ...checkConnect(webhook.rules, isEmptySelector(webhook.objectSelector), object),
+    ...checkNamespaceMatch(entry),
   ]
 }
 
-function ofPolicy(scene: Scene, entry: PolicyEntry): readonly Draft[] {
+function checkPolicyRules(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
   const { policy } = entry
   const { match } = policy
-  const object = objectOfPolicy(entry, 'spec.matchConstraints.resourceRules')
-  const of = scene.content(object.kind, policy.name)
-  const who = `Policy ${policy.name}`
+  const object = policyRef(entry, 'spec.matchConstraints.resourceRules')
+  const target = input.getObject(object.kind, policy.name)
+  const subject = `Policy ${policy.name}`
   return [
-    ...exempt(match.rules, neverToPolicies, object, who),
-    ...(policy.flavor === 'mutating' ? onlyDeletes(match.rules, object) : []),
-    ...redundant(match.rules, object, ['spec', 'matchConstraints', 'resourceRules'], of),
-    ...connects(match.rules, isEmptySelector(match.objectSelector), object),
-    ...excluded(entry),
+    ...checkExempt(match.rules, exemptFromPolicies, object, subject),
+    ...(policy.flavor === 'mutating' ? checkDeleteRules(match.rules, object) : []),
+    ...checkRedundant(match.rules, object, ['spec', 'matchConstraints', 'resourceRules'], target),
+    ...checkConnect(match.rules, isEmptySelector(match.objectSelector), object),
+    ...checkFullyExcluded(entry),
   ]
 }
 
-function exempt(
-  list: readonly Rule[],
-  never: ReadonlyMap<string, readonly string[]>,
+function checkExempt(
+  ruleList: readonly Rule[],
+  exemptResources: ReadonlyMap<string, readonly string[]>,
   object: FindingObject,
-  who: string,
-): readonly Draft[] {
-  const named = list.flatMap(rule =>
+  subject: string,
+): readonly FindingDraft[] {
+  const listedExempt = ruleList.flatMap(rule =>
     rule.apiGroups.flatMap(group => {
-      const kinds = never.get(group) ?? []
+      const kinds = exemptResources.get(group) ?? []
       return rule.resources.filter(resource => kinds.includes(resource.split('/')[0] ?? ''))
     }),
   )
-  if (named.length === 0) return []
-  const isAll = list.every(rule =>
+  if (listedExempt.length === 0) return []
+  const isAllExempt = ruleList.every(rule =>
     rule.apiGroups.every(group =>
-      rule.resources.every(resource => (never.get(group) ?? []).includes(resource.split('/')[0] ?? '')),
+      rule.resources.every(resource =>
+        (exemptResources.get(group) ?? []).includes(resource.split('/')[0] ?? ''),
+      ),
     ),
   )
-  const what = `${who} has rules for ${[...new Set(named)].join(', ')}, but these resources are exempt from this type of admission check.`
-  const evidence = isAll
-    ? [what, 'The rules list only exempt resources, so the rules never match a request.']
-    : [what]
-  return [{ id: 'rules-exempt', severity: isAll ? 'high' : 'medium', objects: [object], evidence }]
+  const summary = `${subject} has rules for ${[...new Set(listedExempt)].join(', ')}, but these resources are exempt from this type of admission check.`
+  const evidence = isAllExempt
+    ? [summary, 'The rules list only exempt resources, so the rules never match a request.']
+    : [summary]
+  return [{ id: 'rules-exempt', severity: isAllExempt ? 'high' : 'medium', objects: [object], evidence }]
 }
 
-function onlyDeletes(list: readonly Rule[], object: FindingObject): readonly Draft[] {
-  if (!list.some(rule => rule.operations.includes('DELETE'))) return []
+function checkDeleteRules(ruleList: readonly Rule[], object: FindingObject): readonly FindingDraft[] {
+  if (!ruleList.some(rule => rule.operations.includes('DELETE'))) return []
   const evidence = ['A rule lists DELETE, but mutating policies never run on DELETE.']
-  return [{ id: 'rules-exempt', objects: [object], evidence, about: 'DELETE' }]
+  return [{ id: 'rules-exempt', objects: [object], evidence, discriminator: 'DELETE' }]
 }
 
-function redundant(
-  list: readonly Rule[],
+function checkRedundant(
+  ruleList: readonly Rule[],
   object: FindingObject,
   path: readonly (string | number)[],
-  of: KubeObject | null,
-): readonly Draft[] {
-  return list.flatMap((rule, at) => {
-    const by = list.findIndex(
-      (other, otherAt) => otherAt !== at && covers(other, rule) && (otherAt < at || !covers(rule, other)),
+  target: KubeObject | null,
+): readonly FindingDraft[] {
+  return ruleList.flatMap((rule, index) => {
+    const coveringIndex = ruleList.findIndex(
+      (other, otherIndex) =>
+        otherIndex !== index && covers(other, rule) && (otherIndex < index || !covers(rule, other)),
     )
-    if (by < 0 || rule.operations.length === 0) return []
+    if (coveringIndex < 0 || rule.operations.length === 0) return []
     const evidence = [
-      `${object.field}[${by}] already matches everything that ${object.field}[${at}] matches.`,
+      `${object.field}[${coveringIndex}] already matches everything that ${object.field}[${index}] matches.`,
     ]
-    const operations = [{ op: 'remove', path: pointer(...path, at) } as const]
-    const field = `${object.field}[${at}]`
+    const operations = [{ op: 'remove', path: pointer(...path, index) } as const]
+    const field = `${object.field}[${index}]`
     return [
       {
         id: 'rule-redundant',
         objects: [{ ...object, field }],
         evidence,
-        change: { of, operations },
+        change: { target, operations },
       } as const,
     ]
   })
 }
 
-function connects(list: readonly Rule[], selectsAll: boolean, object: FindingObject): readonly Draft[] {
-  const at = list.findIndex(rule => rule.operations.includes('CONNECT'))
-  if (selectsAll || at < 0) return []
-  const evidence = [`${object.field}[${at}] lists CONNECT, and objectSelector is not empty.`]
+function checkConnect(
+  ruleList: readonly Rule[],
+  selectsAll: boolean,
+  object: FindingObject,
+): readonly FindingDraft[] {
+  const index = ruleList.findIndex(rule => rule.operations.includes('CONNECT'))
+  if (selectsAll || index < 0) return []
+  const evidence = [`${object.field}[${index}] lists CONNECT, and objectSelector is not empty.`]
   return [
-    { id: 'connect-never-matches', objects: [{ ...object, field: `${object.field}[${at}]` }], evidence },
+    { id: 'connect-never-matches', objects: [{ ...object, field: `${object.field}[${index}]` }], evidence },
   ]
 }
 
-function reachesNothing(entry: WebhookEntry): readonly Draft[] {
+function checkNamespaceMatch(entry: WebhookEntry): readonly FindingDraft[] {
   const { reach } = entry
   if (reach.namespaces === null || reach.namespaces.length > 0 || reach.clusterScopedKinds) return []
   const evidence = [`No existing namespace matches the namespaceSelector (${reach.scopeSummary}).`]
-  return [{ id: 'reaches-nothing', objects: [objectOfWebhook(entry, 'namespaceSelector')], evidence }]
+  return [{ id: 'reaches-nothing', objects: [webhookRef(entry, 'namespaceSelector')], evidence }]
 }
 
-function excluded(entry: PolicyEntry): readonly Draft[] {
-  const { rules: taken, excludeRules } = entry.policy.match
-  if (taken.length === 0 || !taken.every(rule => excludeRules.some(other => covers(other, rule)))) return []
-  const object = objectOfPolicy(entry, 'spec.matchConstraints.excludeResourceRules')
+function checkFullyExcluded(entry: PolicyEntry): readonly FindingDraft[] {
+  const { rules: policyRules, excludeRules } = entry.policy.match
+  if (policyRules.length === 0 || !policyRules.every(rule => excludeRules.some(other => covers(other, rule))))
+    return []
+  const object = policyRef(entry, 'spec.matchConstraints.excludeResourceRules')
   return [
     {
       id: 'rules-excluded',
@@ -165,13 +173,14 @@ function excluded(entry: PolicyEntry): readonly Draft[] {
   ]
 }
 
-function ofBinding(scene: Scene, entry: BindingEntry): readonly Draft[] {
-  const policy = scene.policyOf(entry)
-  const list = entry.binding.match?.rules ?? []
-  if (policy === null || list.length === 0) return []
-  const taken = policy.policy.match.rules
-  if (taken.length === 0 || taken.some(rule => list.some(other => canMeet(rule, other)))) return []
-  const objects = [objectOfBinding(entry, 'spec.matchResources.resourceRules'), objectOfPolicy(policy)]
+function checkBindingRules(input: CheckInput, entry: BindingEntry): readonly FindingDraft[] {
+  const policy = input.policyOf(entry)
+  const ruleList = entry.binding.match?.rules ?? []
+  if (policy === null || ruleList.length === 0) return []
+  const policyRules = policy.policy.match.rules
+  if (policyRules.length === 0 || policyRules.some(rule => ruleList.some(other => rulesOverlap(rule, other))))
+    return []
+  const objects = [bindingRef(entry, 'spec.matchResources.resourceRules'), policyRef(policy)]
   const evidence = [`The policy matches ${policy.matches}, but the binding selects ${entry.scopeSummary}.`]
   return [{ id: 'rules-disjoint', objects, evidence }]
 }

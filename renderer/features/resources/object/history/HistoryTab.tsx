@@ -25,7 +25,7 @@ export function HistoryTab({ state }: { readonly state: ObjectState }) {
   const list = (
     <div className={styles.filled}>
       {storedRevisionsError !== undefined && (
-        <Banner meaning="unknown">
+        <Banner tone="unknown">
           <strong>Could not load rollout revisions.</strong> {storedRevisionsError.message}
         </Banner>
       )}
@@ -88,7 +88,7 @@ function Comparison({ before, after, newestId }: ComparisonProps) {
   }, [before, after, earlier.value, later.value, withoutServerFields, withoutDefaults, shape])
   const error = earlier.error ?? later.error
   if (error !== null)
-    return <EmptyState meaning="bad" title="Could not load this version" detail={error.message} />
+    return <EmptyState tone="bad" title="Could not load this version" detail={error.message} />
   const isTemplate = before.part === 'template' || after.part === 'template'
   return (
     <div className={styles.filled}>

@@ -65,7 +65,7 @@ function FlappingWarning({ revisions }: Pick<RevisionListProps, 'revisions'>) {
   if (changes[0]?.isFlapping !== true) return null
   const managers = [...new Set(changes.slice(0, 4).flatMap(revision => revision.managers))]
   return (
-    <Banner meaning="warning">
+    <Banner tone="warning">
       {visibleText(
         `This object was repeatedly changed and reverted${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}.`,
       )}

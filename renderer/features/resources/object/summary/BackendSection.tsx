@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Banner, Section } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import { toBackend } from '#shared/admission/inventory/backendHealth.ts'
 import { commonName } from '#shared/admission/model/certificates.ts'
 import { kinds } from '#shared/kinds/index.ts'
@@ -35,11 +35,11 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
     ...fact('Service', optionalLink(kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))),
     ...fact(
       'Endpoints',
-      textAt(url) === '' ? chip(endpoint.label, endpoint.meaning) : chip('Not checked for a URL', 'unknown'),
+      textAt(url) === '' ? chip(endpoint.label, endpoint.tone) : chip('Not checked for a URL', 'unknown'),
     ),
     ...fact(
       'CA certificate',
-      chip(certificate.label, certificate.meaning),
+      chip(certificate.label, certificate.tone),
       ...certificates
         .slice(0, 3)
         .map(cert =>
@@ -52,7 +52,7 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
   return (
     <Section title={title}>
       {problems.map(({ title, detail, ...finding }) => (
-        <Banner key={title} meaning={meaningOfFinding(finding)}>{`${title}. ${detail}`}</Banner>
+        <Banner key={title} tone={toneOfFinding(finding)}>{`${title}. ${detail}`}</Banner>
       ))}
       <div className={styles.facts}>
         <FactList facts={facts} />

@@ -18,12 +18,12 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
               {condition.since === null ? 'unknown' : <Age since={condition.since} />}
             </span>
             <span
-              className={`${styles.dot} ${condition.meaning === null ? '' : styles[condition.meaning]}`}
+              className={`${styles.dot} ${condition.tone === null ? '' : styles[condition.tone]}`}
               aria-hidden="true"
             />
             <div className={styles.timelineContent}>
               <span className={styles.timelineHeader}>
-                <Chip meaning={condition.meaning ?? undefined}>
+                <Chip tone={condition.tone ?? undefined}>
                   {condition.status === '' ? condition.type : `${condition.type}: ${condition.status}`}
                 </Chip>
                 {condition.reason !== '' && condition.reason !== condition.type && (

@@ -6,7 +6,7 @@ import type { ContainerFailure } from './containerFailures.ts'
 /** Shows a panel for each failing container. */
 export function ContainerFailureList({ failures }: { readonly failures: readonly ContainerFailure[] }) {
   return failures.map(failure => (
-    <Panel key={failure.container} meaning="bad">
+    <Panel key={failure.container} tone="bad">
       <p>
         <strong>{visibleText(`Container ${failure.container}: ${failure.state}`)}</strong>
       </p>

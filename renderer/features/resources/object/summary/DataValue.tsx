@@ -46,7 +46,7 @@ function MaskedValue({ entry }: { readonly entry: DataEntry }) {
         <span className="spacer" />
         <Button onPress={reveal}>{`Reveal ${entry.key}`}</Button>
       </div>
-      {error !== null && <Banner meaning="bad">{error.message}</Banner>}
+      {error !== null && <Banner tone="bad">{error.message}</Banner>}
       <p className={styles.hint}>
         Secret values are loaded only when you reveal them, one key at a time. They are never logged.
       </p>
@@ -67,7 +67,7 @@ function Base64Value({
   if (bytes === null)
     return (
       <Value name={name} text={base64}>
-        <Chip meaning="warning">invalid base64</Chip>
+        <Chip tone="warning">invalid base64</Chip>
         {children}
       </Value>
     )

@@ -97,7 +97,7 @@ function Part({ part }: { readonly part: FactPart }) {
     case 'code':
       return <span className={styles.mono}>{visibleText(part.text)}</span>
     case 'chip':
-      return <Chip meaning={part.meaning ?? undefined}>{part.text}</Chip>
+      return <Chip tone={part.tone ?? undefined}>{part.text}</Chip>
     case 'time':
       return (
         <span>

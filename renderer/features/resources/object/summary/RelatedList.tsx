@@ -19,7 +19,7 @@ export function RelatedList(): ReactNode {
   const { error } = use(ObjectMapContext)
   const isSlow = useDelay(200)
   if (error !== null)
-    return <Banner meaning="unknown">{`Could not load related objects: ${error.message}`}</Banner>
+    return <Banner tone="unknown">{`Could not load related objects: ${error.message}`}</Banner>
   const group = map?.groups[0]
   const subject = group?.nodes.find(node => node.isSubject)
   const relations = group && subject ? relationsOf(group, subject) : []
@@ -53,7 +53,7 @@ export function RelatedList(): ReactNode {
 function RelatedLink({ node, coverage }: { readonly node: MapNode; readonly coverage: Coverage }): ReactNode {
   const { context, ref } = useSubject()
   const target = node.object?.ref
-  const { text, meaning } = nodeStatus(node, coverage)
+  const { text, tone } = nodeStatus(node, coverage)
   return (
     <>
       {node.type === 'stack' ? (
@@ -70,7 +70,7 @@ function RelatedLink({ node, coverage }: { readonly node: MapNode; readonly cove
           )}
         </>
       )}
-      {text !== '' && <Chip meaning={meaning ?? undefined}>{text}</Chip>}
+      {text !== '' && <Chip tone={tone ?? undefined}>{text}</Chip>}
     </>
   )
 }

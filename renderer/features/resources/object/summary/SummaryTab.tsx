@@ -35,8 +35,7 @@ export function SummaryTab() {
   const data = getDataEntries(object)
   const usageTarget = getUsageSubject(object)
   const conditions = getConditions(object)
-  const isFailing =
-    healthOf(object).state !== 'healthy' && conditions.some(({ meaning }) => meaning === 'bad')
+  const isFailing = healthOf(object).state !== 'healthy' && conditions.some(({ tone }) => tone === 'bad')
   return (
     <div className={styles.scrollArea}>
       <div className={styles.summary}>

@@ -1,5 +1,5 @@
-import type { Meaning } from '#shared/ipc/index.ts'
-import { conditionMeaning, kindOf } from '#shared/kinds/index.ts'
+import type { Tone } from '#shared/ipc/index.ts'
+import { conditionTone, kindOf } from '#shared/kinds/index.ts'
 import { at, fieldsOf, type KubeObject, listAt, textAt, timeAt } from '#shared/kube/index.ts'
 
 export interface Condition {
@@ -11,7 +11,7 @@ export interface Condition {
   readonly message: string
   /** Milliseconds since the epoch, or null. */
   readonly since: number | null
-  readonly meaning: Meaning | null
+  readonly tone: Tone | null
 }
 
 const maxConditions = 100
@@ -24,9 +24,7 @@ export function getConditions(object: KubeObject): readonly Condition[] {
       : readConditions(object, value, field),
   )
   return [...readConditions(object, object.status, ''), ...nested]
-    .sort(
-      (a, b) => Number(b.meaning === 'bad') - Number(a.meaning === 'bad') || (b.since ?? 0) - (a.since ?? 0),
-    )
+    .sort((a, b) => Number(b.tone === 'bad') - Number(a.tone === 'bad') || (b.since ?? 0) - (a.since ?? 0))
     .slice(0, maxConditions)
 }
 
@@ -50,10 +48,8 @@ function readConditions(object: KubeObject, parent: unknown, part: string): read
         message: textAt(condition, 'message'),
         since: timeAt(condition, 'lastTransitionTime') || timeAt(condition, 'lastUpdateTime') || null,
         // Argo CD lists only the conditions that apply, without a status.
-        meaning:
-          value === undefined && type.endsWith('Error')
-            ? 'bad'
-            : conditionMeaning(kindOf(object), type, status),
+        tone:
+          value === undefined && type.endsWith('Error') ? 'bad' : conditionTone(kindOf(object), type, status),
       }
     })
     .filter(({ type }) => type !== '')

@@ -1,13 +1,13 @@
 /** Summaries of Argo CD Applications, Flux objects and Helm's storage objects. */
 
 import { addressOf } from '#renderer/routing/index.ts'
-import type { Meaning } from '#shared/ipc/index.ts'
+import type { Tone } from '#shared/ipc/index.ts'
 import { type Reference, referencesOf } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { chip, code, type FactPart, type Facts, fact, link, scalar, text, time, viewLink } from './fact.ts'
 import { genericFacts, inlineText } from './generic.ts'
 
-const argoMeanings: ReadonlyMap<string, Meaning> = new Map([
+const argoTones: ReadonlyMap<string, Tone> = new Map([
   ...['Healthy', 'Synced', 'Succeeded'].map(status => [status, 'good'] as const),
   ...['Progressing', 'Suspended', 'OutOfSync', 'Missing', 'Running'].map(
     status => [status, 'warning'] as const,
@@ -16,7 +16,7 @@ const argoMeanings: ReadonlyMap<string, Meaning> = new Map([
 ])
 
 function argoChip(status: string): readonly FactPart[] {
-  return status === '' ? [] : [chip(status, argoMeanings.get(status) ?? 'unknown')]
+  return status === '' ? [] : [chip(status, argoTones.get(status) ?? 'unknown')]
 }
 
 function labeled(parent: unknown, ...fields: readonly string[]): readonly FactPart[] {

@@ -83,7 +83,7 @@ function nodeParts(term: unknown): readonly (FactPart | null)[] {
     : [code(inlineText(term))]
 }
 
-const resultMeanings = { fail: 'bad', error: 'bad', warn: 'warning', pass: 'good', skip: null } as const
+const resultTones = { fail: 'bad', error: 'bad', warn: 'warning', pass: 'good', skip: null } as const
 
 export function policyReportFacts(report: KubeObject): Facts {
   const objectParts = (reference: unknown): readonly FactPart[] => {
@@ -93,13 +93,13 @@ export function policyReportFacts(report: KubeObject): Facts {
     }
     return [text(kind.kind), link(kind, textAt(reference, 'namespace'), textAt(reference, 'name'))]
   }
-  const meanings = new Map(Object.entries(resultMeanings))
-  const order = [...meanings.keys()]
+  const tones = new Map(Object.entries(resultTones))
+  const order = [...tones.keys()]
   const rank = (result: unknown): number => order.indexOf(textAt(result, 'result'))
   const rows = listAt(report, 'results')
     .toSorted((a, b) => rank(a) - rank(b))
     .map(result => [
-      [chip(textAt(result, 'result'), meanings.get(textAt(result, 'result')))],
+      [chip(textAt(result, 'result'), tones.get(textAt(result, 'result')))],
       [code(textAt(result, 'policy'))],
       textAt(result, 'rule') === '' ? [] : [code(textAt(result, 'rule'))],
       listAt(result, 'resources').flatMap(objectParts),
@@ -111,7 +111,7 @@ export function policyReportFacts(report: KubeObject): Facts {
       ...fact('Object', ...(isSet(report, 'scope') ? objectParts(report.scope) : [])),
       ...fact(
         'Totals',
-        ...counts.map(([result, count]) => chip(`${scalarText(count)} ${result}`, meanings.get(result))),
+        ...counts.map(([result, count]) => chip(`${scalarText(count)} ${result}`, tones.get(result))),
       ),
     ],
     tables: [{ title: 'Results', columns: ['Result', 'Policy', 'Rule', 'Object', 'Message'], rows }],

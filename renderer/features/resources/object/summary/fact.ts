@@ -1,4 +1,4 @@
-import type { Meaning } from '#shared/ipc/index.ts'
+import type { Tone } from '#shared/ipc/index.ts'
 import type { KindName } from '#shared/kinds/index.ts'
 import { type ContextId, timeAt } from '#shared/kube/index.ts'
 
@@ -7,7 +7,7 @@ export type FactPart =
   | { readonly type: 'text'; readonly text: string }
   /** Monospace text, such as a name or an expression. */
   | { readonly type: 'code'; readonly text: string }
-  | { readonly type: 'chip'; readonly text: string; readonly meaning: Meaning | null }
+  | { readonly type: 'chip'; readonly text: string; readonly tone: Tone | null }
   | { readonly type: 'time'; readonly at: number }
   | { readonly type: 'link'; readonly kind: KindName; readonly namespace: string; readonly name: string }
   /** A link to another view. */
@@ -32,10 +32,10 @@ export interface Facts {
 
 export const text = (value: string): FactPart => ({ type: 'text', text: value })
 export const code = (value: string): FactPart => ({ type: 'code', text: value })
-export const chip = (value: string, meaning: Meaning | null = null): FactPart => ({
+export const chip = (value: string, tone: Tone | null = null): FactPart => ({
   type: 'chip',
   text: value,
-  meaning,
+  tone,
 })
 export const link = (kind: KindName, namespace: string, name: string): FactPart => ({
   type: 'link',

@@ -86,7 +86,7 @@ it('shows the matches, backends and failing condition of a route', () => {
   expect(getConditions(createObject(type, route))[0]).toMatchObject({
     part: 'parents: public',
     type: 'ResolvedRefs',
-    meaning: 'bad',
+    tone: 'bad',
   })
 })
 

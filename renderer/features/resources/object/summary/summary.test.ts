@@ -84,7 +84,7 @@ describe('conditions', () => {
     ]
     expect(
       getConditions(createObject('v1', 'Node', { status: { conditions } })).map(
-        ({ type, meaning }) => `${type} ${meaning}`,
+        ({ type, tone }) => `${type} ${tone}`,
       ),
     ).toEqual(['KernelDeadlock bad', 'Ready bad', 'MemoryPressure good', 'Odd unknown'])
   })

@@ -12,8 +12,8 @@ const entry = (resource: string, name: string, problems: readonly string[] = [])
     id: resource,
     ref: ref(resource, name),
     webhook: { name: `hook.${name}` },
-    certificate: { meaning: 'good', label: '20 y' },
-    endpoint: { meaning: 'warning', label: 'no Service' },
+    certificate: { tone: 'good', label: '20 y' },
+    endpoint: { tone: 'warning', label: 'no Service' },
     problems: problems.map(title => ({
       id: 'no-target',
       severity: 'high',
@@ -35,13 +35,13 @@ test("shows the health of only the configuration's own webhooks", () => {
   expect(healthTable(entries, ref('validatingwebhookconfigurations', 'guard'), statuses).rows).toEqual([
     [
       [{ type: 'code', text: 'hook.guard' }],
-      [{ type: 'chip', text: 'Failing', meaning: 'bad' }],
+      [{ type: 'chip', text: 'Failing', tone: 'bad' }],
       [{ type: 'text', text: 'EOF' }],
-      [{ type: 'chip', text: 'Webhook blocks its own Pods', meaning: 'bad' }],
+      [{ type: 'chip', text: 'Webhook blocks its own Pods', tone: 'bad' }],
     ],
   ])
   expect(healthTable(entries, ref('mutatingwebhookconfigurations', 'guard'), statuses).rows[0]?.[1]).toEqual([
-    { type: 'chip', text: 'Checking…', meaning: 'unknown' },
+    { type: 'chip', text: 'Checking…', tone: 'unknown' },
   ])
 })
 

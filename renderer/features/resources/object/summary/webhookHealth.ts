@@ -1,5 +1,5 @@
 import { getStatusDisplay, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
@@ -24,9 +24,9 @@ export function healthTable(
     columns: ['Webhook', 'Status', 'Reason', 'Problems'],
     rows: entries.map(({ id, webhook, problems }) => [
       [code(webhook.name)],
-      [chip(getStatusDisplay(statuses.get(id)).label, getStatusDisplay(statuses.get(id)).meaning)],
+      [chip(getStatusDisplay(statuses.get(id)).label, getStatusDisplay(statuses.get(id)).tone)],
       [text(statuses.get(id)?.reason ?? '')],
-      problems.map(problem => chip(problem.title, meaningOfFinding(problem))),
+      problems.map(problem => chip(problem.title, toneOfFinding(problem))),
     ]),
   }
 }

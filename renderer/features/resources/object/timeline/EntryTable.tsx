@@ -5,8 +5,8 @@ import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { getEndTime, type TimelineEntry } from './entries.ts'
 
-const eventType = ({ meaning }: TimelineEntry) =>
-  meaning === null ? 'Normal' : meaning === 'warning' ? 'Warning' : 'Other'
+const eventType = ({ tone }: TimelineEntry) =>
+  tone === null ? 'Normal' : tone === 'warning' ? 'Warning' : 'Other'
 
 /** Lists timeline entries, newest first. */
 export function EntryTable({
@@ -36,7 +36,7 @@ export function EntryTable({
               <Age since={getEndTime(entry)} />
             </td>
             <td className={styles.noWrap}>
-              <Chip meaning={entry.meaning ?? undefined}>
+              <Chip tone={entry.tone ?? undefined}>
                 {entry.type === 'event' ? eventType(entry) : entry.type}
               </Chip>
             </td>

@@ -93,10 +93,10 @@ function LaneRow({ lane, axis }: { readonly lane: Lane; readonly axis: Axis }) {
 const minBarWidth = 0.008
 
 function Marker({ entry, axis }: { readonly entry: TimelineEntry; readonly axis: Axis }) {
-  const { from, to, meaning, title, detail, count } = entry
+  const { from, to, tone, title, detail, count } = entry
   const start = getAxisPosition(axis, from)
   const end = getAxisPosition(axis, to ?? axis.end)
-  const variantClass = styles[meaning ?? (entry.type === 'change' ? 'change' : 'plain')]
+  const variantClass = styles[tone ?? (entry.type === 'change' ? 'change' : 'plain')]
   const lines = [title, count > 1 ? `${count} times` : '', formatTimestamp(to ?? from), detail]
   const tooltip = visibleText(lines.filter(line => line !== '').join('\n'))
   if (end - start < minBarWidth && to !== null)

@@ -1,4 +1,4 @@
-import type { EventRecord, Meaning, Revision } from '#shared/ipc/index.ts'
+import type { EventRecord, Revision, Tone } from '#shared/ipc/index.ts'
 import { at, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getConditions } from '../summary/conditions.ts'
@@ -13,7 +13,7 @@ export interface TimelineEntry {
   readonly from: number
   /** Equals `from` for a point in time. Null if the entry is ongoing. */
   readonly to: number | null
-  readonly meaning: Meaning | null
+  readonly tone: Tone | null
   readonly title: string
   readonly detail: string
   /** Number of occurrences. Always 1 for entries other than events. */
@@ -68,7 +68,7 @@ export function eventEntry({
     lane: reason === '' ? 'no reason' : reason,
     from: first,
     to: last,
-    meaning: type === 'Warning' ? 'warning' : type === 'Normal' ? null : 'unknown',
+    tone: type === 'Warning' ? 'warning' : type === 'Normal' ? null : 'unknown',
     title: container === undefined ? reason : `${reason} · ${container}`,
     detail: message,
     count,
@@ -93,7 +93,7 @@ function changeEntry({
     lane: origin === 'kept' ? 'Revisions' : 'Changes',
     from: timestamp,
     to: timestamp,
-    meaning: null,
+    tone: null,
     title,
     detail: origin === 'kept' ? '' : label,
     count: 1,
@@ -103,7 +103,7 @@ function changeEntry({
 
 function conditionEntries(object: KubeObject): readonly TimelineEntry[] {
   return getConditions(object).flatMap(
-    ({ type, status, reason, message, since, meaning }): readonly TimelineEntry[] => {
+    ({ type, status, reason, message, since, tone }): readonly TimelineEntry[] => {
       if (since === null) return []
       return [
         {
@@ -112,7 +112,7 @@ function conditionEntries(object: KubeObject): readonly TimelineEntry[] {
           lane: 'Conditions',
           from: since,
           to: since,
-          meaning,
+          tone,
           title: `${type} became ${status === '' ? 'unknown' : status}`,
           detail: [reason, message].filter(text => text !== '').join(': '),
           count: 1,
@@ -148,7 +148,7 @@ function runEntries(name: string, run: unknown, key: string): readonly TimelineE
       ...containerEntry(name, `${key} ${started}`),
       from: started,
       to: finished,
-      meaning: code === 0 ? null : 'bad',
+      tone: code === 0 ? null : 'bad',
       title: `${name} exited with code ${code}`,
       detail: [textAt(run, 'reason'), textAt(run, 'message')].filter(text => text !== '').join(': '),
     },
@@ -164,7 +164,7 @@ function startedEntry(name: string, status: unknown, restarts: number): readonly
       ...containerEntry(name, 'running'),
       from: started,
       to: null,
-      meaning: isReady ? 'good' : 'warning',
+      tone: isReady ? 'good' : 'warning',
       title: `${name} started`,
       detail: `${isReady ? 'Running and ready' : 'Running, not ready'}${restarts > 0 ? `, after ${pluralize(restarts, 'restart')}` : ''}.`,
     },
@@ -191,7 +191,7 @@ function createdEntry({ kind, metadata }: KubeObject): readonly TimelineEntry[] 
       lane: 'Changes',
       from: created,
       to: created,
-      meaning: null,
+      tone: null,
       title: `${kind} created`,
       detail: '',
       count: 1,

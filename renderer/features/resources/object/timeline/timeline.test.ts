@@ -94,9 +94,9 @@ describe('buildTimeline', () => {
   })
 
   test('marks failures and warnings', () => {
-    const meaning = (title: string) => entries.find(entry => entry.title === title)?.meaning
+    const tone = (title: string) => entries.find(entry => entry.title === title)?.tone
     expect(
-      ['main exited with code 137', 'Ready became False', 'BackOff · main', 'Pod created'].map(meaning),
+      ['main exited with code 137', 'Ready became False', 'BackOff · main', 'Pod created'].map(tone),
     ).toEqual(['bad', 'bad', 'warning', null])
   })
 
@@ -120,7 +120,7 @@ test('returns an empty timeline for a malformed object', () => {
 
 describe('axis', () => {
   const entryAt = (minutes: number): TimelineEntry => ({
-    ...{ id: String(minutes), type: 'event', lane: 'x', meaning: null },
+    ...{ id: String(minutes), type: 'event', lane: 'x', tone: null },
     ...{ title: '', detail: '', count: 1, source: '', from: ago(minutes), to: ago(minutes) },
   })
 

@@ -49,5 +49,5 @@ function OverdueChip({ since, seconds }: { readonly since: number; readonly seco
   // Re-render as time passes.
   useAge(since)
   if (Date.now() - since < seconds * 1000) return null
-  return <Chip meaning="bad">overdue</Chip>
+  return <Chip tone="bad">overdue</Chip>
 }

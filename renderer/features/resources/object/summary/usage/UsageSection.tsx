@@ -21,7 +21,7 @@ export function UsageSection({ subject }: { readonly subject: UsageSubject }) {
   const { value, error } = useVisibleStream('usage.object', { context, ref, labelSelector })
   const showLoading = useDelay(200)
   if (value === null) {
-    if (error !== null) return <Banner meaning="bad">{error.message}</Banner>
+    if (error !== null) return <Banner tone="bad">{error.message}</Banner>
     return showLoading ? <p className={objectStyles.hint}>Loading metrics…</p> : null
   }
   return <UsageCharts usage={value} subject={subject} />
@@ -69,7 +69,7 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
       }
     >
       <MetricsNote metrics={usage.metrics} />
-      {history.error !== null && !isLive && <Banner meaning="warning">{history.error.message}</Banner>}
+      {history.error !== null && !isLive && <Banner tone="warning">{history.error.message}</Banner>}
       {visibleLines.length > 0 && times.length > 1 ? (
         <div className={styles.charts}>
           <TimeChart

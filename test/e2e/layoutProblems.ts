@@ -5,16 +5,16 @@ import { hiddenCharacters } from '#shared/kube/index.ts'
 /** Control characters and their placeholders. The Enter key's ↵ is allowed in key hints. */
 const stray = `${hiddenCharacters.source}|[\u2400-\u2426\u23ce\u21b5\ufffd]|⟨U\\+[0-9A-F]+⟩`
 
-export async function layoutFaults(page: Page): Promise<readonly string[]> {
+export async function findLayoutProblems(page: Page): Promise<readonly string[]> {
   const found = await Promise.all([
-    page.evaluate(overlaps),
-    page.evaluate(sidewaysScrolling),
-    page.evaluate(strayCharacters, stray),
+    page.evaluate(findOverlaps),
+    page.evaluate(findHorizontalScrolling),
+    page.evaluate(findStrayCharacters, stray),
   ])
   return [...new Set(found.flat())]
 }
 
-function overlaps(): string[] {
+function findOverlaps(): string[] {
   type Box = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>
   const intersect = (a: Box, b: Box): Box => ({
     left: Math.max(a.left, b.left),
@@ -50,10 +50,11 @@ function overlaps(): string[] {
   const selector =
     'a[href], button, input, select, textarea, summary, [role=button], [role=tab], [role=checkbox], [role=radio], [role=switch], [role=option]'
   const controls = [...document.querySelectorAll(selector)]
-    .filter(each => each.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+    .filter(control => control.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
     .map(element => ({ element, boxes: boxesOf(element) }))
     .filter(({ boxes }) => boxes.length > 0)
-  const nameOf = (each: Element) => (each.ariaLabel || each.textContent || each.localName).slice(0, 50)
+  const nameOf = (control: Element) =>
+    (control.ariaLabel || control.textContent || control.localName).slice(0, 50)
   return controls.flatMap((a, index) =>
     controls
       .slice(index + 1)
@@ -67,7 +68,7 @@ function overlaps(): string[] {
 }
 
 /** Data grids, code, logs and the strip of open tabs scroll by design. A page that clips its content fails too. */
-function sidewaysScrolling(): string[] {
+function findHorizontalScrolling(): string[] {
   const wide =
     '[role=grid], [role=treegrid], [role=log], pre, textarea, .cm-editor, [aria-label="Editor preview"], nav[aria-label=Tabs]'
   const view = document.querySelector('[data-view-active]')
@@ -82,7 +83,7 @@ function sidewaysScrolling(): string[] {
   })
 }
 
-function strayCharacters(source: string): string[] {
+function findStrayCharacters(source: string): string[] {
   const [pattern, found] = [new RegExp(source, 'u'), [] as string[]]
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
   while (texts.nextNode()) {

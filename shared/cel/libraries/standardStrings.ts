@@ -4,19 +4,19 @@ import { patternFactor, sizeOf, traversalFactor } from '../run/sizes.ts'
 import { compilePattern } from '../values/patterns.ts'
 import { CelError, type Result, type Value } from '../values/value.ts'
 import { global, member } from './define.ts'
-import { noSuchOverload, withoutTrait } from './traits.ts'
+import { missingTraitError, noSuchOverload } from './traits.ts'
 
 export { compilePattern }
 
 const { bool, string } = types
 
-const traversal: Cost = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
+const traversalCost: Cost = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
 
-const both: Cost = ([text, part]) =>
+const containsCost: Cost = ([text, part]) =>
   Math.ceil(sizeOf(text) * traversalFactor) * Math.ceil(sizeOf(part) * traversalFactor)
 
 /** The added 1 keeps the cost nonzero for an empty string. */
-const match: Cost = ([text, pattern]) =>
+const matchCost: Cost = ([text, pattern]) =>
   Math.ceil((1 + sizeOf(text)) * traversalFactor) * Math.ceil(sizeOf(pattern) * patternFactor)
 
 function matches(text: string, pattern: string): Result {
@@ -26,20 +26,20 @@ function matches(text: string, pattern: string): Result {
 
 /** Upstream uses one implementation for both overloads, which accepts only strings. */
 function singleton([text = null, pattern = null]: readonly Value[]): Result {
-  if (typeof text !== 'string') return withoutTrait('matches', text)
+  if (typeof text !== 'string') return missingTraitError('matches', text)
   return typeof pattern === 'string' ? matches(text, pattern) : noSuchOverload()
 }
 
-const isMatch = { patternAt: 1, singleton } as const
+const matchOptions = { patternAt: 1, singleton } as const
 
-export const textLibrary: readonly FunctionDefinition[] = [
+export const standardStringLibrary: readonly FunctionDefinition[] = [
   member(
     'contains',
     'contains_string',
     [string, string],
     bool,
     (text: string, part: string) => text.includes(part),
-    { cost: both, isUnguarded: true },
+    { cost: containsCost, isUnguarded: true },
   ),
   member(
     'endsWith',
@@ -47,7 +47,7 @@ export const textLibrary: readonly FunctionDefinition[] = [
     [string, string],
     bool,
     (text: string, end: string) => text.endsWith(end),
-    { cost: traversal, isUnguarded: true },
+    { cost: traversalCost, isUnguarded: true },
   ),
   member(
     'startsWith',
@@ -55,8 +55,8 @@ export const textLibrary: readonly FunctionDefinition[] = [
     [string, string],
     bool,
     (text: string, start: string) => text.startsWith(start),
-    { cost: traversal, isUnguarded: true },
+    { cost: traversalCost, isUnguarded: true },
   ),
-  global('matches', 'matches', [string, string], bool, matches, isMatch),
-  member('matches', 'matches_string', [string, string], bool, matches, { cost: match, ...isMatch }),
+  global('matches', 'matches', [string, string], bool, matches, matchOptions),
+  member('matches', 'matches_string', [string, string], bool, matches, { cost: matchCost, ...matchOptions }),
 ]

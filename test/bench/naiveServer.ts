@@ -8,13 +8,13 @@ body{margin:0;font:12px monospace}.list{height:100vh;overflow:auto}
 .active{background:#cde}.cell{flex:1;white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
 </style><div id="root"></div><script src="/page.js"></script>`
 
-export interface UsualPage {
-  readonly address: string
+export interface NaiveUiServer {
+  readonly url: string
   stop(): void
 }
 
 /** Serves the naive baseline UI and proxies its API requests. */
-export async function serveUsual(server: string): Promise<UsualPage> {
+export async function serveNaiveUi(server: string): Promise<NaiveUiServer> {
   const { outputFiles } = await build({
     entryPoints: [join(import.meta.dirname, 'usualPage.ts')],
     bundle: true,
@@ -24,25 +24,25 @@ export async function serveUsual(server: string): Promise<UsualPage> {
     define: { 'process.env.NODE_ENV': '"production"' },
   })
   const script = outputFiles[0]?.text ?? ''
-  const host = createServer((asked, answer) => {
-    const path = asked.url ?? '/'
-    if (path === '/') send(answer, 'text/html', page)
-    else if (path === '/page.js') send(answer, 'text/javascript', script)
+  const host = createServer((incoming, outgoing) => {
+    const path = incoming.url ?? '/'
+    if (path === '/') send(outgoing, 'text/html', page)
+    else if (path === '/page.js') send(outgoing, 'text/javascript', script)
     else {
-      const passed = request(new URL(path, server), response => {
-        answer.writeHead(response.statusCode ?? 500, response.headers)
-        response.pipe(answer)
+      const upstream = request(new URL(path, server), response => {
+        outgoing.writeHead(response.statusCode ?? 500, response.headers)
+        response.pipe(outgoing)
       })
-      passed.on('error', () => answer.destroy())
-      answer.on('close', () => passed.destroy())
-      passed.end()
+      upstream.on('error', () => outgoing.destroy())
+      outgoing.on('close', () => upstream.destroy())
+      upstream.end()
     }
   })
   await new Promise<void>(resolve => host.listen(0, '127.0.0.1', resolve))
   const address = host.address()
   if (typeof address !== 'object' || address === null) throw new Error('the page has no port')
   return {
-    address: `http://127.0.0.1:${address.port}/`,
+    url: `http://127.0.0.1:${address.port}/`,
     stop: () => {
       host.closeAllConnections()
       host.close()
@@ -50,7 +50,7 @@ export async function serveUsual(server: string): Promise<UsualPage> {
   }
 }
 
-function send(answer: ServerResponse, type: string, text: string): void {
-  answer.writeHead(200, { 'content-type': type })
-  answer.end(text)
+function send(outgoing: ServerResponse, type: string, text: string): void {
+  outgoing.writeHead(200, { 'content-type': type })
+  outgoing.end(text)
 }

@@ -21,7 +21,7 @@ export interface OldServer {
  * @throws ClusterUnavailableError
  */
 export async function startOldServer(): Promise<OldServer> {
-  const [binary, newer] = [await ensureOldBinary(), await ensureBinary()]
+  const [binary, clusterBinary] = [await ensureOldBinary(), await ensureBinary()]
   const dir = await mkdtemp(join(tmpdir(), 'gatehouse-old-'))
   const service = await startService(binary, [dir])
   const { server, token, caFile, version, readyMs } = service.ready as {
@@ -49,7 +49,7 @@ export async function startOldServer(): Promise<OldServer> {
     version,
     readyMs,
     kubectl: (args, input) =>
-      runCommand(newer, ['kubectl', '--kubeconfig', kubeconfig, ...args], {
+      runCommand(clusterBinary, ['kubectl', '--kubeconfig', kubeconfig, ...args], {
         env: { HOME: dir },
         ...(input === undefined ? {} : { input }),
       }),

@@ -4,9 +4,9 @@ import { createServer as createHttpServer, request, type Server, type ServerResp
 import { createServer, type Server as NetServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { startCrowd } from '../bench/product.ts'
+import { startFakeCluster } from '../bench/product.ts'
 
-export type Ailment =
+export type FailureMode =
   /** Accepts connections but never responds. */
   | 'silent'
   /** Refuses connections. */
@@ -21,34 +21,34 @@ export type Ailment =
   | 'lacking'
 
 /** A context backed by a healthy fake cluster, a failing one, or a custom server. */
-export type Berth = { readonly name: string } & (
+export type ClusterSpec = { readonly name: string } & (
   | { readonly pods: number }
-  | { readonly ailment: Ailment }
+  | { readonly failure: FailureMode }
   | { readonly cluster: object; readonly user: object }
 )
 
-export interface Fleet {
+export interface ClusterSet {
   /** For `KUBECONFIG`. */
   readonly kubeconfig: string
   /** Rewrites the kubeconfig to contain only these contexts. */
-  keep(names: readonly string[]): Promise<void>
+  retainContexts(names: readonly string[]): Promise<void>
   stop(): Promise<void>
 }
 
-export async function startFleet(berths: readonly Berth[]): Promise<Fleet> {
+export async function startClusterSet(specs: readonly ClusterSpec[]): Promise<ClusterSet> {
   const folder = await mkdtemp(join(tmpdir(), 'gatehouse-fleet-'))
-  const stops: (() => Promise<void>)[] = []
-  const dock = new Dock(folder, stops)
+  const cleanups: (() => Promise<void>)[] = []
+  const pool = new ServerPool(folder, cleanups)
   const entries: Entry[] = []
-  for (const berth of berths) entries.push({ name: berth.name, ...(await dock.entryOf(berth)) })
+  for (const spec of specs) entries.push({ name: spec.name, ...(await pool.createEntry(spec)) })
   const kubeconfig = join(folder, 'config')
-  const write = (kept: readonly Entry[]) => writeFile(kubeconfig, kubeconfigText(kept))
+  const write = (selected: readonly Entry[]) => writeFile(kubeconfig, kubeconfigText(selected))
   await write(entries)
   return {
     kubeconfig,
-    keep: names => write(entries.filter(({ name }) => names.includes(name))),
+    retainContexts: names => write(entries.filter(({ name }) => names.includes(name))),
     stop: async () => {
-      for (const stop of stops) await stop()
+      for (const stop of cleanups) await stop()
       await rm(folder, { recursive: true, force: true })
     },
   }
@@ -71,79 +71,79 @@ function kubeconfigText(entries: readonly Entry[]): string {
 }
 
 /** Starts the servers behind the contexts, sharing one per failure mode. */
-class Dock {
+class ServerPool {
   readonly #folder: string
-  readonly #stops: (() => Promise<void>)[]
-  readonly #ports = new Map<Ailment, Promise<number>>()
+  readonly #cleanups: (() => Promise<void>)[]
+  readonly #ports = new Map<FailureMode, Promise<number>>()
 
-  constructor(folder: string, stops: (() => Promise<void>)[]) {
+  constructor(folder: string, cleanups: (() => Promise<void>)[]) {
     this.#folder = folder
-    this.#stops = stops
+    this.#cleanups = cleanups
   }
 
-  async entryOf(berth: Berth): Promise<Omit<Entry, 'name'>> {
-    if ('cluster' in berth) return { cluster: berth.cluster, user: berth.user }
-    if ('pods' in berth) return { cluster: { server: await this.#crowd(berth.pods) }, user: {} }
-    switch (berth.ailment) {
+  async createEntry(spec: ClusterSpec): Promise<Omit<Entry, 'name'>> {
+    if ('cluster' in spec) return { cluster: spec.cluster, user: spec.user }
+    if ('pods' in spec) return { cluster: { server: await this.#startHealthy(spec.pods) }, user: {} }
+    switch (spec.failure) {
       case 'refusing':
         return { cluster: { server: 'http://127.0.0.1:1' }, user: {} }
       case 'sleeping':
         return {
-          cluster: { server: `https://127.0.0.1:${await this.#port('silent')}` },
-          user: { exec: await this.#plugin() },
+          cluster: { server: `https://127.0.0.1:${await this.#getPort('silent')}` },
+          user: { exec: await this.#writePlugin() },
         }
       default:
-        return { cluster: { server: `http://127.0.0.1:${await this.#port(berth.ailment)}` }, user: {} }
+        return { cluster: { server: `http://127.0.0.1:${await this.#getPort(spec.failure)}` }, user: {} }
     }
   }
 
-  async #crowd(pods: number): Promise<string> {
-    const crowd = await startCrowd(pods)
-    this.#stops.push(() => crowd.stop())
-    return crowd.server
+  async #startHealthy(pods: number): Promise<string> {
+    const backend = await startFakeCluster(pods)
+    this.#cleanups.push(() => backend.stop())
+    return backend.server
   }
 
-  async #plugin(): Promise<object> {
+  async #writePlugin(): Promise<object> {
     const command = join(this.#folder, 'sleeping-plugin')
     await writeFile(command, '#!/bin/sh\nexec sleep 600\n', { mode: 0o755 })
     return { apiVersion: 'client.authentication.k8s.io/v1', command, interactiveMode: 'Never' }
   }
 
-  #port(ailment: Ailment): Promise<number> {
-    const port = this.#ports.get(ailment) ?? this.#listen(ailment)
-    this.#ports.set(ailment, port)
+  #getPort(failure: FailureMode): Promise<number> {
+    const port = this.#ports.get(failure) ?? this.#listen(failure)
+    this.#ports.set(failure, port)
     return port
   }
 
-  async #listen(ailment: Ailment): Promise<number> {
-    if (ailment === 'silent') return this.#open(createServer())
-    if (ailment === 'unauthorized')
-      return this.#open(createHttpServer((_request, response) => refuse(response, 401, 'Unauthorized')))
-    const crowd = new URL(await this.#crowd(20))
-    const [status, reason] = ailment === 'denying' ? [403, 'Forbidden'] : [404, 'NotFound']
+  async #listen(failure: FailureMode): Promise<number> {
+    if (failure === 'silent') return this.#open(createServer())
+    if (failure === 'unauthorized')
+      return this.#open(createHttpServer((_request, response) => sendError(response, 401, 'Unauthorized')))
+    const backend = new URL(await this.#startHealthy(20))
+    const [status, reason] = failure === 'denying' ? [403, 'Forbidden'] : [404, 'NotFound']
     return this.#open(
-      createHttpServer((asked, response) => {
-        if (/^\/api\/v1\/(namespaces\/[^/]+\/)?pods/.test(asked.url ?? '')) {
-          refuse(response, status as number, reason as string)
+      createHttpServer((incoming, response) => {
+        if (/^\/api\/v1\/(namespaces\/[^/]+\/)?pods/.test(incoming.url ?? '')) {
+          sendError(response, status as number, reason as string)
           return
         }
-        const onward = request(
+        const upstream = request(
           {
-            host: crowd.hostname,
-            port: crowd.port,
-            path: asked.url,
-            method: asked.method,
-            headers: asked.headers,
+            host: backend.hostname,
+            port: backend.port,
+            path: incoming.url,
+            method: incoming.method,
+            headers: incoming.headers,
           },
-          answer => {
-            response.writeHead(answer.statusCode ?? 500, answer.headers)
-            answer.pipe(response)
+          upstreamResponse => {
+            response.writeHead(upstreamResponse.statusCode ?? 500, upstreamResponse.headers)
+            upstreamResponse.pipe(response)
           },
         )
         // Either side can disconnect first.
-        onward.on('error', () => response.destroy())
-        response.on('close', () => onward.destroy())
-        asked.pipe(onward)
+        upstream.on('error', () => response.destroy())
+        response.on('close', () => upstream.destroy())
+        incoming.pipe(upstream)
       }),
     )
   }
@@ -157,7 +157,7 @@ class Dock {
       if (server.listenerCount('request') === 0) socket.resume()
     })
     await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-    this.#stops.push(
+    this.#cleanups.push(
       () =>
         new Promise(resolve => {
           for (const socket of sockets) socket.destroy()
@@ -169,7 +169,7 @@ class Dock {
   }
 }
 
-function refuse(response: ServerResponse, code: number, reason: string): void {
+function sendError(response: ServerResponse, code: number, reason: string): void {
   response.writeHead(code, { 'content-type': 'application/json' })
   response.end(
     JSON.stringify({

@@ -4,7 +4,7 @@ import type { CompiledExpressions } from './expressions.ts'
 import type { Probe } from './probedRequest.ts'
 
 /** Whether all match conditions are true for a probe. Errors and authorizer checks count as false. */
-export function conditionsHold(compiled: CompiledExpressions, probe: Probe): boolean {
+export function matchesConditions(compiled: CompiledExpressions, probe: Probe): boolean {
   if (compiled.tooLong.length > 0) return false
   const { group, version, kind } = probe.kind
   const object = {

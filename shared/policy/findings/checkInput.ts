@@ -32,8 +32,8 @@ import {
   type ObjectListState,
   type ObjectRef,
 } from '#shared/kube/index.ts'
-import { creation, diffOf } from './change.ts'
-import type { Expressions } from './expressions.ts'
+import { createFixDiff, createObjectDiff } from './change.ts'
+import type { ExpressionProvider } from './expressions.ts'
 import type { Trial } from './trials.ts'
 
 /** The cluster data for checks. Unreadable data produces no findings and is never reported as missing. */
@@ -41,56 +41,57 @@ export interface FindingSources extends WebhookSnapshot, PolicySnapshot, HealthS
   /** The server's minor version. */
   readonly minor: number
   /** Must include each CRD's conversion settings. */
-  readonly definitions: ObjectListState
+  readonly crds: ObjectListState
   /** Loads one full CRD, if `crds` omits the schemas. */
-  readonly schemaOf?: (name: string) => ObjectListState
+  readonly loadCrd?: (name: string) => ObjectListState
   readonly apiServices: ObjectListState
   /** Absent if Kyverno and Gatekeeper are not checked. */
   readonly engines?: EngineState
-  readonly expressions: Expressions
+  readonly expressions: ExpressionProvider
   /** The results of evaluating expressions against existing objects. */
   readonly trials: readonly Trial[]
 }
 
 /** The inventories that every check receives, and their source objects. */
-export interface Scene {
+export interface CheckInput {
   readonly sources: FindingSources
   readonly webhooks: WebhookInventory
   readonly policies: PolicyInventory
   /** In the order of `webhooks`. */
   readonly health: readonly WebhookHealth[]
   /** Returns the raw webhook configuration, policy or binding. */
-  readonly content: (kind: string, name: string) => KubeObject | null
+  readonly getObject: (kind: string, name: string) => KubeObject | null
   readonly policyOf: (binding: BindingEntry) => PolicyEntry | null
   readonly bindingsOf: (policy: PolicyEntry) => readonly BindingEntry[]
 }
 
 /** A finding as a check returns it. Omitted fields default to the check's standard text. */
-export interface Draft {
+export interface FindingDraft {
   readonly id: FindingId
   readonly objects: readonly FindingObject[]
   readonly evidence: readonly string[]
   readonly severity?: FindingSeverity
   readonly title?: string
-  readonly why?: string
+  readonly impact?: string
   readonly fix?: string
   /** A suggested patch for the first object. `target` is that object's content. */
-  readonly change?: { readonly of: KubeObject | null; readonly operations: readonly FixOperation[] }
+  readonly change?: { readonly target: KubeObject | null; readonly operations: readonly FixOperation[] }
   /** A missing object to create as the fix. */
   readonly create?: KubeObject
   /** Distinguishes findings with the same check and object. */
-  readonly about?: string
+  readonly discriminator?: string
 }
 
-export type Check = (scene: Scene) => readonly Draft[]
+export type Check = (input: CheckInput) => readonly FindingDraft[]
 
-export function* sceneSteps(sources: FindingSources): Steps<Scene> {
+export function* buildCheckInput(sources: FindingSources): Steps<CheckInput> {
   const webhooks = yield* webhookSteps(sources)
   const policies = yield* policySteps(sources)
-  const contents = new Map<string, KubeObject>()
-  const all = [sources.configurations, sources.policies, sources.bindings]
-  for (const known of all.flatMap(each => Object.values<ObjectListState>(each))) {
-    for (const object of itemsOf(known)) contents.set(`${object.kind}/${identityOf(object).name}`, object)
+  const objectsByKey = new Map<string, KubeObject>()
+  const groups = [sources.configurations, sources.policies, sources.bindings]
+  for (const result of groups.flatMap(group => Object.values<ObjectListState>(group))) {
+    for (const object of itemsOf(result))
+      objectsByKey.set(`${object.kind}/${identityOf(object).name}`, object)
   }
   const byId = new Map(policies.policies.map(entry => [entry.id, entry]))
   const byName = Map.groupBy(webhooks.webhooks, entry => entry.webhook.name)
@@ -102,39 +103,42 @@ export function* sceneSteps(sources: FindingSources): Steps<Scene> {
     health: yield* mapSteps(webhooks.webhooks, entry =>
       webhookHealth(entry, byName.get(entry.webhook.name) ?? [], sources),
     ),
-    content: (kind, name) => contents.get(`${kind}/${name}`) ?? null,
+    getObject: (kind, name) => objectsByKey.get(`${kind}/${name}`) ?? null,
     policyOf: binding => (binding.policy === null ? null : (byId.get(binding.policy) ?? null)),
     bindingsOf: policy => byPolicy.get(policy.id) ?? [],
   }
 }
 
 /** Fills in the check's default text and renders the fix. */
-export function finished(draft: Draft): Finding {
+export function toFinding(draft: FindingDraft): Finding {
   const texts = checkTexts[draft.id]
   const [first] = draft.objects
   const { change, create } = draft
   const diff =
     create !== undefined
-      ? creation(create)
-      : change === undefined || change.of === null || first === undefined || change.operations.length === 0
+      ? createObjectDiff(create)
+      : change === undefined ||
+          change.target === null ||
+          first === undefined ||
+          change.operations.length === 0
         ? null
-        : diffOf(first, change.of, change.operations)
+        : createFixDiff(first, change.target, change.operations)
   return {
     id: draft.id,
-    key: keyOfDraft(draft),
+    key: getDraftKey(draft),
     severity: draft.severity ?? texts.severity,
     title: draft.title ?? texts.title,
     objects: draft.objects,
     evidence: draft.evidence,
-    why: draft.why ?? texts.why,
+    why: draft.impact ?? texts.impact,
     fix: { words: draft.fix ?? texts.fix, ...(diff === null ? {} : { diff }) },
     docs: `docs/findings.md#${draft.id}`,
   }
 }
 
 /** Returns a key for deduplicating drafts. */
-export function keyOfDraft({ id, objects, about }: Draft): string {
-  return [id, ...objects.slice(0, 1).map(keyOf), about ?? ''].join('|')
+export function getDraftKey({ id, objects, discriminator }: FindingDraft): string {
+  return [id, ...objects.slice(0, 1).map(keyOf), discriminator ?? ''].join('|')
 }
 
 function keyOf({ kind, ref, field }: FindingObject): string {
@@ -145,22 +149,22 @@ export function webhookKind(phase: WebhookPhase): string {
   return phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration'
 }
 
-export function policyKind(flavour: PolicyFlavor): string {
-  return flavour === 'mutating' ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy'
+export function policyKind(flavor: PolicyFlavor): string {
+  return flavor === 'mutating' ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy'
 }
 
 /** Returns a reference to a webhook, or to one of its fields, within its configuration. */
-export function objectOfWebhook(entry: WebhookEntry, field = ''): FindingObject {
+export function webhookRef(entry: WebhookEntry, field = ''): FindingObject {
   const { phase, index } = entry.webhook
   const path = `webhooks[${index}]${field === '' ? '' : `.${field}`}`
   return { kind: webhookKind(phase), ref: entry.ref, field: path }
 }
 
-export function objectOfPolicy(entry: PolicyEntry, field?: string): FindingObject {
+export function policyRef(entry: PolicyEntry, field?: string): FindingObject {
   return withField({ kind: policyKind(entry.policy.flavor), ref: entry.ref }, field)
 }
 
-export function objectOfBinding(entry: BindingEntry, field?: string): FindingObject {
+export function bindingRef(entry: BindingEntry, field?: string): FindingObject {
   return withField({ kind: `${policyKind(entry.binding.flavor)}Binding`, ref: entry.ref }, field)
 }
 
@@ -168,8 +172,8 @@ function withField(object: FindingObject, field: string | undefined): FindingObj
   return field === undefined ? object : { ...object, field }
 }
 
-export function contentOfWebhook(scene: Scene, { webhook }: WebhookEntry): KubeObject | null {
-  return scene.content(webhookKind(webhook.phase), webhook.configuration)
+export function getWebhookConfiguration(input: CheckInput, { webhook }: WebhookEntry): KubeObject | null {
+  return input.getObject(webhookKind(webhook.phase), webhook.configuration)
 }
 
 export function serviceObject(ref: ObjectRef): FindingObject {
@@ -177,11 +181,11 @@ export function serviceObject(ref: ObjectRef): FindingObject {
 }
 
 /** For example `Webhook a.acme.io in acme`. */
-export function namedWebhook({ webhook }: WebhookEntry): string {
+export function webhookLabel({ webhook }: WebhookEntry): string {
   return `Webhook ${webhook.name || `#${webhook.index + 1}`} in ${webhook.configuration}`
 }
 
 /** Whether failurePolicy is Fail, which is the default. */
-export function fails(entry: WebhookEntry): boolean {
+export function failsClosed(entry: WebhookEntry): boolean {
   return entry.webhook.failurePolicy.value !== 'Ignore'
 }

@@ -1,8 +1,8 @@
 import type { Browser, Page } from '@playwright/test'
 import { launchBrowser, openPage, pageHeap, pause, pressKeys, showPods } from './browser.ts'
 import { percentile, report } from './figures.ts'
-import { type Crowd, type Folder, startCrowd, startMeasured, withFolder } from './product.ts'
-import { serveUsual } from './usualServer.ts'
+import { serveNaiveUi } from './naiveServer.ts'
+import { type FakeCluster, type Folder, startFakeCluster, startMeasured, withFolder } from './product.ts'
 
 const seconds = 10
 /** The larger size measures memory only, because the naive UI cannot keep up with changes there. */
@@ -12,7 +12,7 @@ const sizes = [
 ] as const
 const mebibyte = 1024 * 1024
 
-interface Held {
+interface PageStats {
   readonly heap: number
   readonly p95: number
   readonly longTasks: number
@@ -21,7 +21,7 @@ interface Held {
 }
 
 /** Compares Gatehouse with a naive React UI that keeps full objects in the page. */
-export function benchUsual(): Promise<void> {
+export function benchNaiveUi(): Promise<void> {
   return withFolder(folder => measureSizes(folder))
 }
 
@@ -29,18 +29,18 @@ async function measureSizes(folder: Folder): Promise<void> {
   const browser = await launchBrowser()
   try {
     for (const { count, changesPerSecond } of sizes) {
-      const crowd = await startCrowd(count, changesPerSecond)
+      const cluster = await startFakeCluster(count, changesPerSecond)
       try {
-        const ours = await measureOurs(browser, folder, crowd, count)
-        const usual = await measureUsual(browser, crowd, count)
-        tell(`usual.${count}.ours`, ours)
-        tell(`usual.${count}.usual`, usual)
-        report(`usual.${count}.heap-ratio`, usual.heap / ours.heap, 'times')
+        const gatehouse = await measureGatehouse(browser, folder, cluster, count)
+        const naive = await measureNaive(browser, cluster, count)
+        reportStats(`usual.${count}.ours`, gatehouse)
+        reportStats(`usual.${count}.usual`, naive)
+        report(`usual.${count}.heap-ratio`, naive.heap / gatehouse.heap, 'times')
         if (changesPerSecond === 0) continue
-        report(`usual.${count}.input-to-paint-ratio`, usual.p95 / ours.p95, 'times')
-        report(`usual.${count}.bytes-ratio`, usual.bytes / ours.bytes, 'times')
+        report(`usual.${count}.input-to-paint-ratio`, naive.p95 / gatehouse.p95, 'times')
+        report(`usual.${count}.bytes-ratio`, naive.bytes / gatehouse.bytes, 'times')
       } finally {
-        await crowd.stop()
+        await cluster.stop()
       }
     }
   } finally {
@@ -48,15 +48,20 @@ async function measureSizes(folder: Folder): Promise<void> {
   }
 }
 
-function tell(id: string, { heap, p95, longTasks, bytes }: Held): void {
+function reportStats(id: string, { heap, p95, longTasks, bytes }: PageStats): void {
   report(`${id}.page-heap`, heap / mebibyte, 'MiB')
   report(`${id}.input-to-paint.p95`, p95, 'ms')
   report(`${id}.long-tasks`, longTasks, 'tasks')
   report(`${id}.bytes-a-second`, bytes, 'bytes')
 }
 
-async function measureOurs(browser: Browser, folder: Folder, crowd: Crowd, count: number): Promise<Held> {
-  const kubeconfig = await folder.kubeconfig(`usual-${count}`, [{ name: 'crowd', server: crowd.server }])
+async function measureGatehouse(
+  browser: Browser,
+  folder: Folder,
+  cluster: FakeCluster,
+  count: number,
+): Promise<PageStats> {
+  const kubeconfig = await folder.kubeconfig(`usual-${count}`, [{ name: 'crowd', server: cluster.server }])
   const app = await startMeasured({ kubeconfig })
   const page = await openPage(browser)
   try {
@@ -66,7 +71,7 @@ async function measureOurs(browser: Browser, folder: Folder, crowd: Crowd, count
     session.on('Network.webSocketFrameReceived', ({ response }) => {
       bytes += response.payloadData.length
     })
-    await showPods(page, app.address, kubeconfig, count)
+    await showPods(page, app.url, kubeconfig, count)
     await page.getByRole('grid', { name: 'Pods' }).focus()
     return await measureKeys(page, () => Promise.resolve(bytes))
   } finally {
@@ -75,29 +80,29 @@ async function measureOurs(browser: Browser, folder: Folder, crowd: Crowd, count
   }
 }
 
-async function measureUsual(browser: Browser, crowd: Crowd, count: number): Promise<Held> {
-  const host = await serveUsual(crowd.server)
+async function measureNaive(browser: Browser, cluster: FakeCluster, count: number): Promise<PageStats> {
+  const host = await serveNaiveUi(cluster.server)
   const page = await openPage(browser)
   try {
-    await page.goto(host.address)
-    await page.waitForFunction(wanted => window.usual.rows >= wanted * 0.99, count, { timeout: 120_000 })
+    await page.goto(host.url)
+    await page.waitForFunction(expected => window.naive.rows >= expected * 0.99, count, { timeout: 120_000 })
     await page.locator('.list').focus()
-    return await measureKeys(page, () => page.evaluate(() => window.usual.bytes))
+    return await measureKeys(page, () => page.evaluate(() => window.naive.bytes))
   } finally {
     await page.context().close()
     host.stop()
   }
 }
 
-async function measureKeys(page: Page, bytesSoFar: () => Promise<number>): Promise<Held> {
+async function measureKeys(page: Page, bytesSoFar: () => Promise<number>): Promise<PageStats> {
   await pause(2000)
   await page.evaluate(() => {
     window.bench.longTasks.length = 0
     window.bench.keys.length = 0
   })
-  const [before, began] = [await bytesSoFar(), performance.now()]
+  const [before, start] = [await bytesSoFar(), performance.now()]
   await pressKeys(page, seconds)
-  const bytes = ((await bytesSoFar()) - before) / ((performance.now() - began) / 1000)
+  const bytes = ((await bytesSoFar()) - before) / ((performance.now() - start) / 1000)
   const { keys, longTasks } = await page.evaluate(() => window.bench)
   return { heap: await pageHeap(page), p95: percentile(keys, 0.95), longTasks: longTasks.length, bytes }
 }

@@ -9,29 +9,32 @@ import { isLive, tableViewParams } from '../live/runningApp.ts'
 import { report } from './figures.ts'
 import { startMeasured, withFolder } from './product.ts'
 
-const pods = 50_000
+const podCount = 50_000
 const megabyte = 1024 * 1024
-const patience = 180_000
+const timeoutMs = 180_000
 
 /** Measures loading, listing and canceling a 50,000-pod `kubectl get pods -A -o json` snapshot. */
-export function benchDump(): Promise<void> {
+export function benchSnapshot(): Promise<void> {
   return withFolder(async folder => {
     const file = join(folder.path, 'pods.json')
     await writePods(file)
     report('dump.size', (await stat(file)).size / megabyte, 'MiB', 'report')
     const app = await startMeasured({})
     try {
-      const client = await connectClient(app.address)
+      const client = await connectClient(app.url)
       const { context } = await client.call('snapshots.add', { paths: [file] })
       const status = client.open('snapshots.list', {})
-      const untilPhase = (claim: (phase: SnapshotPhase) => boolean) =>
-        status.until(list => list.some(one => one.context === context && claim(one.status)), patience)
+      const untilPhase = (predicate: (phase: SnapshotPhase) => boolean) =>
+        status.until(
+          list => list.some(snapshot => snapshot.context === context && predicate(snapshot.status)),
+          timeoutMs,
+        )
       const idle = (await peakBytes(app.pid)) / megabyte
       await app.watchLoop()
-      const began = performance.now()
+      const start = performance.now()
       await client.call('contexts.open', { context })
       await untilPhase(({ phase }) => phase === 'ready')
-      report('dump.read', (performance.now() - began) / 1000, 's', '60')
+      report('dump.read', (performance.now() - start) / 1000, 's', '60')
       const { longestTask, longestDelay } = await app.loop()
       report('dump.main-thread.longest-task', longestTask, 'ms', '50')
       report('dump.main-thread.longest-delay', longestDelay, 'ms')
@@ -39,11 +42,11 @@ export function benchDump(): Promise<void> {
       await listPods(client, context)
       await client.call('contexts.close', { context })
       await client.call('contexts.open', { context })
-      await untilPhase(phase => phase.phase === 'reading' && phase.objects > pods / 5)
-      const cancelled = performance.now()
+      await untilPhase(phase => phase.phase === 'reading' && phase.objects > podCount / 5)
+      const cancelStart = performance.now()
       await client.call('contexts.close', { context })
       await untilPhase(({ phase }) => phase === 'closed')
-      report('dump.cancel', performance.now() - cancelled, 'ms', '500')
+      report('dump.cancel', performance.now() - cancelStart, 'ms', '500')
       client.close()
     } finally {
       await app.stop()
@@ -52,15 +55,15 @@ export function benchDump(): Promise<void> {
 }
 
 async function listPods(client: Client, context: string): Promise<void> {
-  const began = performance.now()
+  const start = performance.now()
   const view = client.open(
     'tables.view',
     tableViewParams(context, { group: '', version: 'v1', resource: 'pods' }, { count: 120 }),
   )
-  await view.until(({ rows }) => rows.length > 0, patience)
-  report('dump.first-rows', performance.now() - began, 'ms')
-  await view.until(isLive, patience)
-  report('dump.all-rows', (performance.now() - began) / 1000, 's')
+  await view.until(({ rows }) => rows.length > 0, timeoutMs)
+  report('dump.first-rows', performance.now() - start, 'ms')
+  await view.until(isLive, timeoutMs)
+  report('dump.all-rows', (performance.now() - start) / 1000, 's')
   view.close()
 }
 
@@ -72,7 +75,7 @@ async function peakBytes(pid: number): Promise<number> {
 
 /** Streams the output, which is too large for one string. */
 async function writePods(file: string): Promise<void> {
-  const store = createLargeStore(pods, Date.now(), 10)
+  const store = createLargeStore(podCount, Date.now(), 10)
   const stream = createWriteStream(file)
   const write = async (text: string): Promise<void> => {
     if (!stream.write(text)) await once(stream, 'drain')

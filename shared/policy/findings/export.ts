@@ -14,23 +14,23 @@ export interface FindingsGap {
 }
 
 /** Lists what could not be checked, so that missing findings are not mistaken for a clean result. */
-export function gapsOfFindings({ sources, loading, trials }: FindingsView): readonly FindingsGap[] {
-  const unread = sources.flatMap(({ kind, state, error }): readonly FindingsGap[] => {
+export function getFindingsGaps({ sources, loading, trials }: FindingsView): readonly FindingsGap[] {
+  const sourceGaps = sources.flatMap(({ kind, state, error }): readonly FindingsGap[] => {
     if (state === 'unreadable') return [{ kind, message: error?.message ?? `Could not load ${kind}.` }]
     return state === 'loading' ? [{ kind, message: `Timed out loading ${kind}.` }] : []
   })
-  const others = [
+  const timeouts = [
     ...(loading > 0 ? [`Timed out waiting for data (pending requests: ${loading}).`] : []),
-    ...(trials.done < trials.wanted
-      ? [`Timed out testing the expressions of ${trials.wanted - trials.done} policies and webhooks.`]
+    ...(trials.done < trials.total
+      ? [`Timed out testing the expressions of ${trials.total - trials.done} policies and webhooks.`]
       : []),
   ]
-  return [...unread, ...others.map(message => ({ kind: '', message }))]
+  return [...sourceGaps, ...timeouts.map(message => ({ kind: '', message }))]
 }
 
-export function findingsJson(view: FindingsView): string {
+export function formatFindingsJson(view: FindingsView): string {
   const { findings, omitted, notes } = view
-  const file = { version: findingsJsonVersion, findings, omitted, gaps: gapsOfFindings(view), notes }
+  const file = { version: findingsJsonVersion, findings, omitted, gaps: getFindingsGaps(view), notes }
   return `${JSON.stringify(file, null, 2)}\n`
 }
 
@@ -42,16 +42,16 @@ const levels: Readonly<Record<FindingSeverity, 'error' | 'warning' | 'note'>> = 
 }
 
 /** Formats findings as SARIF 2.1.0. */
-export function findingsSarif(view: FindingsView, toolVersion: string): string {
+export function formatFindingsSarif(view: FindingsView, toolVersion: string): string {
   const { findings, omitted, notes } = view
   const ids = [...new Set(findings.map(({ id }) => id))]
   const rules = ids.map(id => {
-    const { title, means, why, fix, severity } = checkTexts[id]
+    const { title, description, impact, fix, severity } = checkTexts[id]
     return {
       id,
       name: id,
       shortDescription: { text: title },
-      fullDescription: { text: `${means} ${why}` },
+      fullDescription: { text: `${description} ${impact}` },
       help: { text: fix },
       defaultConfiguration: { level: levels[severity] },
     }
@@ -62,17 +62,20 @@ export function findingsSarif(view: FindingsView, toolVersion: string): string {
     level: levels[finding.severity],
     message: { text: escapeSarifText(`${finding.title}. ${finding.evidence.join(' ')}`) },
     locations: finding.objects.map(object => ({
-      logicalLocations: [{ name: object.ref.name, fullyQualifiedName: qualified(object), kind: 'resource' }],
+      logicalLocations: [
+        { name: object.ref.name, fullyQualifiedName: qualifiedName(object), kind: 'resource' },
+      ],
     })),
     partialFingerprints: { gatehouseKey: finding.key },
     properties: { severity: finding.severity, fix: finding.fix.words, docs: finding.docs },
   }))
-  const gaps = gapsOfFindings(view).map(({ message }) => message)
-  const left = omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []
-  return formatSarif({ toolVersion, rules, results, gaps, notes: [...left, ...notes] })
+  const gaps = getFindingsGaps(view).map(({ message }) => message)
+  const truncationNotes =
+    omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []
+  return formatSarif({ toolVersion, rules, results, gaps, notes: [...truncationNotes, ...notes] })
 }
 
-function qualified({ kind, ref, field }: FindingObject): string {
+function qualifiedName({ kind, ref, field }: FindingObject): string {
   const parts = [ref.resource.group, ref.resource.version, kind, ref.namespace, ref.name, field ?? '']
   return parts.filter(part => part !== '').join('/')
 }

@@ -3,12 +3,12 @@ import { equal } from '../values/equality.ts'
 import { CelError, type Value } from '../values/value.ts'
 
 /** Cost is charged only after a call returns, so stop early once it is far over any limit. */
-const mostComparisons = 1_200_000
+const maxComparisons = 1_200_000
 
 /** A set of CEL values. Valid map keys are hashed, and other values are searched linearly. */
-export class Membership {
+export class ValueSet {
   readonly #keys = new Set<string>()
-  readonly #others: Value[] = []
+  readonly #unhashable: Value[] = []
   #comparisons = 0
 
   constructor(values: Iterable<Value> = []) {
@@ -17,15 +17,15 @@ export class Membership {
 
   add(value: Value): void {
     const key = mapKey(value)
-    if (key === null) this.#others.push(value)
+    if (key === null) this.#unhashable.push(value)
     else this.#keys.add(key)
   }
 
   has(value: Value): boolean | CelError {
     const key = mapKey(value)
     if (key !== null) return this.#keys.has(key)
-    this.#comparisons += this.#others.length
-    if (this.#comparisons > mostComparisons) return new CelError('too many values to compare')
-    return this.#others.some(other => equal(other, value))
+    this.#comparisons += this.#unhashable.length
+    if (this.#comparisons > maxComparisons) return new CelError('too many values to compare')
+    return this.#unhashable.some(other => equal(other, value))
   }
 }

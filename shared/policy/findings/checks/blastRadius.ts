@@ -2,10 +2,17 @@ import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.
 import { isEmptySelector } from '#shared/admission/model/selectors.ts'
 import { serviceOf } from '#shared/admission/model/webhooks.ts'
 import { withImplicitGroups } from '#shared/kube/index.ts'
-import { excludingNamespaces } from '../fixes.ts'
+import {
+  type CheckInput,
+  type FindingDraft,
+  failsClosed,
+  getWebhookConfiguration,
+  webhookLabel,
+  webhookRef,
+} from '../checkInput.ts'
+import { addNamespaceExclusions } from '../fixes.ts'
 import { isCalled } from '../probe.ts'
 import type { Probe } from '../probedRequest.ts'
-import { contentOfWebhook, type Draft, fails, namedWebhook, objectOfWebhook, type Scene } from '../scene.ts'
 
 const controller = withImplicitGroups('system:serviceaccount:kube-system:replicaset-controller')
 
@@ -54,34 +61,34 @@ const reviews = [
 ]
 
 /** Checks which critical requests are blocked if a webhook with failurePolicy Fail is down. */
-export function blast(scene: Scene): readonly Draft[] {
-  return scene.webhooks.webhooks
-    .filter(entry => fails(entry) && entry.webhook.client.type !== 'neither')
+export function checkBlastRadius(input: CheckInput): readonly FindingDraft[] {
+  return input.webhooks.webhooks
+    .filter(entry => failsClosed(entry) && entry.webhook.client.type !== 'neither')
     .flatMap(entry => [
-      ...everything(entry),
-      ...systemPods(scene, entry),
-      ...taken(scene, entry, 'intercepts-leases', leases),
-      ...taken(scene, entry, 'intercepts-reviews', reviews),
+      ...checkWildcardRules(entry),
+      ...checkSystemPods(input, entry),
+      ...checkProbes(input, entry, 'intercepts-leases', leases),
+      ...checkProbes(input, entry, 'intercepts-reviews', reviews),
     ])
 }
 
-function everything(entry: WebhookEntry): readonly Draft[] {
+function checkWildcardRules(entry: WebhookEntry): readonly FindingDraft[] {
   const { webhook } = entry
-  const at = webhook.rules.findIndex(
+  const ruleIndex = webhook.rules.findIndex(
     rule =>
       rule.apiGroups.includes('*') &&
-      rule.resources.some(each => each === '*' || each === '*/*') &&
-      rule.operations.some(each => each !== 'CONNECT'),
+      rule.resources.some(item => item === '*' || item === '*/*') &&
+      rule.operations.some(item => item !== 'CONNECT'),
   )
-  if (at < 0 || isNarrowed(entry)) return []
-  const [only] = webhook.rules[at]?.operations ?? []
+  if (ruleIndex < 0 || isNarrowed(entry)) return []
+  const [firstOperation] = webhook.rules[ruleIndex]?.operations ?? []
   return [
     {
       id: 'wildcard-blast-radius',
       severity: isEmptySelector(webhook.namespaceSelector) ? 'high' : 'medium',
-      objects: [objectOfWebhook(entry, `rules[${at}]`)],
+      objects: [webhookRef(entry, `rules[${ruleIndex}]`)],
       evidence: [
-        `${namedWebhook(entry)} matches ${only === '*' ? 'all operations' : (webhook.rules[at]?.operations ?? []).join(', ')} on all resources in all API groups, with failurePolicy Fail.`,
+        `${webhookLabel(entry)} matches ${firstOperation === '*' ? 'all operations' : (webhook.rules[ruleIndex]?.operations ?? []).join(', ')} on all resources in all API groups, with failurePolicy Fail.`,
         `Namespaces: ${entry.reach.scopeSummary}. namespaceSelector does not exclude cluster-scoped objects.`,
       ],
     },
@@ -90,46 +97,50 @@ function everything(entry: WebhookEntry): readonly Draft[] {
 
 // Whether the webhook is opt-in or has match conditions. The probes cover those cases individually.
 function isNarrowed({ webhook }: WebhookEntry): boolean {
-  const optsIn = webhook.objectSelector.requirements.some(each =>
-    ['=', 'In', 'Exists'].includes(each.operator),
+  const isObjectOptIn = webhook.objectSelector.requirements.some(item =>
+    ['=', 'In', 'Exists'].includes(item.operator),
   )
-  const spacesOptIn = webhook.namespaceSelector.requirements.some(each =>
-    ['=', 'In', 'Exists'].includes(each.operator),
+  const isNamespaceOptIn = webhook.namespaceSelector.requirements.some(item =>
+    ['=', 'In', 'Exists'].includes(item.operator),
   )
-  return optsIn || webhook.matchConditions.length > 0 || (spacesOptIn && webhook.rules.every(isNamespaced))
+  return (
+    isObjectOptIn ||
+    webhook.matchConditions.length > 0 ||
+    (isNamespaceOptIn && webhook.rules.every(isNamespaced))
+  )
 }
 
 function isNamespaced(rule: { readonly scope: string }): boolean {
   return rule.scope === 'Namespaced'
 }
 
-function systemPods(scene: Scene, entry: WebhookEntry): readonly Draft[] {
+function checkSystemPods(input: CheckInput, entry: WebhookEntry): readonly FindingDraft[] {
   // The `blocks-own-namespace` check covers webhooks that run in kube-system.
   if (serviceOf(entry.webhook)?.namespace === 'kube-system') return []
-  if (!isCalled(scene.sources, entry.webhook, systemPod)) return []
-  const of = contentOfWebhook(scene, entry)
+  if (!isCalled(input.sources, entry.webhook, systemPod)) return []
+  const target = getWebhookConfiguration(input, entry)
   const path = ['webhooks', entry.webhook.index, 'namespaceSelector']
   return [
     {
       id: 'kube-system-not-excluded',
-      objects: [objectOfWebhook(entry, 'namespaceSelector')],
-      evidence: [`${namedWebhook(entry)} matches new Pods in kube-system, with failurePolicy Fail.`],
-      change: { of, operations: excludingNamespaces(of, path, ['kube-system']) },
+      objects: [webhookRef(entry, 'namespaceSelector')],
+      evidence: [`${webhookLabel(entry)} matches new Pods in kube-system, with failurePolicy Fail.`],
+      change: { target, operations: addNamespaceExclusions(target, path, ['kube-system']) },
     },
   ]
 }
 
-function taken(
-  scene: Scene,
+function checkProbes(
+  input: CheckInput,
   entry: WebhookEntry,
   id: 'intercepts-leases' | 'intercepts-reviews',
   probes: readonly Probe[],
-): readonly Draft[] {
-  const seen = probes.filter(probe => isCalled(scene.sources, entry.webhook, probe))
-  if (seen.length === 0) return []
-  const words = seen.map(({ operation, kind, namespace }) => {
-    const where = namespace === '' ? '' : ` in namespace ${namespace}`
-    return `${namedWebhook(entry)} matches ${operation} of a ${kind.kind}${where}, with failurePolicy Fail.`
+): readonly FindingDraft[] {
+  const matched = probes.filter(probe => isCalled(input.sources, entry.webhook, probe))
+  if (matched.length === 0) return []
+  const evidence = matched.map(({ operation, kind, namespace }) => {
+    const location = namespace === '' ? '' : ` in namespace ${namespace}`
+    return `${webhookLabel(entry)} matches ${operation} of a ${kind.kind}${location}, with failurePolicy Fail.`
   })
-  return [{ id, objects: [objectOfWebhook(entry, 'rules')], evidence: words }]
+  return [{ id, objects: [webhookRef(entry, 'rules')], evidence }]
 }

@@ -1,1 +1,0 @@
-export type Meaning = 'good' | 'warning' | 'bad' | 'unknown'

@@ -1,0 +1,129 @@
+import { checkTexts } from '#shared/admission/findings/texts/index.ts'
+import { type Finding, severities } from '#shared/admission/findings/types.ts'
+import { mapSteps, runSteps, type Steps } from '#shared/async/index.ts'
+import {
+  buildCheckInput,
+  type Check,
+  type CheckInput,
+  type FindingDraft,
+  type FindingSources,
+  getDraftKey,
+  toFinding,
+} from './checkInput.ts'
+import { checkBackends } from './checks/backends.ts'
+import { checkBlastRadius } from './checks/blastRadius.ts'
+import { checkBypasses } from './checks/bypasses.ts'
+import { checkConnectivity } from './checks/connectivity.ts'
+import { checkDeclarations } from './checks/declarations.ts'
+import { checkEngines, engineGaps } from './checks/engines.ts'
+import { getUncheckedNotes, policyProblems, webhookProblems } from './checks/entries.ts'
+import { checkExpressionsStatically, getSkippedExpressionNotes } from './checks/expressions.ts'
+import { checkObservedCalls } from './checks/measured.ts'
+import { checkMutations } from './checks/mutations.ts'
+import { checkParameters } from './checks/parameters.ts'
+import { checkRules } from './checks/rules.ts'
+import { checkTrials } from './checks/trials.ts'
+import { checkApiVersions } from './checks/versions.ts'
+
+const checks: readonly Check[] = [
+  webhookProblems,
+  policyProblems,
+  checkBackends,
+  checkConnectivity,
+  checkBlastRadius,
+  checkObservedCalls,
+  checkRules,
+  checkApiVersions,
+  checkBypasses,
+  checkParameters,
+  checkExpressionsStatically,
+  checkTrials,
+  checkMutations,
+  checkDeclarations,
+]
+
+/** Beyond this limit, the least severe findings are omitted. */
+const maxFindings = 1000
+
+export interface CheckResults {
+  /** Most severe first. */
+  readonly findings: readonly Finding[]
+  /** The number of findings beyond `maxFindings`. */
+  readonly omitted: number
+  /** Describes what could not be checked. */
+  readonly notes: readonly string[]
+  /** The notes about Kyverno and Gatekeeper objects that could not be read. */
+  readonly engineGaps: readonly string[]
+  readonly checkInput: CheckInput
+}
+
+/** Runs all checks on a configuration. Does not throw on malformed objects. */
+export function runChecks(sources: FindingSources): CheckResults {
+  return runSteps(checkSteps(sources))
+}
+
+export function* checkSteps(sources: FindingSources): Steps<CheckResults> {
+  const fullInput = yield* buildCheckInput(sources)
+  const { input, notes } = limitInput(fullInput)
+  const drafts = deduplicate((yield* mapSteps(checks, check => check(input))).flat())
+  const byRank = (list: readonly FindingDraft[]): readonly FindingDraft[] =>
+    list.toSorted((a, b) => rankOf(a) - rankOf(b))
+  // Engine findings are omitted first, so that they cannot hide a finding that sets the exit code.
+  const sorted = [...byRank(drafts), ...byRank(deduplicate(checkEngines(input)))]
+  // Two API groups can have a kind of the same name. Views use each note as its own key.
+  const engineNotes = [...new Set(engineGaps(input))]
+  return {
+    findings: yield* mapSteps(byRank(sorted.slice(0, maxFindings)), toFinding),
+    omitted: Math.max(0, sorted.length - maxFindings),
+    notes: [
+      ...new Set([
+        ...notes,
+        ...getUncheckedNotes(input),
+        ...getSkippedExpressionNotes(input),
+        ...engineNotes,
+      ]),
+    ],
+    engineGaps: engineNotes,
+    checkInput: fullInput,
+  }
+}
+
+/** Applies separately to webhooks, policies and bindings. Real clusters have a few hundred. */
+const maxCheckedEntries = 2000
+
+function limitInput(input: CheckInput): { readonly input: CheckInput; readonly notes: readonly string[] } {
+  const { webhooks, policies } = input
+  const counts = [webhooks.webhooks.length, policies.policies.length, policies.bindings.length]
+  if (counts.every(count => count <= maxCheckedEntries)) return { input, notes: [] }
+  const truncated = {
+    ...input,
+    webhooks: { ...webhooks, webhooks: webhooks.webhooks.slice(0, maxCheckedEntries) },
+    policies: {
+      ...policies,
+      policies: policies.policies.slice(0, maxCheckedEntries),
+      bindings: policies.bindings.slice(0, maxCheckedEntries),
+    },
+  }
+  const note = `Only the first ${maxCheckedEntries.toLocaleString('en')} webhooks, ${maxCheckedEntries.toLocaleString('en')} policies and ${maxCheckedEntries.toLocaleString('en')} bindings were checked.`
+  return { input: truncated, notes: [note] }
+}
+
+function rankOf(draft: FindingDraft): number {
+  return severities.indexOf(draft.severity ?? checkTexts[draft.id].severity)
+}
+
+/** Merges duplicates. For example, the static and measured cost checks can report the same finding. */
+function deduplicate(drafts: readonly FindingDraft[]): readonly FindingDraft[] {
+  const byKey = new Map<string, FindingDraft>()
+  for (const draft of drafts) {
+    const key = getDraftKey(draft)
+    const existing = byKey.get(key)
+    byKey.set(
+      key,
+      existing === undefined
+        ? draft
+        : { ...existing, evidence: [...new Set([...existing.evidence, ...draft.evidence])] },
+    )
+  }
+  return [...byKey.values()]
+}
