@@ -1,4 +1,4 @@
-/** Scores the health rules against the cases of Argo CD. docs/health.md describes the method. */
+/** Scores the health rules against the cases of Argo CD. docs/accuracy.md describes the method. */
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'

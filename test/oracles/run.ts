@@ -1,4 +1,4 @@
-/** `npm run soak -- --engines [--seed N] [--record] [--replay]`. docs/engines.md describes the method. */
+/** `npm run soak -- --engines [--seed N] [--record] [--replay]`. docs/accuracy.md describes the method. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
