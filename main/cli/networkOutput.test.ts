@@ -13,9 +13,9 @@ const list = vi.fn()
 const fakeSource = (method: string, value: object) =>
   ({
     engine: { handlers: { [method]: () => ({ take: () => value, close: () => undefined }) } },
-    api: { findKind: () => null, list, session: { namedNamespaces: () => [] } },
+    api: { findKind: () => null, list, session: { knownNamespaces: () => [] } },
     entry: { id: 'test' },
-    ended: new AbortController().signal,
+    signal: new AbortController().signal,
   }) as unknown as OpenedSource
 
 it.each([
@@ -46,9 +46,9 @@ it('reports an escalation by a user who was added to a default binding', async (
     summary: 'bind any role',
     permissions: [{ grant: { binding, isDefault: true } }],
   }
-  const answer = { type: 'risks', paths: [{ isDefault: false, steps: [step] }], problems: [] }
+  const result = { type: 'risks', paths: [{ isDefault: false, steps: [step] }], problems: [] }
   const { findings } = await includedChecks.access(
-    fakeSource('access.view', { sources: [], malformed: [], answer }),
+    fakeSource('access.view', { sources: [], malformed: [], result }),
   )
   expect(findings).toMatchObject([{ id: 'rbac-escalation', objects: [{ ref: { name: 'built-in' } }] }])
 })

@@ -77,7 +77,7 @@ async function write(text: string): Promise<void> {
 }
 
 const getHistory = () =>
-  engine.handlers['writes.journal']({ search: '', context: '', from: 0, count: 10 }, signal)
+  engine.handlers['writes.history']({ search: '', context: '', from: 0, count: 10 }, signal)
 
 async function readBundleText(hidesNames: boolean): Promise<string> {
   const { handlers } = engine

@@ -226,7 +226,7 @@ function menuEntries(
     run: () => callContextMethod('contexts.retry', context),
   }
   return [
-    { id: 'go', label: 'Switch to context', run: () => navigate(getContextUrl(context)) },
+    { id: 'navigate', label: 'Switch to context', run: () => navigate(getContextUrl(context)) },
     ...(session === null ? [] : [retry]),
     { id: 'up', label: 'Move up', keys: 'Alt ↑', isDisabled: index === 0, run: () => move(index - 1) },
     {

@@ -17,7 +17,7 @@ import { addKubeconfigs } from './openFiles.ts'
 import { viewOf } from './viewRegistry.ts'
 
 interface LinkDialogProps {
-  readonly outcome: Extract<LinkOutcome, { readonly type: 'ask' }>
+  readonly outcome: Extract<LinkOutcome, { readonly type: 'confirm' }>
   readonly onOpen: (entry: ContextEntry) => void
   readonly onClose: () => void
 }

@@ -43,7 +43,7 @@ export function HostRequests(props: HostRequestsProps) {
 }
 
 function acknowledge(id: number): void {
-  engine.call('host.answered', { id }).catch(announceError)
+  engine.call('host.acknowledge', { id }).catch(announceError)
 }
 
 /** Notifies the main process when the network is back, so that it reconnects immediately. */
@@ -76,12 +76,12 @@ function LinkRequest({ request, onOpen }: LinkRequestProps) {
     const isOpen = (id: string) => sessions.some(({ context, phase }) => context === id && phase !== 'closed')
     const resolved = resolveLink(request.route, list.contexts, isOpen)
     setOutcome(resolved)
-    if (resolved.type !== 'go') return
+    if (resolved.type !== 'navigate') return
     navigate(resolved.address)
     close()
   }, [list, sessions, request.route, close])
-  if (outcome === null || outcome.type === 'go') return null
-  if (outcome.type === 'nowhere') return <BrokenLinkDialog name={outcome.name} onClose={close} />
+  if (outcome === null || outcome.type === 'navigate') return null
+  if (outcome.type === 'notFound') return <BrokenLinkDialog name={outcome.name} onClose={close} />
   return <LinkDialog outcome={outcome} onOpen={onOpen} onClose={close} />
 }
 

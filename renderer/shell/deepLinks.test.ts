@@ -35,25 +35,28 @@ const podsUrl = (context: string, query = '') => `#/c/${encodeURIComponent(conte
 
 describe('resolveLink', () => {
   it('navigates if the link has no context', () => {
-    expect(resolveLink('#/settings', contexts, openContexts())).toEqual({ type: 'go', address: '#/settings' })
+    expect(resolveLink('#/settings', contexts, openContexts())).toEqual({
+      type: 'navigate',
+      address: '#/settings',
+    })
   })
 
   it('navigates to an open context by name or ID', () => {
-    const expected = { type: 'go', address: podsUrl('/a#prod') }
+    const expected = { type: 'navigate', address: podsUrl('/a#prod') }
     expect(resolveLink(podsUrl('prod'), contexts, openContexts('/a#prod'))).toEqual(expected)
     expect(resolveLink(podsUrl('/a#prod'), contexts, openContexts('/a#prod'))).toEqual(expected)
   })
 
   it('requires confirmation for a closed context', () => {
     expect(resolveLink(podsUrl('prod'), contexts, openContexts('/b#dev'))).toMatchObject({
-      type: 'ask',
+      type: 'confirm',
       candidates: [{ id: '/a#prod' }],
     })
   })
 
   it('requires confirmation for an ambiguous name, even if one match is open', () => {
     expect(resolveLink(podsUrl('dev'), contexts, openContexts('/b#dev'))).toMatchObject({
-      type: 'ask',
+      type: 'confirm',
       candidates: [{ id: '/b#dev' }, { id: '/c#dev' }],
     })
   })
@@ -65,14 +68,14 @@ describe('resolveLink', () => {
   })
 
   it('rejects unknown contexts and invalid addresses', () => {
-    expect(resolveLink(podsUrl('gone'), contexts, openContexts())).toEqual({ type: 'nowhere', name: 'gone' })
-    expect(resolveLink('#/c/prod/x/y', contexts, openContexts())).toEqual({ type: 'nowhere', name: null })
+    expect(resolveLink(podsUrl('gone'), contexts, openContexts())).toEqual({ type: 'notFound', name: 'gone' })
+    expect(resolveLink('#/c/prod/x/y', contexts, openContexts())).toEqual({ type: 'notFound', name: null })
   })
 
   it('does not open the additional contexts of a merged list', () => {
     const merged = '?with=%2Fb%23dev&with=%2Fc%23dev'
     expect(resolveLink(podsUrl('prod', merged), contexts, openContexts('/a#prod', '/b#dev'))).toEqual({
-      type: 'go',
+      type: 'navigate',
       address: podsUrl('/a#prod', '?with=%2Fb%23dev'),
     })
   })
@@ -99,6 +102,6 @@ describe('toDeepLink', () => {
   it('round-trips through resolveLink', () => {
     const link = toLink(podsUrl('/a#prod', '?ns=shop')) ?? ''
     const outcome = resolveLink(link.replace('gatehouse://', '#/'), contexts, openContexts('/a#prod'))
-    expect(outcome).toEqual({ type: 'go', address: podsUrl('/a#prod', '?ns=shop') })
+    expect(outcome).toEqual({ type: 'navigate', address: podsUrl('/a#prod', '?ns=shop') })
   })
 })

@@ -5,10 +5,10 @@ import type { ContextId } from '#shared/kube/index.ts'
 /** The result of resolving an external link. */
 export type LinkOutcome =
   /** No context needs to be opened, so the app can navigate immediately. */
-  | { readonly type: 'go'; readonly address: string }
+  | { readonly type: 'navigate'; readonly address: string }
   /** The context is closed or its name is ambiguous, so the user must confirm. */
-  | { readonly type: 'ask'; readonly candidates: readonly ContextEntry[]; readonly address: Address }
-  | { readonly type: 'nowhere'; readonly name: string | null }
+  | { readonly type: 'confirm'; readonly candidates: readonly ContextEntry[]; readonly address: Address }
+  | { readonly type: 'notFound'; readonly name: string | null }
 
 /** Resolves a deep link. Its context may be a local ID or a portable context name. */
 export function resolveLink(
@@ -17,17 +17,17 @@ export function resolveLink(
   isOpen: (context: ContextId) => boolean,
 ): LinkOutcome {
   const address = parseAddress(text)
-  if (address === null) return { type: 'nowhere', name: null }
-  if (!('context' in address)) return { type: 'go', address: formatAddress(address) }
+  if (address === null) return { type: 'notFound', name: null }
+  if (!('context' in address)) return { type: 'navigate', address: formatAddress(address) }
   const exactMatches = contexts.filter(({ id }) => id === address.context)
   const candidates =
     exactMatches.length > 0 ? exactMatches : contexts.filter(({ name }) => name === address.context)
   const [first, ...others] = candidates
-  if (first === undefined) return { type: 'nowhere', name: address.context }
+  if (first === undefined) return { type: 'notFound', name: address.context }
   const filtered = omitClosedContexts(address, isOpen)
   if (others.length === 0 && isOpen(first.id))
-    return { type: 'go', address: formatAddress({ ...filtered, context: first.id }) }
-  return { type: 'ask', candidates, address: filtered }
+    return { type: 'navigate', address: formatAddress({ ...filtered, context: first.id }) }
+  return { type: 'confirm', candidates, address: filtered }
 }
 
 /** Drops closed contexts from a merged list, because the user confirms only the primary context. */

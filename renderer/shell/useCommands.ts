@@ -86,7 +86,7 @@ function useMenuState(context: ContextId | null): void {
     if (!isDesktop()) return
     const updateMenu = () => {
       engine
-        .call('host.offer', {
+        .call('host.setMenuState', {
           commands: getEnabledCommands(tabCount),
           context: context === null ? null : { id: context, name },
         })

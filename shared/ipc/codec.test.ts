@@ -54,7 +54,7 @@ describe('codec', () => {
   it('rejects an oversized message before it is complete', () => {
     const decoder = new FrameDecoder(100_000)
     const push = (part: number) =>
-      decoder.push(JSON.stringify({ part, of: 1000, message: 1, text: 'x'.repeat(maxFrameLength) }))
+      decoder.push(JSON.stringify({ part, total: 1000, messageId: 1, text: 'x'.repeat(maxFrameLength) }))
     expect(() => {
       for (let part = 0; part < 10; part++) push(part)
     }).toThrow('limit')

@@ -55,7 +55,7 @@ export interface DriftRow {
 export interface Drift {
   /** The run ID for the other drift methods. Valid while the stream is open. */
   readonly id: string
-  readonly phase: 'reading' | 'asking' | 'done' | 'failed'
+  readonly phase: 'reading' | 'comparing' | 'done' | 'failed'
   readonly files: number
   readonly counts: Readonly<Record<DriftRow['state'], number>>
   readonly rows: readonly DriftRow[]

@@ -91,7 +91,7 @@ export type EntryPart =
  */
 export type EntryChange = { /** Milliseconds since the epoch. */ readonly since: number } & (
   | /** New credentials for the same server, already in use. */
-  { readonly type: 'taken'; readonly parts: readonly EntryPart[] }
+  { readonly type: 'applied'; readonly parts: readonly EntryPart[] }
   /** The connection uses the old entry until the context is reopened. */
   | { readonly type: 'changed'; readonly parts: readonly EntryPart[] }
   /** The entry was removed or renamed. `entry` is its last known state. */

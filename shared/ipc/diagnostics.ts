@@ -157,7 +157,7 @@ export interface BundlePreview {
 }
 
 export const diagnostics = {
-  'diagnostics.figures': stateStream<readonly ConnectionStats[]>()(noParams, noParams),
+  'diagnostics.connectionStats': stateStream<readonly ConnectionStats[]>()(noParams, noParams),
   'diagnostics.info': method<AppInfo>()(noParams),
   /** Logs an unexpected renderer error. */
   'diagnostics.report': method<null>()(

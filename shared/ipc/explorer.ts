@@ -242,7 +242,7 @@ export const explorer = {
   /** Sends a read, review or dry run. An API server error is returned as a response, not thrown. */
   'explorer.call': method<ApiCallResponse>()(z.strictObject({ ...callFields, reveal: z.boolean() })),
   /** Streams a watch or log until the stream is closed. */
-  'explorer.follow': stateStream<ApiStreamFrame>()(
+  'explorer.stream': stateStream<ApiStreamFrame>()(
     z.strictObject({ ...callFields, reveal: z.boolean() }),
     noParams,
   ),

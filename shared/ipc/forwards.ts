@@ -87,5 +87,5 @@ export const forwards = {
   /** Restarts a stopped forward on the same ports. */
   'forwards.restart': method<null>()(z.strictObject({ id })),
   /** Stops a forward and removes it from the list. */
-  'forwards.forget': method<null>()(z.strictObject({ id })),
+  'forwards.remove': method<null>()(z.strictObject({ id })),
 }

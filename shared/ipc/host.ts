@@ -48,9 +48,9 @@ export const host = {
   /** Pending requests, oldest first. */
   'host.requests': stateStream<readonly HostRequest[]>()(noParams, noParams),
   /** Marks a request as handled. */
-  'host.answered': method<null>()(z.strictObject({ id: z.int() })),
+  'host.acknowledge': method<null>()(z.strictObject({ id: z.int() })),
   /** The menu commands that the window can run now, and the context that it shows. */
-  'host.offer': method<null>()(
+  'host.setMenuState': method<null>()(
     z.strictObject({
       commands: z.array(z.enum(hostCommands)).max(50),
       context: z.strictObject({ id: z.string(), name: z.string() }).nullable(),

@@ -8,7 +8,7 @@ export interface Revision {
   /** An opaque ID for `objects.revision`. */
   readonly id: string
   /** `seen`: observed since the object was opened. `kept`: from a ReplicaSet or ControllerRevision. */
-  readonly origin: 'seen' | 'kept'
+  readonly origin: 'observed' | 'stored'
   /** For `template`, the object contains only `spec.template`. */
   readonly part: 'object' | 'template'
   /** For example `resourceVersion 4711` or `ReplicaSet web-5d4f, revision 3`. */

@@ -82,7 +82,7 @@ export interface NodeOverview {
 }
 
 export interface ClusterCertificate {
-  readonly location: 'server' | 'client' | 'authority' | 'apiService' | 'conversion' | 'tlsSecret'
+  readonly location: 'server' | 'client' | 'ca' | 'apiService' | 'conversion' | 'tlsSecret'
   /** The object that contains the certificate; null for connection certificates. */
   readonly ref: ObjectRef | null
   /** The object's name, or a description of the certificate. */

@@ -156,7 +156,7 @@ export const settings = {
   /** Lists locally stored data with its current size on disk. */
   'settings.stored': method<readonly StoredItem[]>()(noParams),
   /** Returns third-party licenses, or null when running from source. */
-  'settings.licences': method<string | null>()(noParams),
+  'settings.licenses': method<string | null>()(noParams),
   /**
    * Clears a category of stored data. Clearing pasted kubeconfigs removes their contexts, drafts in use are
    * kept, and cleared history cannot be undone. `settings` restores the defaults.

@@ -127,7 +127,7 @@ export const terminals = {
   /** Executes a confirmed debug plan and opens a terminal. */
   'terminals.openDebug': method<{ readonly id: string }>()(z.strictObject({ plan: id, ...size })),
   /** Deletes the pod that a node terminal left behind. */
-  'terminals.removeLeft': method<null>()(z.strictObject({ id })),
+  'terminals.removeLeftoverPod': method<null>()(z.strictObject({ id })),
   'terminals.output': stateStream<TerminalOutput>()(
     z.strictObject({ id, from: z.number().int().min(0) }),
     noParams,

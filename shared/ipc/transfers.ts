@@ -73,5 +73,5 @@ export const transfers = {
     }),
   ),
   'transfers.cancel': method<null>()(z.strictObject({ id: z.uuid() })),
-  'transfers.forget': method<null>()(z.strictObject({ id: z.uuid() })),
+  'transfers.remove': method<null>()(z.strictObject({ id: z.uuid() })),
 }

@@ -188,7 +188,7 @@ export const usage = {
   ),
   'usage.prometheus': stateStream<PrometheusState>()(z.strictObject({ context: contextId }), noParams),
   /** Saves consent to query this service through the API server. Null revokes it. */
-  'usage.agree': method<null>()(
+  'usage.approvePrometheus': method<null>()(
     z.strictObject({ context: contextId, service: z.string().min(1).max(700).nullable() }),
   ),
   /** @throws AppError `invalid` without consent or in a read-only context. Request errors propagate. */

@@ -328,13 +328,13 @@ export const writes = {
   'writes.resumeRun': method<null>()(z.strictObject({ id })),
   /** Re-plans a run's failed and unsent steps. Sending the new plan moves them out of the old run. */
   'writes.planRetry': method<Plan>()(z.strictObject({ run: id })),
-  'writes.forgetRun': method<null>()(z.strictObject({ id })),
+  'writes.removeRun': method<null>()(z.strictObject({ id })),
   /**
    * Returns a step's unmasked response, such as a token. It can be retrieved only once.
    * @throws AppError `gone`
    */
-  'writes.answer': method<unknown>()(z.strictObject({ run: id, step: z.int() })),
-  'writes.journal': method<{ readonly entries: readonly WriteHistoryEntry[]; readonly total: number }>()(
+  'writes.response': method<unknown>()(z.strictObject({ run: id, step: z.int() })),
+  'writes.history': method<{ readonly entries: readonly WriteHistoryEntry[]; readonly total: number }>()(
     z.strictObject({
       search: z.string().max(300),
       context: z.string().max(4096),
@@ -343,7 +343,7 @@ export const writes = {
     }),
   ),
   /** Increments whenever the history is appended to or cleared. */
-  'writes.journalVersion': stateStream<number>()(noParams, noParams),
+  'writes.historyVersion': stateStream<number>()(noParams, noParams),
   /** Plans the inverse of writes to one context, in reverse order. */
   'writes.undo': method<Plan>()(z.strictObject({ entries: z.array(id).min(1).max(100_000) })),
 }

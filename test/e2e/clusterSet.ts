@@ -14,11 +14,11 @@ export type FailureMode =
   /** Responds with 401 to every request. */
   | 'unauthorized'
   /** The exec plugin hangs without returning credentials. */
-  | 'sleeping'
+  | 'hungPlugin'
   /** Responds with 403 for pods and serves everything else. */
   | 'denying'
   /** Responds with 404 for pods and serves everything else. */
-  | 'lacking'
+  | 'notFound'
 
 /** A context backed by a healthy fake cluster, a failing one, or a custom server. */
 export type ClusterSpec = { readonly name: string } & (
@@ -87,7 +87,7 @@ class ServerPool {
     switch (spec.failure) {
       case 'refusing':
         return { cluster: { server: 'http://127.0.0.1:1' }, user: {} }
-      case 'sleeping':
+      case 'hungPlugin':
         return {
           cluster: { server: `https://127.0.0.1:${await this.#getPort('silent')}` },
           user: { exec: await this.#writePlugin() },

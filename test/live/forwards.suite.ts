@@ -111,7 +111,7 @@ async function startForward(context: string, target: ObjectRef, port: string, lo
   return app.client.call('forwards.start', { context, ref: target, ports, address: '127.0.0.1' })
 }
 
-const removeForward = (id: string) => app.client.call('forwards.forget', { id })
+const removeForward = (id: string) => app.client.call('forwards.remove', { id })
 const waitForForward = (id: string, predicate: (forward: Forward) => boolean): Promise<ForwardList> =>
   list.until(({ forwards }) => forwards.some(item => item.id === id && predicate(item)), 60_000)
 const findForward = (id: string): Forward | undefined => list.value?.forwards.find(item => item.id === id)

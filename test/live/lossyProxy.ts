@@ -27,7 +27,7 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
   const writes: string[] = []
   let nextFault: {
     readonly path: string
-    readonly action: 'steal' | 'drop' | 'hold'
+    readonly action: 'dropResponse' | 'drop' | 'hold'
     readonly onStalled?: () => void
   } | null = null
   const handle = (incoming: IncomingMessage, outgoing: ServerResponse): void => {
@@ -50,7 +50,7 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
         headers: { ...headers, host: target.host, authorization: `Bearer ${users[0].user.token}` },
       },
       response => {
-        if (fault?.action === 'steal') {
+        if (fault?.action === 'dropResponse') {
           response.resume()
           response.on('end', () => incoming.socket.destroy())
           return
@@ -74,7 +74,7 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
   return {
     ...{ kubeconfig, writes },
     dropNextResponse: path => {
-      nextFault = { path, action: 'steal' }
+      nextFault = { path, action: 'dropResponse' }
     },
     dropNextRequest: path => {
       nextFault = { path, action: 'drop' }

@@ -13,7 +13,7 @@ import { sharedCluster } from './sharedCluster.ts'
 
 const healthy = ['well-1', 'well-2', 'well-3'] as const
 const failing = Array.from({ length: 17 }, (_, index) => {
-  const failures: readonly FailureMode[] = ['silent', 'refusing', 'unauthorized', 'sleeping']
+  const failures: readonly FailureMode[] = ['silent', 'refusing', 'unauthorized', 'hungPlugin']
   return { name: `sick-${index}`, failure: failures[index % failures.length]! }
 })
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }

@@ -13,7 +13,7 @@ type ExplorerHandlers = Pick<
   Handlers,
   | 'explorer.preview'
   | 'explorer.call'
-  | 'explorer.follow'
+  | 'explorer.stream'
   | 'explorer.channel'
   | 'explorer.plan'
   | 'writes.send'
@@ -37,7 +37,7 @@ export async function runCall(handlers: ExplorerHandlers, call: ApiCall): Promis
       }
       case 'stream':
         return await waitForOutcome(
-          notify => handlers['explorer.follow']({ ...call, reveal: false }, notify),
+          notify => handlers['explorer.stream']({ ...call, reveal: false }, notify),
           ({ phase, error }) =>
             phase === 'connecting' ? null : phase === 'failed' ? failed(formatError(error)) : done,
         )

@@ -185,7 +185,7 @@ const cases: readonly Case[] = [
     { type: 'token', audiences: ['test'], seconds: 600, boundPod: '' },
     () => refTo('serviceaccounts', 'robot'),
     async (_object, run) => {
-      const response = await harness.engine.handlers['writes.answer']({ run: run.id, step: 0 }, signal)
+      const response = await harness.engine.handlers['writes.response']({ run: run.id, step: 0 }, signal)
       expect(textAt(response, 'status', 'token').split('.')).toHaveLength(3)
     },
   ),

@@ -411,7 +411,7 @@ describe('debugging', () => {
     await terminal.waitForText('inside-5')
     await terminal.type('exit\n')
     expect(await terminal.waitForExit()).toMatchObject({ kind: 'node', phase: 'ended', leftover })
-    await direct.client.call('terminals.removeLeft', { id: terminal.id })
+    await direct.client.call('terminals.removeLeftoverPod', { id: terminal.id })
     expect((await terminal.waitFor(state => state.leftover === undefined)).id).toBe(terminal.id)
     await cluster.kubectl(['wait', '-n', 'terminals', `pod/${pod}`, '--for=delete', '--timeout=60s'])
     expect(await podNames()).toBe(before)
@@ -432,7 +432,7 @@ describe('debugging', () => {
       { id: opened.id, context, node: 'node-1', namespace: 'terminals', pod, isCertain: true },
     ])
     expect(await podNames()).toContain(pod)
-    await direct.client.call('terminals.removeLeft', { id: opened.id })
+    await direct.client.call('terminals.removeLeftoverPod', { id: opened.id })
     await list.until(value => value.leftoverPods.length === 0)
     await cluster.kubectl(['wait', '-n', 'terminals', `pod/${pod}`, '--for=delete', '--timeout=60s'])
     expect(await podNames()).not.toContain(pod)

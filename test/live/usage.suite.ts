@@ -166,7 +166,7 @@ it('sends Prometheus only range queries, only after consent, and never in a read
   expect(result).toMatchObject({ approvedId: null, isReadOnly: false })
   await expect(history()).rejects.toMatchObject({ body: { reason: 'NotAgreed' } })
   const service = 'monitoring/http:prometheus-operated:9090'
-  await client.call('usage.agree', { context, service })
+  await client.call('usage.approvePrometheus', { context, service })
   await state.until(value => value.state === 'found' && value.approvedId === service)
   const { series, times } = await history()
   expect(times).toHaveLength(241)

@@ -302,7 +302,7 @@ it('undoes a write from history, keeps later changes and stores no Secret data o
   const { handlers } = app.engine
   const latestEntry = async () => {
     const request = { search: '', context: app.context, from: 0, count: 1 }
-    const [entry] = (await handlers['writes.journal'](request, signal)).entries
+    const [entry] = (await handlers['writes.history'](request, signal)).entries
     if (entry === undefined) throw new Error('the history is empty')
     return entry
   }

@@ -297,7 +297,7 @@ it('applies webhooks last and ServiceAccounts before Pods, and undoes in reverse
     ),
   )
   expect(phasesOf(run)).toEqual(['done', 'done', 'done', 'done', 'done'])
-  const { entries } = await app.engine.handlers['writes.journal'](
+  const { entries } = await app.engine.handlers['writes.history'](
     { search: '', context: '', from: 0, count: 5 },
     signal,
   )

@@ -98,7 +98,7 @@ async function checkRecovery(proxy: LossyProxy, killPoint: KillPoint, index: num
         ...{ resource: { group: '', version: 'v1', resource: 'configmaps' }, namespace: 'default', name },
       })
       const stored = isMapping(data) ? String(data.typed) : ''
-      const history = await app.engine.handlers['writes.journal'](
+      const history = await app.engine.handlers['writes.history'](
         { search: name, context: '', from: 0, count: 1 },
         new AbortController().signal,
       )

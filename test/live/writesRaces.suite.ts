@@ -144,15 +144,16 @@ it('determines the outcome after a lost response and never writes twice', async 
   try {
     const methods = [apply(), { type: 'replace' }] as const
     for (const [index, method] of methods.entries()) {
-      for (const fault of ['steal', 'drop'] as const) {
+      for (const fault of ['dropResponse', 'drop'] as const) {
         const name = `cut-${fault}-${index}`
         await other.write(configMap(name, '  a: "1"\n'))
-        if (fault === 'steal') lossyProxy.dropNextResponse(name)
+        if (fault === 'dropResponse') lossyProxy.dropNextResponse(name)
         else lossyProxy.dropNextRequest(name)
         const { phase, note } = await send(configMap(name, '  a: "2"\n'), { method })
         const { data } = await other.get(ref(name))
         const isWritten = isMapping(data) && data.a === '2'
-        const isCorrect = fault === 'steal' ? isWritten && phase === 'done' : !isWritten && phase === 'failed'
+        const isCorrect =
+          fault === 'dropResponse' ? isWritten && phase === 'done' : !isWritten && phase === 'failed'
         check(`${fault} of ${method.type}`, phase, note, isCorrect && /connection/i.test(note))
       }
     }
@@ -171,7 +172,7 @@ it('determines the outcome after a lost response and never writes twice', async 
     check('generated name', generated.phase, generated.note, generated.phase === 'unknown')
     const checkUndo = async (): Promise<void> => {
       const { handlers } = client.engine
-      const { entries } = await handlers['writes.journal'](
+      const { entries } = await handlers['writes.history'](
         { search: 'cut-gone', context: '', from: 0, count: 1 },
         signal,
       )

@@ -136,7 +136,7 @@ test('reports changed credentials, but not a rewrite with the same entry', async
   expect(change('c0')).toBeUndefined()
   expect(servers[0]?.requestsTo('/version')).toHaveLength(1)
   writeFileSync(tempPath('config'), config('two'))
-  await expect.poll(() => change('c0')).toMatchObject({ type: 'taken', parts: ['credentials'] })
+  await expect.poll(() => change('c0')).toMatchObject({ type: 'applied', parts: ['credentials'] })
 })
 
 test('reports a changed server and switches to it only after a reopen', async () => {

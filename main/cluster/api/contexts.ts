@@ -226,12 +226,12 @@ class ContextRegistry implements Contexts {
     if (active.session.state.get().phase === 'loginNeeded') active.session.wake()
     const parts = changedParts(active.target, latest)
     // The entry matches the settings in use: it is unchanged, or the change was reverted.
-    if (parts.length === 0) return change?.type === 'taken' ? change : null
+    if (parts.length === 0) return change?.type === 'applied' ? change : null
     if (active.wasReady && !isRenewal(parts))
       return keepIfUnchanged(change, { type: 'changed', parts, since })
     active.target = latest
     active.session.retarget(latest)
-    return { type: 'taken', parts, since }
+    return { type: 'applied', parts, since }
   }
 
   #findRenamed({ entry, target }: ActiveContext): ContextId | null {

@@ -201,7 +201,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       if (error instanceof SyntaxError) return this.#malformed('invalid JSON')
       if (!isAppError(error)) throw error
       if (error.body.reason === headerTimeout) {
-        if (step === 'stream') return { type: 'endless' }
+        if (step === 'stream') return { type: 'incompleteStream' }
         this.#headerTimeoutMs = Math.min(this.#headerTimeoutMs * 2, requestTimeoutMs)
         this.#environment.delivery.verify()
       }
@@ -341,7 +341,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     const { slicer } = this.#environment
     for (const line of lines) {
       for (const event of decoder.events(line)) {
-        if (this.version === '' && decoder.hasSeenChange) return { type: 'endless' }
+        if (this.version === '' && decoder.hasSeenChange) return { type: 'incompleteStream' }
         const outcome = this.#applyEvent(event)
         if (outcome !== null) return outcome
       }
@@ -395,7 +395,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   #handleStall(connection: Connection): void {
-    if (this.version === '') connection.interrupt({ type: 'endless' })
+    if (this.version === '') connection.interrupt({ type: 'incompleteStream' })
     else {
       const message = 'The watch stopped in the middle of an event.'
       this.#environment.delivery.verify()
@@ -485,7 +485,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
 
   /** @param rest the bytes after the last newline */
   #getEndOutcome(rest: Buffer): Outcome {
-    if (rest.length === 0) return { type: this.version === '' ? 'endless' : 'ended' }
+    if (rest.length === 0) return { type: this.version === '' ? 'incompleteStream' : 'ended' }
     if (rest[0] !== openingBrace) return this.#malformed('invalid JSON at the end of the stream')
     const message = 'The connection was lost in the middle of a watch event.'
     return { type: 'cut', error: this.#withContext({ kind: 'unreachable', message }) }

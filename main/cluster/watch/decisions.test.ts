@@ -86,7 +86,13 @@ const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
   ],
   ['renews a watch immediately', live, 'watch', { type: 'renewed' }, 'watch, keep, none'],
   ['resumes with jitter after a wake-up', live, 'watch', { type: 'woken' }, 'watch, keep, backoff'],
-  ['paginates if the initial events never end', fresh, 'stream', { type: 'endless' }, 'pages, keep, none'],
+  [
+    'paginates if the initial events never end',
+    fresh,
+    'stream',
+    { type: 'incompleteStream' },
+    'pages, keep, none',
+  ],
   [
     'relists after a malformed event',
     live,

@@ -20,7 +20,7 @@ export type Outcome =
   /** The machine resumed from sleep or the session reconnected, so retry now. */
   | { readonly type: 'woken' }
   /** A streaming list did not complete: the server ignored `sendInitialEvents`, or a proxy interferes. */
-  | { readonly type: 'endless' }
+  | { readonly type: 'incompleteStream' }
   /** An event or page could not be parsed. */
   | { readonly type: 'malformed'; readonly error: AppErrorBody }
   | { readonly type: 'failed'; readonly error: AppErrorBody }
@@ -115,7 +115,7 @@ export function decide(previous: ReflectorState, step: Step, outcome: Outcome, o
       }
     case 'stalled':
       return { state, status: { type: 'stale', error: outcome.error }, step: resumeStep(state), wait: noWait }
-    case 'endless':
+    case 'incompleteStream':
       return { state: { ...state, canStream: false }, status: keep, step: 'pages', wait: noWait }
     case 'malformed':
       return relist(state, step, outcome.error)

@@ -146,7 +146,7 @@ export class Reflector {
     const result = await this.#reader.perform(step)
     this.#stepDurationMs = clock.elapsed() - startedAt
     if (this.#reader.version !== '') this.#rechecks = 0
-    if (result.outcome.type === 'endless') delivery.streamHung()
+    if (result.outcome.type === 'incompleteStream') delivery.streamHung()
     if (result.outcome.type === 'ended' && !this.#isClosed)
       getRequestBudget(this.#api.session, clock).spend(1)
     return result

@@ -12,11 +12,11 @@ const watched = vi.hoisted(() => ({ pods: [] as readonly object[] }))
 
 vi.mock('#main/cluster/live/index.ts', () => ({
   factStores: () => null,
-  FollowedKind: class {
+  KindWatch: class {
     get facts() {
       return watched.pods
     }
-    look = () => undefined
+    syncDiscovery = () => undefined
     source = () => ({ state: 'live', error: null })
   },
 }))

@@ -54,7 +54,7 @@ export class DriftRun {
     try {
       const root = expandHome(path, this.#deps.home)
       const files = await readManifests([root], { signal })
-      this.#updateState({ phase: 'asking', files: files.length })
+      this.#updateState({ phase: 'comparing', files: files.length })
       // Force conflicts, because field ownership is irrelevant to whether a value differs.
       const method = { type: 'apply', manager: 'gatehouse', force: true } as const
       const planned = await this.#deps.writes.planFiles(

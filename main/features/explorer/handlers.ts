@@ -67,7 +67,7 @@ export function createExplorer(deps: ExplorerDependencies): {
         const { session } = deps.contexts.get(call.context)
         return sendRequest(session, request, { reveal: call.reveal, mask: deps.maskSecret, signal })
       },
-      'explorer.follow': (call, notify) => {
+      'explorer.stream': (call, notify) => {
         const { session } = deps.contexts.get(call.context)
         const { clock, maskSecret: mask, onBug } = deps
         const options = { clock, mask, onBug, notify, reveal: call.reveal }

@@ -52,7 +52,7 @@ export function createForwards(options: ForwardsOptions): Forwards {
         await registry.restart(id)
         return null
       },
-      'forwards.forget': async ({ id }) => {
+      'forwards.remove': async ({ id }) => {
         registry.forget(id)
         return null
       },

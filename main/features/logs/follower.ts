@@ -185,7 +185,7 @@ export class Follower {
         this.#hasPossibleGap = this.#seen.hasGap
         break
       }
-      if (classifyLogError(result.error, this.#options.source).type === 'never') break
+      if (classifyLogError(result.error, this.#options.source).type === 'fatal') break
       await this.#waitForChange(this.#nextDelay())
     }
     if (this.#hasPossibleGap)
@@ -306,9 +306,9 @@ export class Follower {
   ): Promise<boolean> {
     const failure =
       result.type === 'lost' || (retryNotFound && result.error.kind === 'gone')
-        ? ({ type: 'later', error: result.error } as const)
+        ? ({ type: 'retryable', error: result.error } as const)
         : classifyLogError(result.error, this.#options.source)
-    if (failure.type === 'never') {
+    if (failure.type === 'fatal') {
       this.#setPhase(this.#record === null ? 'ended' : 'failed', failure.error)
       return false
     }

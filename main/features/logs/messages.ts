@@ -10,10 +10,10 @@ export interface ContainerRef {
 
 export type LogFailure =
   /** A transient error. */
-  | { readonly type: 'later'; readonly error: AppErrorBody }
+  | { readonly type: 'retryable'; readonly error: AppErrorBody }
   /** The container has not started. */
   | { readonly type: 'waiting'; readonly error: AppErrorBody }
-  | { readonly type: 'never'; readonly error: AppErrorBody }
+  | { readonly type: 'fatal'; readonly error: AppErrorBody }
 
 /** Decides whether a failed log request can be retried, and clarifies its message. */
 export function classifyLogError(error: AppErrorBody, source: ContainerRef): LogFailure {
@@ -21,11 +21,11 @@ export function classifyLogError(error: AppErrorBody, source: ContainerRef): Log
   if (/waiting to start|no logs yet/.test(message))
     return { type: 'waiting', error: parseWaitingError(error, source) }
   if (/previous terminated container .* not found/.test(message))
-    return { type: 'never', error: { ...error, message: noPreviousLogMessage(source), causes: [message] } }
+    return { type: 'fatal', error: { ...error, message: noPreviousLogMessage(source), causes: [message] } }
   if (kind === 'unreachable' || kind === 'throttled' || kind === 'loginNeeded')
-    return { type: 'later', error }
-  if (kind === 'serverFault') return { type: 'later', error: explainKubeletError(error, source) }
-  return { type: 'never', error }
+    return { type: 'retryable', error }
+  if (kind === 'serverFault') return { type: 'retryable', error: explainKubeletError(error, source) }
+  return { type: 'fatal', error }
 }
 
 function parseWaitingError(error: AppErrorBody, source: ContainerRef): AppErrorBody {

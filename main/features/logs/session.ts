@@ -125,7 +125,8 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
         },
         onChange: () => this.#markChanged(),
       })
-      const schedulePodSync = (): void => this.#scheduleOnce('look', podSyncDelayMs, () => this.#syncPods())
+      const schedulePodSync = (): void =>
+        this.#scheduleOnce('syncPods', podSyncDelayMs, () => this.#syncPods())
       this.#targets = new TargetPods(target, { api, watches, clock, onChange: schedulePodSync })
       schedulePodSync()
     } catch (error) {
@@ -172,7 +173,7 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     if (this.#isClosed) return
     const waitMs = this.#notifiedAt + notifyIntervalMs - this.#deps.clock.elapsed()
     if (waitMs <= 0) this.#notifyNow()
-    else this.#scheduleOnce('notice', waitMs, () => this.#notifyNow())
+    else this.#scheduleOnce('notify', waitMs, () => this.#notifyNow())
   }
 
   #notifyNow(): void {

@@ -36,8 +36,8 @@ export async function planEvict(
 }
 
 function pdbWarnings(target: Target, verdict: EvictionVerdict) {
-  if (verdict.type === 'free') return []
-  const severity = verdict.type === 'never' ? 'danger' : 'warning'
+  if (verdict.type === 'allowed') return []
+  const severity = verdict.type === 'blocked' ? 'danger' : 'warning'
   return [
     consequence(severity, `${formatObjectName('Pod', target.ref)}: ${verdict.text}`, [
       target,

@@ -39,7 +39,7 @@ function setup(lists: Record<string, List>, resources = [...builtIn, info('Event
     return { body: [Buffer.from(JSON.stringify({ items }))] }
   }
   const discovery = new Observable({ resources, failures: [], readAt: 1 })
-  const api = { context: 'a', discovery, session: { state, request, namedNamespaces: () => [] } }
+  const api = { context: 'a', discovery, session: { state, request, knownNamespaces: () => [] } }
   const contexts = { sessions, get: () => api as unknown as ApiClient } as unknown as Contexts
   const idleTimers = new Set<() => void>()
   const clock: Clock = {

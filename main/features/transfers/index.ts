@@ -44,7 +44,7 @@ export function createTransfers(options: TransfersOptions): Transfers {
         registry.cancel(id)
         return null
       },
-      'transfers.forget': async ({ id }) => {
+      'transfers.remove': async ({ id }) => {
         registry.forget(id)
         return null
       },

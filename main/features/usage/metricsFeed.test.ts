@@ -60,7 +60,7 @@ beforeEach(() => {
   const api = {
     session: {
       state: session,
-      namedNamespaces: () => ['shop', 'other'],
+      knownNamespaces: () => ['shop', 'other'],
       request: async ({ path }: { readonly path: string }) => {
         requestedPaths.push(path)
         const value = respond(path)

@@ -41,8 +41,8 @@ export function createWrites(deps: WritesDependencies): Writes {
       ...runHandlers(services),
       'writes.plan': (params, signal) => planText({ deps, plans, drafts, worker }, params, signal),
       'writes.planPatch': (params, signal) => planPatch({ deps, plans }, params, signal),
-      'writes.journal': params => history.search(params),
-      'writes.journalVersion': (_params, notify) => observeState(history.version, notify),
+      'writes.history': params => history.search(params),
+      'writes.historyVersion': (_params, notify) => observeState(history.version, notify),
       'writes.undo': async ({ entries }, signal) => {
         const historyEntries = await Promise.all(entries.map(entry => history.find(entry)))
         const api = deps.contexts.get(historyEntries[0]?.context ?? '')
@@ -149,8 +149,8 @@ type RunMethod =
   | 'writes.cancelRun'
   | 'writes.resumeRun'
   | 'writes.planRetry'
-  | 'writes.forgetRun'
-  | 'writes.answer'
+  | 'writes.removeRun'
+  | 'writes.response'
 
 function runHandlers({
   deps: { settings },
@@ -196,10 +196,10 @@ function runHandlers({
       return null
     },
     'writes.planRetry': async ({ run }, signal) => planRetry(runs.find(run), plans, drafts, signal),
-    'writes.forgetRun': async ({ id }) => {
+    'writes.removeRun': async ({ id }) => {
       runs.forget(id)
       return null
     },
-    'writes.answer': async ({ run, step }) => runs.find(run).takeResponse(step),
+    'writes.response': async ({ run, step }) => runs.find(run).takeResponse(step),
   }
 }

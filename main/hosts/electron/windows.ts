@@ -146,11 +146,11 @@ export class Windows {
       'signIns.running': (_params, notify) => observeState(signIns, notify),
       'host.window': (_params, notify) => observeState(new Observable(index), notify),
       'host.requests': (_params, notify) => observeState(requests.pending, notify),
-      'host.answered': async ({ id }) => {
+      'host.acknowledge': async ({ id }) => {
         requests.acknowledge(id)
         return null
       },
-      'host.offer': async ({ commands, context }) => {
+      'host.setMenuState': async ({ commands, context }) => {
         appWindow.commands = commands
         appWindow.context = context
         this.#refresh()

@@ -21,8 +21,8 @@ export function browserHostHandlers(wake: Pick<Throttled, 'trigger'>): HandlersO
     'host.newWindow': desktopOnly,
     'host.openLink': desktopOnly,
     'host.requests': (_params, notify) => observeState(new Observable([]), notify),
-    'host.answered': async () => null,
-    'host.offer': async () => null,
+    'host.acknowledge': async () => null,
+    'host.setMenuState': async () => null,
     'host.online': async () => {
       wake.trigger()
       return null

@@ -116,7 +116,7 @@ function contextSummary({ entry, session, discovery, figures }: BundleContext): 
     // Report only the type, since an exec plugin's command can contain a personal path.
     signIn: signIn.type,
     namespace,
-    isProtected: isReadOnly,
+    isReadOnly,
     ...(problem === undefined ? {} : { problem: problem.kind }),
     session,
     figures,

@@ -236,7 +236,7 @@ test('emits connection statistics only when they change', async () => {
     contexts: () => [],
     files: () => [],
   })
-  const state = handlers['diagnostics.figures']({}, () => notified++)
+  const state = handlers['diagnostics.connectionStats']({}, () => notified++)
   await expect.poll(() => notified).toBe(1)
   expect(state.take()).toEqual(connectionStats())
   expect(state.take()).toBeUndefined()

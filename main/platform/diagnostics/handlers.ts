@@ -40,7 +40,7 @@ export function diagnosticsHandlers(sources: DiagnosticsSources): HandlersOf<'di
       sources.log.error('renderer', { report: message, stack })
       return null
     },
-    'diagnostics.figures': (_params, notify) => statsStream(sources, notify),
+    'diagnostics.connectionStats': (_params, notify) => statsStream(sources, notify),
     'diagnostics.log': (_params, notify) => logStream(sources, notify),
     'diagnostics.timings': ({ context }, notify) => timingsStream(sources, context, notify),
     'diagnostics.prepareBundle': async ({ hidesNames }) => bundles.prepare(hidesNames),

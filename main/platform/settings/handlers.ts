@@ -18,7 +18,7 @@ export function settingsHandlers(settings: SettingsStore, paths: StoragePaths): 
       return null
     },
     'settings.stored': async () => getStorageUsage(paths),
-    'settings.licences': readLicenses,
+    'settings.licenses': readLicenses,
     'settings.clear': async ({ category }) => {
       switch (category) {
         case 'settings':

@@ -7,7 +7,7 @@ import { MetricRenderer } from './MetricRenderer.ts'
 import styles from './VirtualTable.module.css'
 
 /** The DOM structure of a cell. */
-type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'figure' | 'own'
+type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'figure' | 'custom'
 
 /**
  * Renders one cell. Nodes are created once per shape and updated in place, and unchanged text is not touched,
@@ -73,8 +73,8 @@ export class CellRenderer {
         this.#setShape('figure')
         this.#metric?.draw(model.metric)
         return
-      case 'own':
-        this.#setShape('own')
+      case 'custom':
+        this.#setShape('custom')
         this.#setClass(styles.custom ?? '')
         return
       default:
@@ -93,7 +93,7 @@ export class CellRenderer {
 
   /** Sets the tooltip, such as the timestamp of an age or the full value of truncated text. */
   updateTooltip(): void {
-    if (this.#shape === 'own') return
+    if (this.#shape === 'custom') return
     const isTruncated = this.element.scrollWidth > this.element.clientWidth
     const text = this.#shape === 'figure' ? (this.#metric?.description ?? '') : this.#fullText(isTruncated)
     if (text === '') this.element.removeAttribute('title')
@@ -139,7 +139,7 @@ export class CellRenderer {
   #createNodes(shape: Shape): readonly ChildNode[] {
     switch (shape) {
       case 'empty':
-      case 'own':
+      case 'custom':
         return []
       case 'text':
         return [this.#text]

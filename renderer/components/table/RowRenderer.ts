@@ -70,7 +70,7 @@ export class RowRenderer {
       if (isSame && options.renderCell === undefined) continue
       const model = getCellModel(row, column, options)
       cell.draw(model, now)
-      if (model.type === 'own') customCells.push({ container: cell.element, node: model.node })
+      if (model.type === 'custom') customCells.push({ container: cell.element, node: model.node })
     }
     this.#customCells = customCells
   }

@@ -195,7 +195,7 @@ export class TableGrid {
 
   #applyResult(result: CursorResult): boolean {
     switch (result.type) {
-      case 'nothing':
+      case 'unhandled':
         return false
       case 'opened':
         this.#props.onOpen(result.row)
@@ -204,7 +204,7 @@ export class TableGrid {
         this.#scrollTo(result.to)
         this.#paint()
         return true
-      case 'marked':
+      case 'handled':
         this.#paint()
         return true
     }

@@ -80,7 +80,7 @@ it('uses renderCell and falls back to the default if it returns undefined', () =
     renderCell: (_row, { name }) => (name === 'Own' ? 'mine' : undefined),
   }
   expect(getCellModel(createRow('x'), createColumn('Own'), customOptions)).toEqual({
-    type: 'own',
+    type: 'custom',
     node: 'mine',
   })
   expect(getCellModel(createRow('x'), createColumn('Other'), customOptions)).toMatchObject({

@@ -23,7 +23,7 @@ export type CellModel =
   /** The metric is undefined if there is no data. */
   | { readonly type: 'figure'; readonly metric: CellMetric | undefined }
   /** Rendered by the caller's `renderCell`. */
-  | { readonly type: 'own'; readonly node: ReactNode }
+  | { readonly type: 'custom'; readonly node: ReactNode }
 
 export interface RowRenderOptions {
   readonly columns: readonly DisplayColumn[]
@@ -53,7 +53,7 @@ export function getCellModel(
 ): CellModel {
   if (row === undefined) return emptyCell
   const node = options.renderCell?.(row, column)
-  if (node !== undefined) return { type: 'own', node }
+  if (node !== undefined) return { type: 'custom', node }
   switch (column.type) {
     case 'name':
       return { type: 'name', text: toDisplayText(row.name), isDeleting: row.deleting }

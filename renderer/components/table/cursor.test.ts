@@ -99,7 +99,7 @@ describe('TableCursor', () => {
   it('leaves other keys unhandled', () => {
     const cursor = new TableCursor()
     for (const event of [key('y'), key('Escape'), key('j', { altKey: true }), key('k', { ctrlKey: true })])
-      expect(cursor.handleKey(event, rows, 10).type).toBe('nothing')
+      expect(cursor.handleKey(event, rows, 10).type).toBe('unhandled')
   })
 
   it('opens the active row on Enter', () => {

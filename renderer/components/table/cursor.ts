@@ -21,13 +21,13 @@ export interface CursorEvent {
 }
 
 export type CursorResult =
-  | { readonly type: 'nothing' }
-  | { readonly type: 'marked' }
+  | { readonly type: 'unhandled' }
+  | { readonly type: 'handled' }
   | { readonly type: 'moved'; readonly to: number }
   | { readonly type: 'opened'; readonly row: Row }
 
-const unhandled: CursorResult = { type: 'nothing' }
-const handled: CursorResult = { type: 'marked' }
+const unhandled: CursorResult = { type: 'unhandled' }
+const handled: CursorResult = { type: 'handled' }
 const noKeys: ReadonlySet<string> = new Set()
 
 /**

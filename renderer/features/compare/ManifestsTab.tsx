@@ -87,7 +87,7 @@ function Result({ context, path }: { readonly context: ContextId; readonly path:
   if (value === null || value.phase !== 'done')
     return isSlow ? (
       <EmptyState
-        title={value?.phase === 'asking' ? 'Running dry run…' : 'Loading manifests…'}
+        title={value?.phase === 'comparing' ? 'Running dry run…' : 'Loading manifests…'}
         detail={value === null || value.files === 0 ? '' : pluralize(value.files, 'file')}
       />
     ) : null

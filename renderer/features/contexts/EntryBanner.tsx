@@ -23,7 +23,7 @@ export function EntryBanner({ entry, session }: EntryBannerProps) {
   const isDismissed = useDismissed(state => state.dismissed.has(key))
   if (change === undefined || isDismissed) return null
   // Do not report the new credentials as a success until the connection is ready.
-  if (change.type === 'taken' && session?.phase !== 'ready') return null
+  if (change.type === 'applied' && session?.phase !== 'ready') return null
   const hideButton = (
     <Button
       variant="quiet"
@@ -35,7 +35,7 @@ export function EntryBanner({ entry, session }: EntryBannerProps) {
   const { title, detail } = entryChangeText(entry, change)
   return (
     <Banner
-      tone={change.type === 'taken' ? 'good' : 'warning'}
+      tone={change.type === 'applied' ? 'good' : 'warning'}
       actions={
         <>
           <ChangeActions entry={entry} change={change} />
@@ -50,7 +50,7 @@ export function EntryBanner({ entry, session }: EntryBannerProps) {
 
 function ChangeActions({ entry, change }: { readonly entry: ContextEntry; readonly change: EntryChange }) {
   switch (change.type) {
-    case 'taken':
+    case 'applied':
     case 'broken':
       return null
     case 'changed':

@@ -9,7 +9,7 @@ export function entryChangeText(
   change: EntryChange,
 ): { readonly title: string; readonly detail: string } {
   switch (change.type) {
-    case 'taken':
+    case 'applied':
       return {
         title: `The ${listFormat.format(change.parts)} of ${entry.name} changed in the kubeconfig.`,
         detail: 'The connection already uses the new values.',

@@ -44,7 +44,7 @@ function Content({
 }) {
   const { state } = sender
   switch (state.type) {
-    case 'nothing':
+    case 'idle':
       return (
         <EmptyState title="No response yet" detail="Send the request to see its status, headers and body." />
       )

@@ -15,7 +15,7 @@ import type {
 export const maxBufferedEntries = 1000
 
 export type ResponseState =
-  | { readonly type: 'nothing' }
+  | { readonly type: 'idle' }
   | { readonly type: 'waiting'; readonly route: CallRoute }
   | { readonly type: 'failed'; readonly error: AppErrorBody }
   | { readonly type: 'answer'; readonly response: ApiCallResponse }
@@ -42,7 +42,7 @@ export interface RequestSender {
 
 /** Sends one API call at a time and cancels it on unmount. */
 export function useRequestSender(call: ApiCall): RequestSender {
-  const [state, setState] = useState<ResponseState>({ type: 'nothing' })
+  const [state, setState] = useState<ResponseState>({ type: 'idle' })
   const cancelRef = useRef<(() => void) | null>(null)
   const [isBusy, setIsBusy] = useState(false)
   useEffect(() => () => cancelRef.current?.(), [])
@@ -67,7 +67,7 @@ export function useRequestSender(call: ApiCall): RequestSender {
 function toStoppedState(state: ResponseState): ResponseState {
   if (state.type === 'stream') return { ...state, frame: { ...state.frame, phase: 'ended' } }
   if (state.type === 'channel') return { ...state, frame: { ...state.frame, phase: 'ended' } }
-  return state.type === 'waiting' ? { type: 'nothing' } : state
+  return state.type === 'waiting' ? { type: 'idle' } : state
 }
 
 type StateListener = (state: ResponseState) => void
@@ -132,7 +132,7 @@ function sendOnce<T>(
 function openStream(call: ApiCall, reveal: boolean, onState: StateListener, onDone: () => void): () => void {
   let buffer: readonly ApiStreamEntry[] = []
   const stream = engine.openStream(
-    'explorer.follow',
+    'explorer.stream',
     { ...call, reveal },
     {
       value: ({ entries, ...frame }) => {

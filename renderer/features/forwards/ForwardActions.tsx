@@ -14,7 +14,7 @@ export function ForwardActions({ forward }: ForwardActionsProps) {
   /** Starting can take minutes and can be stopped, so only stopping or removing disables the buttons. */
   const [isStopping, setIsStopping] = useState(false)
   const run = async (
-    method: 'forwards.stop' | 'forwards.restart' | 'forwards.forget',
+    method: 'forwards.stop' | 'forwards.restart' | 'forwards.remove',
     successText: string,
   ) => {
     setIsStopping(method !== 'forwards.restart')
@@ -54,7 +54,7 @@ export function ForwardActions({ forward }: ForwardActionsProps) {
         variant="quiet"
         label={`Remove port forward to ${ref.name}`}
         isDisabled={isStopping}
-        onPress={() => void run('forwards.forget', `Removed port forward to ${ref.name}`)}
+        onPress={() => void run('forwards.remove', `Removed port forward to ${ref.name}`)}
       >
         Remove
       </Button>

@@ -93,7 +93,7 @@ export function KeyPanel({
           Load file…
         </FileButton>
         <Button onPress={() => void copy()}>Copy</Button>
-        {line.state === 'kept' && <Button onPress={() => setIsSaving(true)}>Save as file…</Button>}
+        {line.state === 'unchanged' && <Button onPress={() => setIsSaving(true)}>Save as file…</Button>}
         <Button label={`Remove ${key}`} onPress={() => (line.state === 'added' ? revert() : onSet(null))}>
           Remove
         </Button>

@@ -150,5 +150,5 @@ function AddKey({ validate, onAdd }: AddKeyProps) {
 
 function describeKey({ bytes, form, state }: KeyLine): string {
   const size = `${bytes.toLocaleString()} ${bytes === 1 ? 'byte' : 'bytes'}`
-  return [size, form, state === 'kept' ? null : state].filter(item => item !== null).join(' · ')
+  return [size, form, state === 'unchanged' ? null : state].filter(item => item !== null).join(' · ')
 }

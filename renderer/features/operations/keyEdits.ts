@@ -9,7 +9,7 @@ export interface KeyLine {
   readonly key: string
   readonly bytes: number
   /** `kept` means unchanged. */
-  readonly state: 'kept' | 'changed' | 'added' | 'removed'
+  readonly state: 'unchanged' | 'changed' | 'added' | 'removed'
   readonly form: KeyValue['format'] | null
 }
 
@@ -20,7 +20,13 @@ export function keyLines(existing: readonly KeyValue[], changes: KeyChanges): re
     const before = byKey.get(key)
     const isChanged = Object.hasOwn(changes, key)
     const after = isChanged ? changes[key] : null
-    const state = !isChanged ? 'kept' : after == null ? 'removed' : before === undefined ? 'added' : 'changed'
+    const state = !isChanged
+      ? 'unchanged'
+      : after == null
+        ? 'removed'
+        : before === undefined
+          ? 'added'
+          : 'changed'
     return {
       key,
       state,

@@ -39,8 +39,6 @@ const webhooks = {
 } as unknown as WebhookInventory
 
 test('lists a CA bundle shared by several webhooks once', () => {
-  expect(getWebhookCaCertificates(webhooks)).toMatchObject([
-    { location: 'authority', name: 'conf', notAfter: 5 },
-  ])
+  expect(getWebhookCaCertificates(webhooks)).toMatchObject([{ location: 'ca', name: 'conf', notAfter: 5 }])
   expect(getWebhookCaCertificates(null)).toEqual([])
 })

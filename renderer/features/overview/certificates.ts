@@ -12,7 +12,7 @@ export function getWebhookCaCertificates(webhooks: WebhookInventory | null): rea
     const { subject, issuer, notBefore, notAfter, fingerprint } = latest
     const key = `${ref.resource.resource} ${ref.name} ${fingerprint}`
     certificates.set(key, {
-      location: 'authority',
+      location: 'ca',
       ref,
       name: ref.name,
       subject,
@@ -33,11 +33,11 @@ export function getCertificateLabel({ location, ref }: Pick<ClusterCertificate, 
   const labels = {
     server: 'API server',
     client: 'client',
-    authority: 'validating webhook CA',
+    ca: 'validating webhook CA',
     apiService: 'APIService CA',
     conversion: 'conversion webhook CA',
     tlsSecret: 'TLS Secret',
   } as const
-  const isMutating = location === 'authority' && ref?.resource.resource.startsWith('mutating') === true
+  const isMutating = location === 'ca' && ref?.resource.resource.startsWith('mutating') === true
   return isMutating ? 'mutating webhook CA' : labels[location]
 }

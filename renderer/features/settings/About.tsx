@@ -38,7 +38,7 @@ export function About() {
 /** The license text is large, so it is loaded on demand. */
 function Licenses() {
   const [isShown, setIsShown] = useState(false)
-  const { value, error, isLoading } = useCall('settings.licences', isShown ? {} : null)
+  const { value, error, isLoading } = useCall('settings.licenses', isShown ? {} : null)
   return (
     <>
       <div className={styles.buttons}>

@@ -54,7 +54,7 @@ const historyCountQuery = { search: '', context: '', from: 0, count: 1 }
 export function StoredFiles() {
   const pasted = useContextList()?.files.filter(file => file.from === 'pasted').length ?? 0
   const drafts = useStream('writes.drafts', {}).value ?? []
-  const history = useCall('writes.journal', historyCountQuery)
+  const history = useCall('writes.history', historyCountQuery)
   const { value, error, refetch } = useCall('settings.stored', {})
   const draftsOnDisk = drafts.filter(({ isOnDisk }) => isOnDisk).length
   const counts: StorageCounts = {

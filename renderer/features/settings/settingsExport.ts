@@ -2,7 +2,7 @@ import { errorMessage } from '#shared/errors/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 
 /** Only preferences are exported. Consents and machine- or session-specific state are not. */
-type SettingCategory = 'preference' | 'agreement' | 'local'
+type SettingCategory = 'preference' | 'consent' | 'local'
 
 /** Exhaustive, so that every new setting must be classified. */
 export const settingCategories: Readonly<Record<keyof Settings, SettingCategory>> = {
@@ -18,7 +18,7 @@ export const settingCategories: Readonly<Record<keyof Settings, SettingCategory>
   protectedIds: 'preference',
   contextAliases: 'preference',
   colours: 'preference',
-  consents: 'agreement',
+  consents: 'consent',
   lastOpened: 'local',
   tabs: 'local',
   windows: 'local',
@@ -26,7 +26,7 @@ export const settingCategories: Readonly<Record<keyof Settings, SettingCategory>
   lists: 'preference',
   pinned: 'preference',
   snapshots: 'local',
-  prometheus: 'agreement',
+  prometheus: 'consent',
   opaPath: 'local',
   forwards: 'local',
   editor: 'preference',

@@ -51,7 +51,7 @@ function DeletePodButton({ terminal }: { readonly terminal: Terminal }) {
   const remove = async () => {
     setIsRemoving(true)
     try {
-      await engine.call('terminals.removeLeft', { id: terminal.id })
+      await engine.call('terminals.removeLeftoverPod', { id: terminal.id })
     } catch (error) {
       announceError(error)
     }

@@ -22,7 +22,7 @@ function LeftoverPodBanner({ leftover }: { readonly leftover: LeftoverPod }) {
   const remove = async () => {
     setIsRemoving(true)
     try {
-      await engine.call('terminals.removeLeft', { id: leftover.id })
+      await engine.call('terminals.removeLeftoverPod', { id: leftover.id })
       announce(`Deleted Pod ${podName}`)
     } catch (error) {
       announceError(error)

@@ -46,7 +46,7 @@ export function TransferActions({ transfer }: TransferActionsProps) {
       ...paths,
       overwrite: alreadyExists,
     })
-    await engine.call('transfers.forget', { id })
+    await engine.call('transfers.remove', { id })
   }
   return (
     <>
@@ -71,7 +71,7 @@ export function TransferActions({ transfer }: TransferActionsProps) {
         variant="quiet"
         label={`Remove transfer of ${name}`}
         isDisabled={isBusy}
-        onPress={() => void run(() => engine.call('transfers.forget', { id }), `Removed transfer of ${name}`)}
+        onPress={() => void run(() => engine.call('transfers.remove', { id }), `Removed transfer of ${name}`)}
       >
         Remove
       </Button>

@@ -44,7 +44,7 @@ export function useStartTransfer(target: ContainerTarget, onStarted: () => void)
     }
     setFailure(transfer.reason ?? null)
     // Nothing was copied and the dialog shows the error, so remove the transfer from the list.
-    engine.call('transfers.forget', { id: transfer.id }).catch(() => undefined)
+    engine.call('transfers.remove', { id: transfer.id }).catch(() => undefined)
   }, [transfer, onStarted])
   const start = async (request: TransferRequest) => {
     setIsRequesting(true)

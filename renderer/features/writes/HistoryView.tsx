@@ -23,9 +23,9 @@ export function HistoryView({ context }: { readonly context: ContextId }) {
   const [search, setSearch] = useState('')
   const [showAllContexts, setShowAllContexts] = useState(false)
   const [from, setFrom] = useState(0)
-  const version = useStream('writes.journalVersion', {}).value
+  const version = useStream('writes.historyVersion', {}).value
   const query = { search, context: showAllContexts ? '' : context, from, count: pageSize }
-  const { value, error, refetch } = useCall('writes.journal', query)
+  const { value, error, refetch } = useCall('writes.history', query)
   // biome-ignore lint/correctness/useExhaustiveDependencies: refetch when the history version changes
   useEffect(refetch, [version, refetch])
   const total = value?.total ?? 0

@@ -9,7 +9,7 @@ export function RunResponse({ run, step }: { readonly run: string; readonly step
   const [text, setText] = useState<string | null>(null)
   const show = () => {
     engine
-      .call('writes.answer', { run, step: step.index })
+      .call('writes.response', { run, step: step.index })
       .then(response => setText(extractToken(response) ?? JSON.stringify(response, null, 2)), announceError)
   }
   if (text === null)

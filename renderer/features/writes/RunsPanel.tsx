@@ -111,7 +111,7 @@ function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly
       {entries.length > 1 && (
         <Button onPress={() => void undo(entries)}>{`Undo all ${entries.length}…`}</Button>
       )}
-      <Button variant="quiet" onPress={() => callRunMethod('writes.forgetRun', { id })}>
+      <Button variant="quiet" onPress={() => callRunMethod('writes.removeRun', { id })}>
         Dismiss
       </Button>
     </>
@@ -119,7 +119,7 @@ function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly
 }
 
 function callRunMethod(
-  ...args: Parameters<typeof engine.call<'writes.cancelRun' | 'writes.resumeRun' | 'writes.forgetRun'>>
+  ...args: Parameters<typeof engine.call<'writes.cancelRun' | 'writes.resumeRun' | 'writes.removeRun'>>
 ): void {
   engine.call(...args).catch(announceError)
 }

@@ -32,7 +32,7 @@ const sessions: Store<readonly SessionState[]> = createStreamStore<'contexts.ses
 const signIns: Store<readonly RunningSignIn[]> = createStreamStore<'signIns.running'>()
 const settings: Store<Settings> = createStreamStore<'settings.get'>()
 const settingsProblem: Store<AppErrorBody | null> = createStreamStore<'settings.problem'>()
-const connectionStats: Store<readonly ConnectionStats[]> = createStreamStore<'diagnostics.figures'>()
+const connectionStats: Store<readonly ConnectionStats[]> = createStreamStore<'diagnostics.connectionStats'>()
 const snapshots: Store<readonly Snapshot[]> = createStreamStore<'snapshots.list'>()
 const terminals: Store<TerminalList> = createStreamStore<'terminals.list'>()
 const forwards: Store<ForwardList> = createStreamStore<'forwards.list'>()
@@ -50,7 +50,7 @@ export function startStores(): void {
   connectStore('signIns.running', signIns)
   connectStore('settings.get', settings)
   connectStore('settings.problem', settingsProblem)
-  connectStore('diagnostics.figures', connectionStats)
+  connectStore('diagnostics.connectionStats', connectionStats)
   connectStore('snapshots.list', snapshots)
   connectStore('terminals.list', terminals)
   connectStore('forwards.list', forwards)
@@ -65,7 +65,7 @@ function connectStore<
     | 'signIns.running'
     | 'settings.get'
     | 'settings.problem'
-    | 'diagnostics.figures'
+    | 'diagnostics.connectionStats'
     | 'snapshots.list'
     | 'terminals.list'
     | 'forwards.list'

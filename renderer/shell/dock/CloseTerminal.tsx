@@ -33,7 +33,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
     setIsRemoving(true)
     setErrorText('')
     try {
-      await engine.call('terminals.removeLeft', { id })
+      await engine.call('terminals.removeLeftoverPod', { id })
       close()
     } catch (error) {
       setErrorText(errorBody(error).message)

@@ -218,7 +218,7 @@ describe('webhook status', () => {
     expect(status({ observations: [interval(90, 3, 0)] }, entryWith([false]))).toBe(
       'failing: Service has no ready endpoints',
     )
-    expect(status({}, entry, [], { state: 'known', certificate, faults: [{ type: 'name' }] })).toMatch(
+    expect(status({}, entry, [], { state: 'known', certificate, errors: [{ type: 'name' }] })).toMatch(
       /^failing.*wrong DNS name/,
     )
   })

@@ -34,7 +34,7 @@ export const clauseTypeErrors: Readonly<Record<Clause['verb'], string>> = {
 export function* readTemplate(
   template: string,
   argumentCount: number,
-  phase: 'whenCompiled' | 'whenRun',
+  phase: 'compile' | 'runtime',
 ): Generator<string | IndexedClause | CelError> {
   let [offset, index] = [0, 0]
   while (offset < template.length) {
@@ -48,7 +48,7 @@ export function* readTemplate(
     }
     const endError = percent + 1 >= template.length ? new CelError('unexpected end of string') : null
     const argumentError = index >= argumentCount ? new CelError(`index ${index} out of range`) : null
-    const error = phase === 'whenRun' ? (argumentError ?? endError) : (endError ?? argumentError)
+    const error = phase === 'runtime' ? (argumentError ?? endError) : (endError ?? argumentError)
     if (error !== null) return yield error
     const parsed = readClause(template.slice(percent + 1))
     if (typeof parsed === 'string') return yield new CelError(`could not parse formatting clause: ${parsed}`)

@@ -20,7 +20,7 @@ export function validateFormatCalls(expr: Expr, typeOf: TypeOf): readonly Issue[
 
 function callIssue(template: string, elements: readonly Expr[], at: number, typeOf: TypeOf): Issue | null {
   let used = 0
-  for (const part of readTemplate(template, elements.length, 'whenCompiled')) {
+  for (const part of readTemplate(template, elements.length, 'compile')) {
     if (part instanceof CelError) return { message: part.message, at }
     if (typeof part === 'string') continue
     used += 1

@@ -25,7 +25,7 @@ import { formatFixed, formatGroupedFixed, formatScientific } from './localeNumbe
 /** `string.format` from cel-go's strings library, version 2. In en_US, `%f` groups thousands. */
 function format(template: string, list: ListValue): Result {
   let text = ''
-  for (const part of readTemplate(template, list.size, 'whenRun')) {
+  for (const part of readTemplate(template, list.size, 'runtime')) {
     if (part instanceof CelError) return part
     if (typeof part === 'string') {
       text += part

@@ -44,7 +44,7 @@ for (const release of ['release-1', 'release-2']) {
           text: expect.stringMatching(/^# Unsent: Grüße\n.*kind: ConfigMap/s),
           choices: { name: 'replace', fieldValidation: 'Warn', namespace: 'shop' },
         })
-      const { entries } = await client.call('writes.journal', { search: '', context: '', from: 0, count: 10 })
+      const { entries } = await client.call('writes.history', { search: '', context: '', from: 0, count: 10 })
       expect(entries.map(({ method, outcome }) => `${method} ${outcome}`)).toEqual([
         'DELETE done',
         'POST done',

@@ -17,7 +17,7 @@ test.beforeAll(async () => {
     { name: 'dead', failure: 'refusing' },
     { name: 'login', failure: 'unauthorized' },
     { name: 'denied', failure: 'denying' },
-    { name: 'lacking', failure: 'lacking' },
+    { name: 'notFound', failure: 'notFound' },
     { name: 'silent', failure: 'silent' },
   ])
 })
@@ -50,7 +50,7 @@ async function showHomeOnly(page: Page): Promise<void> {
 }
 
 test('a merged list with failing contexts', async ({ page, open }) => {
-  await openContexts(page, open, 'east', 'west', 'dead', 'login', 'denied', 'lacking', 'silent')
+  await openContexts(page, open, 'east', 'west', 'dead', 'login', 'denied', 'notFound', 'silent')
 
   await test.step('shows the status of each context while the others stay live', async () => {
     await page.keyboard.press('ControlOrMeta+1')
@@ -72,7 +72,7 @@ test('a merged list with failing contexts', async ({ page, open }) => {
     await expect(line('dead')).toContainText('refused')
     await expect(line('login')).toContainText('login required')
     await expect(line('denied')).toContainText('forbidden')
-    await expect(line('lacking')).toContainText('kind not served')
+    await expect(line('notFound')).toContainText('kind not served')
     await expect(line('silent')).toContainText(/connecting|unreachable/)
     await expect(line('east')).toContainText('live')
     await expectAccessible(page)

@@ -24,7 +24,7 @@ export const exemptStreams: Readonly<Record<string, readonly (keyof Contract)[]>
   'shows the state of the app, not of a cluster': [
     'contexts.list',
     'contexts.sessions',
-    'diagnostics.figures',
+    'diagnostics.connectionStats',
     'diagnostics.log',
     'diagnostics.timings',
     'forwards.list',
@@ -40,11 +40,11 @@ export const exemptStreams: Readonly<Record<string, readonly (keyof Contract)[]>
     'writes.draft',
     'writes.runs',
     'writes.run',
-    'writes.journalVersion',
+    'writes.historyVersion',
   ],
   'relays responses or their errors, without a verdict': [
     'explorer.catalog',
-    'explorer.follow',
+    'explorer.stream',
     'explorer.channel',
     'logs.follow',
     'terminals.output',

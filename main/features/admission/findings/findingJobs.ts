@@ -28,16 +28,19 @@ export function runFindingJob(
   switch (job.type) {
     case 'compile':
       return toSerializable(expressions.compileTexts(job.texts, job.minor))
-    case 'holds':
+    case 'matchConditions':
       return matchesConditions(expressions.compileTexts(job.texts, job.minor), job.probe)
-    case 'try':
+    case 'evaluateSamples':
       return runTrial(job, getStore())
     default:
       return assertNever(job)
   }
 }
 
-function runTrial(job: Extract<FindingJob, { type: 'try' }>, store: ClusterStateStore): TrialResults {
+function runTrial(
+  job: Extract<FindingJob, { type: 'evaluateSamples' }>,
+  store: ClusterStateStore,
+): TrialResults {
   const { owner, matchers, params, samples } = job
   const compiled = expressions.compileTexts(job.texts, job.minor)
   const locate = (field: string) => ({ ...owner, field: `${owner.field ?? ''}${field}` })

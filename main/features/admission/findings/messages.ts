@@ -8,13 +8,13 @@ import type { Trial, TrialSubject } from '#shared/policy/findings/trials.ts'
 export type FindingJob =
   | { readonly type: 'compile'; readonly texts: ExpressionTexts; readonly minor: number }
   | {
-      readonly type: 'holds'
+      readonly type: 'matchConditions'
       readonly texts: ExpressionTexts
       readonly minor: number
       readonly probe: Probe
     }
   | {
-      readonly type: 'try'
+      readonly type: 'evaluateSamples'
       readonly texts: ExpressionTexts
       readonly minor: number
       /** The policy or webhook. Its `field` is the prefix of each expression's field path. */
@@ -47,6 +47,6 @@ export interface TrialResults {
 
 export interface FindingJobResults {
   readonly compile: ExpressionSet
-  readonly holds: boolean
-  readonly try: TrialResults
+  readonly matchConditions: boolean
+  readonly evaluateSamples: TrialResults
 }

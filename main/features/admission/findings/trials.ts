@@ -174,7 +174,7 @@ export class Trials {
     if (namespaces !== null) lists.set(objectQueryKey(sampleQuery(namespaces)), await this.#namespaces())
     for (const sample of task.samples) lists.set(keyOf(sample), await this.#list(sample))
     const { texts, minor, owner, matchers, samples } = task
-    const job = { type: 'try', texts, minor, owner, matchers, params, samples } as const
+    const job = { type: 'evaluateSamples', texts, minor, owner, matchers, params, samples } as const
     try {
       return await this.#send({
         job,

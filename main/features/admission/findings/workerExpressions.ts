@@ -57,7 +57,10 @@ export class WorkerExpressions implements ExpressionProvider {
   matchesProbe(webhook: Webhook, probe: Probe, minor: number): boolean {
     const texts = getWebhookExpressions(webhook)
     // Treat an unknown result as no match.
-    return this.#getOrStart(this.#matchCache, { type: 'holds', texts, minor, probe }, () => false) ?? false
+    return (
+      this.#getOrStart(this.#matchCache, { type: 'matchConditions', texts, minor, probe }, () => false) ??
+      false
+    )
   }
 
   close(): void {

@@ -36,7 +36,7 @@ afterEach(() => {
 })
 
 /** A fake cluster that serves only ConfigMaps, and rejects writes if `errorMessage` is set. */
-function harness({ isProtected: isReadOnly = false, refusal: errorMessage = '' } = {}) {
+function harness({ isReadOnly = false, errorMessage = '' } = {}) {
   const writes: ApiRequest[] = []
   const request = async (apiRequest: ApiRequest) => {
     if (apiRequest.path.endsWith('selfsubjectreviews'))
@@ -54,7 +54,7 @@ function harness({ isProtected: isReadOnly = false, refusal: errorMessage = '' }
     find: () => info,
     findKind: () => null,
     schema: () => Promise.reject(new AppError({ kind: 'gone', message: 'none' })),
-    session: { isProtected: isReadOnly, request, state: new Observable({ serverVersion: 'v1.36.3' }) },
+    session: { isReadOnly, request, state: new Observable({ serverVersion: 'v1.36.3' }) },
   } as unknown as ApiClient
   const watches = {
     objects: () => {
@@ -86,14 +86,14 @@ it('sends one dry run and compares it with the prediction', async () => {
 })
 
 it('requires consent for a dry run in a read-only context', async () => {
-  const { check, writes } = harness({ isProtected: true })
+  const { check, writes } = harness({ isReadOnly: true })
   await expect(check()).rejects.toMatchObject({ body: { kind: 'denied', reason: 'ConsentNeeded' } })
   expect(writes).toEqual([])
   expect(await check(true)).toMatchObject({ allowed: true })
 })
 
 it('keeps the prediction when a webhook does not support dry run', async () => {
-  const { check } = harness({ refusal: 'admission webhook "a.b.c" does not support dry run' })
+  const { check } = harness({ errorMessage: 'admission webhook "a.b.c" does not support dry run' })
   expect(await check()).toMatchObject({
     allowed: false,
     code: 400,
@@ -104,7 +104,7 @@ it('keeps the prediction when a webhook does not support dry run', async () => {
 })
 
 it('requires consent to test a webhook in a read-only context', async () => {
-  const { writes } = harness({ isProtected: true })
+  const { writes } = harness({ isReadOnly: true })
   const ref = { resource: query.resource, namespace: '', name: 'a' }
   const test = instances[0]?.handlers['admission.testWebhook'](
     { context: 'c', ref, name: 'a', consented: false },

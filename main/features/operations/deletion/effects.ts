@@ -431,7 +431,7 @@ async function podEffects(
   targets: readonly Target[],
 ): Promise<readonly Consequence[]> {
   const pdbs = await loadPdbs(ctx, targets)
-  const blocked = targets.filter(target => evaluateEviction(target, pdbs).type !== 'free')
+  const blocked = targets.filter(target => evaluateEviction(target, pdbs).type !== 'allowed')
   if (blocked.length === 0) return []
   return [
     consequence(

@@ -39,8 +39,8 @@ const terminationSlackMs = 3000
 
 type EvictionResult =
   | { readonly type: 'evicted' }
-  | { readonly type: 'waits' | 'never'; readonly text: string }
-  | { readonly type: 'refused'; readonly error: AppErrorBody }
+  | { readonly type: 'delayed' | 'blocked'; readonly text: string }
+  | { readonly type: 'rejected'; readonly error: AppErrorBody }
 
 /**
  * Cordons the nodes, then evicts their Pods. Completed steps are never rolled back, and a resumed run
@@ -157,12 +157,12 @@ class DrainRun {
       }
       const result = await this.#tryEvict(index, this.#watch.latest(pod))
       if (result.type === 'evicted') return true
-      if (result.type === 'never') {
+      if (result.type === 'blocked') {
         const error = { kind: 'throttled', reason: 'NeverMet', message: result.text } as const
         this.#run.set(index, { phase: 'failed', error })
         return false
       }
-      if (result.type === 'refused') return this.#handleRejection(index, pod, result.error)
+      if (result.type === 'rejected') return this.#handleRejection(index, pod, result.error)
       this.#run.set(index, { phase: 'held', note: result.text })
       if (await this.#pause(delays.next().value, pod)) continue
       this.#failWithTimeout(index, result.text)
@@ -174,12 +174,12 @@ class DrainRun {
   async #tryEvict(index: number, pod: Target): Promise<EvictionResult> {
     try {
       const verdict = await this.#pdbGuard.evictIfAllowed(pod, () => this.#send(index))
-      return verdict.type === 'free' ? { type: 'evicted' } : { type: verdict.type, text: verdict.text }
+      return verdict.type === 'allowed' ? { type: 'evicted' } : { type: verdict.type, text: verdict.text }
     } catch (error) {
       if (!isAppError(error) || this.#ctx.signal.aborted) throw error
       const { body } = error
-      if (body.kind !== 'throttled') return { type: 'refused', error: body }
-      return { type: 'waits', text: [body.message, ...(body.causes ?? [])].join(' ') }
+      if (body.kind !== 'throttled') return { type: 'rejected', error: body }
+      return { type: 'delayed', text: [body.message, ...(body.causes ?? [])].join(' ') }
     }
   }
 

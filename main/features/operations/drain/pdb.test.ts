@@ -34,73 +34,73 @@ const evaluate = (
   target: ReturnType<typeof pod>,
   ...all: readonly ReturnType<typeof pdb>[]
 ): EvictionVerdict => evaluateEviction(target, { all, pending: [], unreadable: null })
-const textOf = (verdict: EvictionVerdict): string => (verdict.type === 'free' ? '' : verdict.text)
+const textOf = (verdict: EvictionVerdict): string => (verdict.type === 'allowed' ? '' : verdict.text)
 
 describe('evaluateEviction', () => {
   it.each<[string, EvictionVerdict['type'], ReturnType<typeof pod>, ReturnType<typeof pdb>[]]>([
-    ['allows a Pod that no PDB selects', 'free', pod(ready, { app: 'other' }), [pdb()]],
+    ['allows a Pod that no PDB selects', 'allowed', pod(ready, { app: 'other' }), [pdb()]],
     [
       'an empty selector selects all',
-      'waits',
+      'delayed',
       pod(ready, { app: 'other' }),
       [pdb({ spec: { selector: {} } })],
     ],
-    ['a null selector selects nothing', 'free', pod(), [pdb({ spec: { selector: null } })]],
+    ['a null selector selects nothing', 'allowed', pod(), [pdb({ spec: { selector: null } })]],
     [
       'allows eviction if disruptionsAllowed is positive',
-      'free',
+      'allowed',
       pod(),
       [pdb({ status: { disruptionsAllowed: 1 } })],
     ],
-    ['waits if too few Pods are healthy', 'waits', pod(), [pdb()]],
+    ['waits if too few Pods are healthy', 'delayed', pod(), [pdb()]],
     [
       'waits if the PDB status is outdated',
-      'waits',
+      'delayed',
       pod(),
       [pdb({ generation: 2, status: { disruptionsAllowed: 1 } })],
     ],
     [
       'blocks if the PDB requires all Pods',
-      'never',
+      'blocked',
       pod(),
       [pdb({ status: { desiredHealthy: 3, currentHealthy: 3 } })],
     ],
     [
       'blocks if the PDB requires more Pods than exist',
-      'never',
+      'blocked',
       pod(),
       [pdb({ status: { desiredHealthy: 5 } })],
     ],
     [
       'blocks if maxUnavailable is 0',
-      'never',
+      'blocked',
       pod(),
       [pdb({ spec: { minAvailable: undefined, maxUnavailable: 0 }, status: { desiredHealthy: 3 } })],
     ],
     [
       'blocks a Pod that matches two PDBs',
-      'never',
+      'blocked',
       pod(),
       [pdb({ name: 'a' }), pdb({ name: 'b', status: { disruptionsAllowed: 1 } })],
     ],
-    ['allows a Pending Pod', 'free', pod({ phase: 'Pending' }), [pdb()]],
-    ['allows a finished Pod', 'free', pod({ phase: 'Succeeded' }), [pdb(), pdb()]],
-    ['allows an unhealthy Pod if enough others are healthy', 'free', pod({}), [pdb()]],
+    ['allows a Pending Pod', 'allowed', pod({ phase: 'Pending' }), [pdb()]],
+    ['allows a finished Pod', 'allowed', pod({ phase: 'Succeeded' }), [pdb(), pdb()]],
+    ['allows an unhealthy Pod if enough others are healthy', 'allowed', pod({}), [pdb()]],
     [
       'delays an unhealthy Pod if too few others are healthy',
-      'waits',
+      'delayed',
       pod({}),
       [pdb({ status: { currentHealthy: 1 } })],
     ],
     [
       'allows an unhealthy Pod with AlwaysAllow',
-      'free',
+      'allowed',
       pod({}),
       [pdb({ spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' }, status: { currentHealthy: 1 } })],
     ],
     [
       'ignores AlwaysAllow for a healthy Pod',
-      'waits',
+      'delayed',
       pod(),
       [pdb({ spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } })],
     ],
@@ -113,7 +113,7 @@ describe('evaluateEviction', () => {
       { type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed', message: 'found no controllers' },
     ]
     const verdict = evaluate(pod(), pdb({ status: { conditions } }))
-    expect(verdict.type).toBe('never')
+    expect(verdict.type).toBe('blocked')
     expect(textOf(verdict)).toContain('found no controllers')
   })
 

@@ -23,11 +23,11 @@ export interface PdbState {
 
 /** Whether the PDBs currently allow a Pod's eviction. */
 export type EvictionVerdict =
-  | { readonly type: 'free'; readonly pdb: Target | null }
+  | { readonly type: 'allowed'; readonly pdb: Target | null }
   /** Blocked for now, but may clear without intervention. */
-  | { readonly type: 'waits'; readonly text: string; readonly pdbs: readonly Target[] }
+  | { readonly type: 'delayed'; readonly text: string; readonly pdbs: readonly Target[] }
   /** Blocked until the configuration changes. */
-  | { readonly type: 'never'; readonly text: string; readonly pdbs: readonly Target[] }
+  | { readonly type: 'blocked'; readonly text: string; readonly pdbs: readonly Target[] }
 
 /** Loads the PDBs in the Pods' namespaces. */
 export async function loadPdbs(ctx: OperationContext, pods: readonly Target[]): Promise<PdbState> {
@@ -72,16 +72,16 @@ export function evaluateEviction(pod: Target, pdbs: PdbState): EvictionVerdict {
     object.metadata.deletionTimestamp !== undefined
   const matching = findMatchingPdbs(pod, pdbs.all)
   const [pdb] = matching
-  if (isExempt || pdb === undefined) return { type: 'free', pdb: null }
+  if (isExempt || pdb === undefined) return { type: 'allowed', pdb: null }
   if (matching.length > 1) {
     const names = matching.map(({ ref }) => ref.name).join(' and ')
     const text = `The Pod cannot be evicted because it matches multiple PodDisruptionBudgets: ${names}. Change their selectors so that only one matches.`
-    return { type: 'never', text, pdbs: matching }
+    return { type: 'blocked', text, pdbs: matching }
   }
   if (!isReady(pod)) {
     const policy = textAt(pdb.object, 'spec', 'unhealthyPodEvictionPolicy')
     const { healthy, desired } = getPdbStatus(pdb)
-    if (policy === 'AlwaysAllow' || (healthy >= desired && desired > 0)) return { type: 'free', pdb: null }
+    if (policy === 'AlwaysAllow' || (healthy >= desired && desired > 0)) return { type: 'allowed', pdb: null }
   }
   return evaluatePdb(pdb, isReady(pod), pdbs.pending)
 }
@@ -111,7 +111,7 @@ function evaluatePdb(pdb: Target, isPodReady: boolean, pending: readonly Target[
   const generation = object.metadata.generation ?? 0
   if ((numberAt(object, 'status', 'observedGeneration') ?? 0) < generation)
     return {
-      type: 'waits',
+      type: 'delayed',
       text: `Waiting for PodDisruptionBudget ${ref.name} to update its status.`,
       pdbs,
     }
@@ -120,20 +120,20 @@ function evaluatePdb(pdb: Target, isPodReady: boolean, pending: readonly Target[
   )
   if (failure !== undefined && allowed === 0) {
     const text = `PodDisruptionBudget ${ref.name} failed to sync and blocks all evictions: ${textAt(failure, 'message')}. Fix or delete the PodDisruptionBudget.`
-    return { type: 'never', text, pdbs }
+    return { type: 'blocked', text, pdbs }
   }
-  if (allowed > 0) return { type: 'free', pdb }
+  if (allowed > 0) return { type: 'allowed', pdb }
   if (expected > 0 && desired >= expected) {
     const scalingHelps =
       at(object, 'spec', 'maxUnavailable') == null && at(object, 'spec', 'minAvailable') !== '100%'
     const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) never allows eviction because it requires ${expected === 1 ? 'its only Pod' : `all ${expected} Pods`} to be healthy. Change the PodDisruptionBudget${scalingHelps ? ' or add replicas' : ''}.`
-    return { type: 'never', text, pdbs }
+    return { type: 'blocked', text, pdbs }
   }
   const unreadyHint = isPodReady
     ? ''
     : ' This Pod is not ready. To allow its eviction, set the PodDisruptionBudget’s unhealthyPodEvictionPolicy to AlwaysAllow.'
   const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) requires ${pluralize(desired, 'healthy Pod')}. Currently healthy: ${healthy} of ${expected}.${unreadyHint}${describePendingPods(pdb, pending)}`
-  return { type: 'waits', text, pdbs }
+  return { type: 'delayed', text, pdbs }
 }
 
 /** Explains why the PDB's Pods are pending. This is not permanent, because an autoscaler may add a node. */

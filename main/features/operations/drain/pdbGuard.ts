@@ -27,14 +27,14 @@ export class PdbGuard {
   /** Calls `evict` if the PDBs allow it, and returns the verdict. Errors from `evict` propagate. */
   async evictIfAllowed(pod: Target, evict: () => Promise<void>): Promise<EvictionVerdict> {
     const first = await this.#evaluate(pod)
-    if (first.type === 'free' && first.pdb === null) {
+    if (first.type === 'allowed' && first.pdb === null) {
       await evict()
       return first
     }
     const release = await this.#getLock(pod).acquire(this.#ctx.signal)
     try {
       const verdict = await this.#evaluate(pod)
-      if (verdict.type !== 'free') return verdict
+      if (verdict.type !== 'allowed') return verdict
       this.#cache.delete(pod.ref.namespace)
       await evict()
       return verdict
@@ -49,7 +49,7 @@ export class PdbGuard {
     } catch (error) {
       if (!isAppError(error) || this.#ctx.signal.aborted) throw error
       // Attempt the eviction anyway. The API server enforces the PDBs.
-      return { type: 'free', pdb: null }
+      return { type: 'allowed', pdb: null }
     }
   }
 

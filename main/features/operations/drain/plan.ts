@@ -53,7 +53,7 @@ export async function planDrain(
   )
   const evaluated = classified.map(entry => ({ ...entry, verdict: evaluateEviction(entry.pod, pdbs) }))
   const evictable = evaluated.filter(
-    ({ skipReason, verdict }) => skipReason === null && verdict.type !== 'never',
+    ({ skipReason, verdict }) => skipReason === null && verdict.type !== 'blocked',
   )
   const cordons = targets.found.filter(node => !isCordoned(node))
   if (evictable.length + cordons.length === 0) throw nothingToDrainError(evaluated)
@@ -69,7 +69,7 @@ export async function planDrain(
       after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(entry.pod) ? [index] : [])),
       // Skip the dry run if a PDB may reject it now. The plan already warns about the wait.
       dryRun:
-        entry.verdict.type === 'waits' || pdbs.unreadable !== null ? ('none' as const) : ('query' as const),
+        entry.verdict.type === 'delayed' || pdbs.unreadable !== null ? ('none' as const) : ('query' as const),
       ...getBlocker(entry),
     })),
   ]
@@ -105,7 +105,7 @@ function getBlocker({ skipReason, verdict }: ClassifiedPod): Pick<PlannedRequest
     return {
       problem: operationError('Stays', `The Pod will not be evicted. ${skipReasons[skipReason][1]}`).body,
     }
-  return verdict.type === 'never'
+  return verdict.type === 'blocked'
     ? { problem: operationError('NeverMet', `${verdict.text} Then drain the node again.`).body }
     : {}
 }
@@ -195,14 +195,14 @@ function describePdbBlocks(
   const candidates = evaluated.filter(({ skipReason }) => skipReason === null)
   const byText = new Map<string, { readonly verdict: EvictionVerdict; readonly pods: Target[] }>()
   for (const { pod, verdict } of candidates) {
-    if (verdict.type === 'free') continue
+    if (verdict.type === 'allowed') continue
     const group = byText.get(verdict.text) ?? { verdict, pods: [] }
     group.pods.push(pod)
     byText.set(verdict.text, group)
   }
   return [
     ...[...byText].map(([text, { verdict, pods }]) => {
-      const isBlocked = verdict.type === 'never'
+      const isBlocked = verdict.type === 'blocked'
       const head = `${pluralize(pods.length, 'Pod')} ${isBlocked ? 'cannot be evicted' : 'must wait for eviction'}.`
       return consequence(isBlocked ? 'danger' : 'warning', `${head} ${text}`, pods)
     }),
@@ -222,7 +222,7 @@ function describePdbBlocks(
 function describePdbLimits(candidates: readonly ClassifiedPod[]): readonly Consequence[] {
   const pods = new Map<Target, Target[]>()
   for (const { pod, verdict } of candidates)
-    if (verdict.type === 'free' && verdict.pdb !== null)
+    if (verdict.type === 'allowed' && verdict.pdb !== null)
       pods.set(verdict.pdb, [...(pods.get(verdict.pdb) ?? []), pod])
   return [...pods]
     .filter(([pdb, coveredPods]) => coveredPods.length > getDisruptionsAllowed(pdb))

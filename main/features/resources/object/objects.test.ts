@@ -166,9 +166,9 @@ function createClient(base: string, kinds: readonly ResourceInfo[]): ApiClient {
     wakeups: new Observable(0),
     state: new Observable({ phase: 'ready' }),
     lastResponseAt: 0,
-    suspect: () => undefined,
-    namedNamespaces: () => [],
-    onNamedNamespaces: () => () => undefined,
+    reportUnresponsive: () => undefined,
+    knownNamespaces: () => [],
+    onKnownNamespacesChange: () => () => undefined,
     request,
   } as unknown as ApiClient['session']
   const read = async (path: string, query: ApiRequest['query'], signal?: AbortSignal): Promise<unknown> =>
@@ -490,8 +490,8 @@ describe('rollout history', () => {
       'web',
       [info('replicasets', 'ReplicaSet', undefined, 'apps')],
     )
-    await until(() => state()?.revisions.some(revision => revision.origin === 'kept') === true)
-    const history = state()!.revisions.filter(revision => revision.origin === 'kept')
+    await until(() => state()?.revisions.some(revision => revision.origin === 'stored') === true)
+    const history = state()!.revisions.filter(revision => revision.origin === 'stored')
     expect(history.map(revision => revision.label)).toEqual([
       'ReplicaSet web-10, revision 10',
       'ReplicaSet web-2, revision 2',

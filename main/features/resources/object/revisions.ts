@@ -29,7 +29,7 @@ export class ObservedRevisions {
     this.#entries.push({
       revision: {
         id: `seen:${++this.#count}`,
-        origin: 'seen',
+        origin: 'observed',
         part: 'object',
         label: formatLabel(object, last),
         at,

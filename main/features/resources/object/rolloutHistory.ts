@@ -62,7 +62,7 @@ function toRolloutRevision(
   return {
     revision: {
       id: `kept:${item.metadata.uid ?? item.metadata.name}`,
-      origin: 'kept',
+      origin: 'stored',
       part: 'template',
       label: `${kind} ${item.metadata.name}, revision ${number}`,
       at: Number.isNaN(created) ? 0 : created,

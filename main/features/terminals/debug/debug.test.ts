@@ -82,7 +82,7 @@ async function openDebug(): Promise<string> {
   return (await handlers['terminals.openDebug']({ plan, ...size }, signal)).id
 }
 
-const removeLeftover = (id: string) => terminals.handlers['terminals.removeLeft']({ id }, signal)
+const removeLeftover = (id: string) => terminals.handlers['terminals.removeLeftoverPod']({ id }, signal)
 const deletions = () => server.requests.filter(({ method }) => method === 'DELETE').map(({ body }) => body)
 
 it.each([true, false])(

@@ -19,7 +19,7 @@ interface DebuggingOptions {
   readonly clock: Clock
 }
 
-type DebugMethod = 'terminals.planDebug' | 'terminals.openDebug' | 'terminals.removeLeft'
+type DebugMethod = 'terminals.planDebug' | 'terminals.openDebug' | 'terminals.removeLeftoverPod'
 
 interface Debugging {
   readonly handlers: Pick<HandlersOf<'terminals'>, DebugMethod>
@@ -88,7 +88,7 @@ export function createDebugging({ getWritableApi, registry, clock }: DebuggingOp
         plans.delete(plan)
         return { id: await open(prepared, size) }
       },
-      'terminals.removeLeft': async ({ id }, signal) => {
+      'terminals.removeLeftoverPod': async ({ id }, signal) => {
         const leftover = leftovers.get(id)
         if (leftover !== undefined) await deleteLeftover(getWritableApi, leftover, signal)
         leftovers.delete(id)

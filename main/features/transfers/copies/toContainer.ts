@@ -98,8 +98,8 @@ async function resolveDestination(copy: CopyRequest, name: string, stats: Stats)
       'is not a folder. Create it first, or choose another path',
     )
   if (!folder.isWritable) throw invalidPathError(copy, folderPath, 'is not writable by the container’s user')
-  if (existing.kind !== 'nothing' && !overwrite) throw remoteExistsError(copy, finalPath)
-  if (existing.kind !== 'nothing' && (existing.kind === 'folder') !== stats.isDirectory())
+  if (existing.kind !== 'missing' && !overwrite) throw remoteExistsError(copy, finalPath)
+  if (existing.kind !== 'missing' && (existing.kind === 'folder') !== stats.isDirectory())
     throw remoteTypeMismatchError(copy, finalPath)
   return { finalPath, hasTar: probe.hasTar }
 }

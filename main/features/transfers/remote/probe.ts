@@ -1,7 +1,7 @@
 import { type Container, isCommandUnavailable, runCommand } from './command.ts'
 
 /** `other` is a device, a pipe or a broken symlink. */
-export type RemoteKind = 'folder' | 'file' | 'other' | 'nothing'
+export type RemoteKind = 'folder' | 'file' | 'other' | 'missing'
 
 export interface RemotePathInfo {
   readonly kind: RemoteKind
@@ -14,7 +14,7 @@ export interface ProbeResult {
   readonly hasTar: boolean
 }
 
-const kinds: Readonly<Record<string, RemoteKind>> = { d: 'folder', f: 'file', o: 'other', n: 'nothing' }
+const kinds: Readonly<Record<string, RemoteKind>> = { d: 'folder', f: 'file', o: 'other', n: 'missing' }
 
 const script = `
 for p; do
@@ -43,7 +43,7 @@ export async function probePaths(
     return {
       paths: paths.map((_, index) => {
         const [kind = '', write] = (lines[index] ?? '').split(' ')
-        return { kind: kinds[kind] ?? 'nothing', isWritable: write === 'w' }
+        return { kind: kinds[kind] ?? 'missing', isWritable: write === 'w' }
       }),
       hasTar: lines[paths.length] === 'tar',
     }

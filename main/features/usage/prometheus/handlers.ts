@@ -15,7 +15,7 @@ interface PrometheusSetup {
   readonly settings: SettingsStore
 }
 
-type PrometheusHandlers = Handlers<'usage.prometheus' | 'usage.agree' | 'usage.history'>
+type PrometheusHandlers = Handlers<'usage.prometheus' | 'usage.approvePrometheus' | 'usage.history'>
 
 /** Handlers for usage history from an in-cluster Prometheus. The user must approve the Service first. */
 export function prometheusHandlers({ contexts, clock, settings }: PrometheusSetup): PrometheusHandlers {
@@ -53,7 +53,7 @@ export function prometheusHandlers({ contexts, clock, settings }: PrometheusSetu
       state.invalidate()
       return state
     },
-    'usage.agree': async ({ context, service }) => {
+    'usage.approvePrometheus': async ({ context, service }) => {
       const { [context]: _previous, ...others } = settings.value.get().prometheus
       settings.change({ prometheus: service === null ? others : { ...others, [context]: service } })
       return null

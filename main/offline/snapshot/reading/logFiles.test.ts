@@ -78,8 +78,8 @@ it('supports tailLines, since and stripping timestamps', async () => {
   expect(await readLog(files, 'app', { tailLines: 2 })).toBe(lines.slice(-2).join(''))
   expect(await readLog(files, 'app', { tailLines: 12_345 })).toBe(lines.slice(-12_345).join(''))
   expect(await readLog(files, 'app', { tailLines: 0 })).toBe('')
-  expect(await readLog(files, 'app', { tailLines: 1, hasTimes: false })).toBe('line 19999\n')
-  const since = await readLog(files, 'app', { since: Date.parse('2026-01-02T03:33:00Z'), hasTimes: false })
+  expect(await readLog(files, 'app', { tailLines: 1, timestamps: false })).toBe('line 19999\n')
+  const since = await readLog(files, 'app', { since: Date.parse('2026-01-02T03:33:00Z'), timestamps: false })
   expect(since.split('\n')[0]).toBe('line 19800')
   await expect(readLog(files, 'none')).rejects.toThrow(
     'The snapshot has no log for container none in Pod web.',

@@ -26,11 +26,11 @@ it.each([
 })
 
 it.each([
-  [{ state: 'running', done: 4500, wanted: 10_231 }, '4,500 of 10,231 objects · 9 policies · 3.2 s'],
-  [{ state: 'done', done: 1, wanted: 1, took: 12, policies: 1 }, '1 object · 1 policy · 12 ms'],
-  [{ state: 'running', done: 7, wanted: 0 }, '7 objects · 9 policies · 3.2 s'],
+  [{ state: 'running', done: 4500, total: 10_231 }, '4,500 of 10,231 objects · 9 policies · 3.2 s'],
+  [{ state: 'done', done: 1, total: 1, durationMs: 12, policies: 1 }, '1 object · 1 policy · 12 ms'],
+  [{ state: 'running', done: 7, total: 0 }, '7 objects · 9 policies · 3.2 s'],
 ] as const)('formats the progress %j as %s', (overrides, text) => {
-  const view = { policies: 9, took: 3210, ...overrides } as unknown as AuditView
+  const view = { policies: 9, durationMs: 3210, ...overrides } as unknown as AuditView
   expect(progressText(view)).toBe(text)
 })
 

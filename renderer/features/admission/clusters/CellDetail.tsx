@@ -114,7 +114,7 @@ function describeMissingCell(
       title: `Not found in ${name}`,
       detail: 'No object with this name exists.',
     }
-  if (state === 'notInDump')
+  if (state === 'notInSnapshot')
     return {
       title: `Not in snapshot ${name}`,
       detail: 'The snapshot is incomplete for this kind. The object may still exist in the cluster.',

@@ -188,7 +188,7 @@ function CellContent({
           <StatusIcon tone="unknown" /> unknown
         </span>
       )
-    case 'notInDump':
+    case 'notInSnapshot':
       return (
         <span className={styles.state}>
           <StatusIcon tone="unknown" /> not in snapshot

@@ -159,7 +159,7 @@ it('compares engine policies, and does not report unreadable ones as missing', (
     ['different', 'different constraints'],
     ['absent'],
     ['unreadable'],
-    ['notInDump'],
+    ['notInSnapshot'],
   ])
 })
 

@@ -40,7 +40,14 @@ interface Fingerprint {
   readonly parts: Readonly<Record<string, string>>
 }
 
-export type CellState = 'reading' | 'unreadable' | 'notInDump' | 'absent' | 'reference' | 'same' | 'different'
+export type CellState =
+  | 'reading'
+  | 'unreadable'
+  | 'notInSnapshot'
+  | 'absent'
+  | 'reference'
+  | 'same'
+  | 'different'
 
 export interface ComparisonCell {
   readonly context: ContextId
@@ -182,10 +189,10 @@ function getMissingState(
   const inventory = isEngine ? catalog : kind.endsWith('Policy') ? policies : webhooks
   if (inventory === null) return 'reading'
   const source = findSource(inventory.sources, isEngine ? engineKind : sourceKinds[kind])
-  if (isEngine && source === undefined && catalog?.isPartial) return 'notInDump'
+  if (isEngine && source === undefined && catalog?.isPartial) return 'notInSnapshot'
   if (source?.state === 'loading') return 'reading'
   if (source?.state !== 'unreadable') return 'absent'
-  return isNotInSnapshot(source.error) ? 'notInDump' : 'unreadable'
+  return isNotInSnapshot(source.error) ? 'notInSnapshot' : 'unreadable'
 }
 
 function findSource(sources: readonly SourceNote[], kind: string): SourceNote | undefined {

@@ -30,7 +30,7 @@ const catalog = buildPolicyCatalog(namespaces, [
 ])
 
 function run(view: object, request: object = {}, counts: readonly object[] = []): PolicyResults {
-  const done = { run: 'a', state: 'done', took: 10, gaps: [], totals: { omitted: 0 } }
+  const done = { run: 'a', state: 'done', durationMs: 10, gaps: [], totals: { omitted: 0 } }
   return {
     run: { request: { context: 'c', ...request }, view: { ...done, ...view }, error: null, endedAt: 100 },
     summary: { run: 'a', gaps: [], counts },
@@ -69,7 +69,7 @@ it.each([
   ['a canceled audit', run({ state: 'cancelled' }), 'Not audited'],
   ['a draft', run({}, { draft: '' }), 'Not audited'],
   ['another policy', run({}, { policies: ['keep'] }), 'Not audited'],
-  ['an audit older than the policy', run({ took: 200 }), 'Not audited'],
+  ['an audit older than the policy', run({ durationMs: 200 }), 'Not audited'],
 ])('never counts unchecked objects as passed: %s', (_, audit, text) => {
   expect(policyRows(catalog, audit, false).map(({ cells }) => cells[6])).toEqual([
     'Not audited',

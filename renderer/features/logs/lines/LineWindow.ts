@@ -105,7 +105,7 @@ export class LineWindow {
     if (anchor === null) return this.replace(frame)
     const { dropped } = frame
     const result = locate(frame, anchor.number, anchor.dropped === dropped ? anchor.bounds : initialBounds)
-    if (result.type === 'ask') {
+    if (result.type === 'request') {
       // This frame is for an earlier window. Wait for the pending one.
       if (this.#feed.isPending) return null
       this.#anchor = { ...anchor, bounds: result.bounds, dropped }

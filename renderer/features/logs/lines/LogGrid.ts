@@ -295,7 +295,7 @@ export class LogGrid {
       ? alignBottom(Math.max(0, total - 1), viewport, this.#painter.heightAt)
       : fromScrollTop(top, rowHeight, total, this.#painter.heightAt)
     this.stopFollowing()
-    if (isAtEnd && delta > 0) this.#transition('cameToEnd')
+    if (isAtEnd && delta > 0) this.#transition('reachedEnd')
     this.#paint()
   }
 
@@ -319,7 +319,7 @@ export class LogGrid {
     const last = alignBottom(Math.max(0, total - 1), this.#metrics.viewport, heightAt)
     const isAtEnd = target.index > last.index || (target.index === last.index && target.offset >= last.offset)
     this.#position = isAtEnd ? last : target
-    if (isAtEnd && pixels > 0) this.#transition('cameToEnd')
+    if (isAtEnd && pixels > 0) this.#transition('reachedEnd')
     this.#paint()
   }
 

@@ -11,7 +11,7 @@ export type FollowEvent =
   /** The user scrolled up, moved the cursor, selected a line or jumped to a match. */
   | 'left'
   /** The user scrolled down to the end. */
-  | 'cameToEnd'
+  | 'reachedEnd'
   /** The user jumped to the end. */
   | 'toEnd'
   /** The user toggled pause. */
@@ -21,7 +21,7 @@ export function getNextMode(mode: FollowMode, event: FollowEvent): FollowMode {
   switch (event) {
     case 'left':
       return mode === 'following' ? 'reading' : mode
-    case 'cameToEnd':
+    case 'reachedEnd':
       return mode === 'paused' ? 'paused' : 'following'
     case 'toEnd':
       return 'following'

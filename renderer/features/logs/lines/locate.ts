@@ -17,7 +17,7 @@ export interface Bounds {
 /** The entry's index, or the start of the next window to request. */
 export type LocateResult =
   | { readonly type: 'found'; readonly index: number }
-  | { readonly type: 'ask'; readonly start: number; readonly bounds: Bounds }
+  | { readonly type: 'request'; readonly start: number; readonly bounds: Bounds }
 
 export const initialBounds: Bounds = { low: 0, high: Number.MAX_SAFE_INTEGER, steps: 0 }
 
@@ -59,7 +59,7 @@ function requestWindow(guess: number, { low, high, steps }: Bounds, half = 0): L
   const middle = Math.floor((low + high) / 2) - half
   const start = steps < maxInterpolationSteps ? guess : middle
   return {
-    type: 'ask',
+    type: 'request',
     start: Math.max(low - half, 0, Math.min(high - 1, start)),
     bounds: { low, high, steps: steps + 1 },
   }

@@ -67,7 +67,7 @@ interface ComparisonProps {
 /** Returns a revision's object, fetching it unless it is the current version. */
 function useRevision({ id, origin }: Revision, newestId: string | undefined) {
   const { context, ref, object } = useSubject()
-  const isCurrent = id === newestId && origin === 'seen'
+  const isCurrent = id === newestId && origin === 'observed'
   const call = useCall('objects.revision', isCurrent ? null : { context, ref, id })
   return isCurrent ? { value: object, error: null } : call
 }

@@ -54,14 +54,14 @@ export function RevisionList({ revisions, before, after, onSelect }: RevisionLis
         Select two versions to compare: the <strong>from</strong> version in the first column and the{' '}
         <strong>to</strong> version in the second.
       </p>
-      {renderGroup('Changes since you opened this object', 'seen')}
-      {renderGroup('Rollout revisions', 'kept')}
+      {renderGroup('Changes since you opened this object', 'observed')}
+      {renderGroup('Rollout revisions', 'stored')}
     </div>
   )
 }
 
 function FlappingWarning({ revisions }: Pick<RevisionListProps, 'revisions'>) {
-  const changes = revisions.filter(({ origin, isStatusOnly }) => origin === 'seen' && !isStatusOnly)
+  const changes = revisions.filter(({ origin, isStatusOnly }) => origin === 'observed' && !isStatusOnly)
   if (changes[0]?.isFlapping !== true) return null
   const managers = [...new Set(changes.slice(0, 4).flatMap(revision => revision.managers))]
   return (

@@ -6,7 +6,7 @@ import { compareRevisions } from './comparison.ts'
 
 const revision = (part: Revision['part']): Revision => ({
   id: 'x',
-  origin: part === 'template' ? 'kept' : 'seen',
+  origin: part === 'template' ? 'stored' : 'observed',
   part,
   label: '',
   at: 0,

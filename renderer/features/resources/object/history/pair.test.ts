@@ -4,14 +4,14 @@ import { resolveRevisionPair } from './pair.ts'
 
 const observed = (id: string, isStatusOnly = false): Revision => ({
   id,
-  origin: 'seen',
+  origin: 'observed',
   part: 'object',
   label: id,
   at: 0,
   managers: [],
   isStatusOnly,
 })
-const rollout = (id: string): Revision => ({ ...observed(id), origin: 'kept', part: 'template' })
+const rollout = (id: string): Revision => ({ ...observed(id), origin: 'stored', part: 'template' })
 const noSelection = { before: null, after: null }
 
 it.each([

@@ -22,9 +22,9 @@ export function resolveRevisionPair(
 
 function findBaseline(revisions: readonly Revision[], after: Revision): Revision | undefined {
   const index = revisions.indexOf(after)
-  const observed = revisions.filter(({ origin }) => origin === 'seen')
-  const rollouts = revisions.filter(({ origin }) => origin === 'kept')
-  if (after.origin === 'kept') return revisions[index + 1]
+  const observed = revisions.filter(({ origin }) => origin === 'observed')
+  const rollouts = revisions.filter(({ origin }) => origin === 'stored')
+  if (after.origin === 'stored') return revisions[index + 1]
   let lastSpecChange = index
   while (lastSpecChange < observed.length && observed[lastSpecChange]?.isStatusOnly === true) lastSpecChange++
   // The newest rollout revision is the current template, so prefer the one before it.

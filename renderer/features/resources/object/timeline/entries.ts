@@ -41,7 +41,7 @@ export function buildTimeline(
 
 /** Drops the oldest observed revision, which is the initial state rather than a change. */
 function omitInitialRevision(revisions: readonly Revision[]): readonly Revision[] {
-  const first = revisions.findLast(({ origin }) => origin === 'seen')
+  const first = revisions.findLast(({ origin }) => origin === 'observed')
   return revisions.filter(revision => revision !== first)
 }
 
@@ -86,16 +86,16 @@ function changeEntry({
   part,
 }: Revision): TimelineEntry {
   const title =
-    origin === 'kept' || part === 'template' ? label : isStatusOnly ? 'Status changed' : 'Object changed'
+    origin === 'stored' || part === 'template' ? label : isStatusOnly ? 'Status changed' : 'Object changed'
   return {
     id: `change ${id}`,
     type: 'change',
-    lane: origin === 'kept' ? 'Revisions' : 'Changes',
+    lane: origin === 'stored' ? 'Revisions' : 'Changes',
     from: timestamp,
     to: timestamp,
     tone: null,
     title,
-    detail: origin === 'kept' ? '' : label,
+    detail: origin === 'stored' ? '' : label,
     count: 1,
     source: managers.join(', '),
   }

@@ -22,7 +22,7 @@ const event = (overrides: Partial<EventRecord>): EventRecord => ({
 })
 const revision = (overrides: Partial<Revision>): Revision => ({
   id: 'r',
-  origin: 'seen',
+  origin: 'observed',
   part: 'object',
   label: 'resourceVersion 1',
   at: ago(1),
@@ -62,7 +62,7 @@ describe('buildTimeline', () => {
     [
       revision({ id: '2', at: ago(1) }),
       revision({ id: '1', at: ago(30) }),
-      revision({ id: 'k', origin: 'kept', at: ago(50), label: 'ReplicaSet web-1, revision 1' }),
+      revision({ id: 'k', origin: 'stored', at: ago(50), label: 'ReplicaSet web-1, revision 1' }),
     ],
     [
       event({
