@@ -287,7 +287,7 @@ spec:
   })
   expect(await evaluate({ type: 'policy', text: pod() })).toMatchObject({
     state: 'invalid',
-    part: 'scratch',
+    part: 'input',
     line: 1,
   })
 })

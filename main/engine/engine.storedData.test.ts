@@ -108,9 +108,9 @@ test('lists drafts and history as stored data, and clears them completely', asyn
   const getStoredItem = async (category: string) =>
     (await handlers['settings.stored']({}, signal)).find(item => item.category === category)
   expect(await getStoredItem('drafts')).toMatchObject({ path: join(dataDir(), 'drafts'), files: 2 })
-  expect(await getStoredItem('journal')).toMatchObject({ path: join(dataDir(), 'journal.jsonl'), files: 1 })
+  expect(await getStoredItem('history')).toMatchObject({ path: join(dataDir(), 'journal.jsonl'), files: 1 })
   const [entry] = (await getHistory()).entries
-  for (const category of ['drafts', 'journal'] as const) {
+  for (const category of ['drafts', 'history'] as const) {
     await handlers['settings.clear']({ category }, signal)
     expect(await getStoredItem(category)).toMatchObject({ files: 0, bytes: 0 })
   }

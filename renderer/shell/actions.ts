@@ -30,7 +30,7 @@ export function actionItems(context: ContextId | null, showShortcuts: () => void
   const globalActions = [
     action('All contexts', ['home', 'ctx'], () => navigate(addressOf.contexts())),
     action('Open snapshot or YAML…', ['dump', 'snapshot', 'must-gather', 'file', 'zip'], () =>
-      showAddDialog('dump'),
+      showAddDialog('snapshot'),
     ),
     action('Add kubeconfig…', ['kubeconfig'], () => showAddDialog('path')),
     action('Paste kubeconfig…', ['kubeconfig'], () => showAddDialog('paste')),

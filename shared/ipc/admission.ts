@@ -164,7 +164,7 @@ export type PlaygroundResult =
   | {
       readonly state: 'invalid'
       /** The input that failed to parse. */
-      readonly part: 'scratch' | 'request'
+      readonly part: 'input' | 'request'
       readonly error: AppErrorBody
       readonly line?: number
       readonly column?: number

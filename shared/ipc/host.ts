@@ -7,7 +7,7 @@ export const hostCommands = [
   'settings',
   'contexts',
   'openKubeconfig',
-  'openDump',
+  'openSnapshot',
   'closeTab',
   'nextTab',
   'previousTab',

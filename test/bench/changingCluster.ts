@@ -6,11 +6,11 @@
 import { tmpdir } from 'node:os'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
-import { Churn, createLargeStore } from '#main/offline/sample/index.ts'
 import { createSnapshotServer } from '#main/offline/simulator/server/index.ts'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { createPrivateAddress } from '#main/offline/snapshot/address.ts'
 import { systemClock } from '#shared/async/index.ts'
+import { Churn, createLargeStore } from '../support/simulator/largeCluster.ts'
 
 export interface BenchOptions {
   readonly pods: number

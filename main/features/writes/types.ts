@@ -142,7 +142,7 @@ export interface Writes {
    * Deletes all drafts except those being applied, or the history with its undo data.
    * @throws on file system errors
    */
-  clear(target: 'drafts' | 'journal'): Promise<void>
+  clear(target: 'drafts' | 'history'): Promise<void>
   /** Stops sending and waits for in-flight requests. */
   close(): Promise<void>
 }

@@ -141,7 +141,7 @@ function fileEntries(isMac: boolean): readonly MenuEntry[] {
     newWindow,
     separator,
     command('openKubeconfig', 'Open Kubeconfig…', { accelerator: 'CmdOrCtrl+Shift+O' }),
-    command('openDump', 'Open YAML or Snapshot…', { accelerator: 'CmdOrCtrl+O' }),
+    command('openSnapshot', 'Open YAML or Snapshot…', { accelerator: 'CmdOrCtrl+O' }),
     separator,
     command('contexts', 'All Contexts', { accelerator: 'CmdOrCtrl+Shift+C' }),
     command('copyLink', 'Copy Link'),

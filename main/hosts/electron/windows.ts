@@ -36,7 +36,7 @@ export interface WindowsOptions {
 }
 
 /** These commands open a window if there is none, as on macOS after the last window closed. */
-const windowlessCommands: readonly HostCommand[] = ['settings', 'contexts', 'openKubeconfig', 'openDump']
+const windowlessCommands: readonly HostCommand[] = ['settings', 'contexts', 'openKubeconfig', 'openSnapshot']
 
 /** The app's windows. They share one engine, and each has its own connection to it. */
 export class Windows {

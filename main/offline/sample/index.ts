@@ -5,7 +5,6 @@
 
 export { startSampleActivity } from './activity.ts'
 export { createSampleStore, sampleObjects } from './build.ts'
-export { Churn, createLargeStore } from './largeCluster.ts'
 export { metricsKinds, updateMetrics } from './metrics.ts'
 export { samplePodLogs } from './podLogs.ts'
 export { sampleWebhooks } from './webhookResponses.ts'

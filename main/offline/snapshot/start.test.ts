@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { getJson, openWatch, sendRequest } from '#main/offline/simulator/server/testClient.ts'
 import { startBench } from '#test/bench/changingCluster.ts'
+import { getJson, openWatch, sendRequest } from '#test/support/simulator/client.ts'
 import { startSample } from './start.ts'
 
 const here = dirname(fileURLToPath(import.meta.url))

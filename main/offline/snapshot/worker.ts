@@ -13,7 +13,7 @@ switch (options.mode) {
   case 'sample':
     await serveSample(options)
     break
-  case 'dump': {
+  case 'snapshot': {
     // Import lazily so that each worker loads only the code for its mode.
     const { serveSnapshot } = await import('./reading/index.ts')
     await serveSnapshot(options, postMessage)

@@ -10,7 +10,7 @@ export type SnapshotWorkerData =
       readonly seed: number
     }
   | {
-      readonly mode: 'dump'
+      readonly mode: 'snapshot'
       readonly socketPath: string
       readonly paths: readonly string[]
       /** Display name used in messages. */

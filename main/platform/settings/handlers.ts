@@ -31,7 +31,7 @@ export function settingsHandlers(settings: SettingsStore, paths: StoragePaths): 
           clearPasted(paths)
           return null
         case 'drafts':
-        case 'journal':
+        case 'history':
           await clearWriteData(category, paths)
           return null
         default:

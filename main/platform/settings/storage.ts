@@ -15,7 +15,7 @@ export interface StoragePaths {
   readonly clearWrites: (category: WriteDataKind) => Promise<void>
 }
 
-type WriteDataKind = 'drafts' | 'journal'
+type WriteDataKind = 'drafts' | 'history'
 
 /** Returns the disk usage of each category. Missing files count as zero. */
 export function getStorageUsage(paths: StoragePaths): readonly StoredItem[] {
@@ -25,7 +25,7 @@ export function getStorageUsage(paths: StoragePaths): readonly StoredItem[] {
     { category: 'log', path: logFile, ...measure(listRelatedFiles(logFile)) },
     { category: 'pasted', path: pastedFolder, ...measure(listFiles(pastedFolder)) },
     { category: 'drafts', path: draftsFolder, ...measure(listFiles(draftsFolder)) },
-    { category: 'journal', path: historyFile, ...measure(listRelatedFiles(historyFile)) },
+    { category: 'history', path: historyFile, ...measure(listRelatedFiles(historyFile)) },
   ]
 }
 

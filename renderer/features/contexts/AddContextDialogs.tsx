@@ -12,7 +12,7 @@ export function AddContextDialogs() {
       return <AddPathDialog onClose={closeAddDialog} />
     case 'paste':
       return <PasteDialog onClose={closeAddDialog} />
-    case 'dump':
+    case 'snapshot':
       return <SnapshotDialog key={paths.join('\n')} paths={paths} onClose={closeAddDialog} />
   }
 }

@@ -94,7 +94,7 @@ function Header({ list, filter, onFilter, hasDetails, onToggleDetails, opener }:
           <Icon name="plus" /> Add kubeconfig
         </Button>
         <Button onPress={() => showAddDialog('paste')}>Paste kubeconfig</Button>
-        <Button onPress={() => showAddDialog('dump')}>Open snapshot…</Button>
+        <Button onPress={() => showAddDialog('snapshot')}>Open snapshot…</Button>
         {sample !== undefined && (
           <Button variant={contextCount === 0 ? 'primary' : 'plain'} onPress={() => opener.open(sample)}>
             Sample cluster

@@ -21,7 +21,7 @@ export function FileDrop({ children }: { readonly children: ReactNode }) {
     event.preventDefault()
     setIsOver(false)
     const paths = getDroppedPaths(event.dataTransfer, getFilePath)
-    if (paths.length > 0) showAddDialog('dump', paths)
+    if (paths.length > 0) showAddDialog('snapshot', paths)
     else announce('The browser does not provide the paths of dropped files. Enter the path instead.')
   }
   return (

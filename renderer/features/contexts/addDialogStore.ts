@@ -3,7 +3,7 @@ import { announceError } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
 /** The dialogs that add a context: from a kubeconfig path, a pasted kubeconfig or a snapshot. */
-export type AddDialogType = 'path' | 'paste' | 'dump'
+export type AddDialogType = 'path' | 'paste' | 'snapshot'
 
 interface AddDialogState {
   readonly dialog: AddDialogType | null
@@ -23,7 +23,7 @@ export function closeAddDialog(): void {
 
 /** Opens a dialog. For a snapshot, the desktop app first shows the native file picker. */
 export function showAddDialog(dialog: AddDialogType, paths: readonly string[] = []): void {
-  if (dialog === 'dump' && paths.length === 0) void pickSnapshotFiles()
+  if (dialog === 'snapshot' && paths.length === 0) void pickSnapshotFiles()
   else useDialogStore.setState({ dialog, paths })
 }
 
@@ -31,13 +31,13 @@ async function pickSnapshotFiles(): Promise<void> {
   try {
     const { host } = await engine.call('diagnostics.info', {})
     if (host === 'serve') {
-      useDialogStore.setState({ dialog: 'dump', paths: [] })
+      useDialogStore.setState({ dialog: 'snapshot', paths: [] })
       return
     }
     const title = 'Open snapshot or YAML'
     const paths = await engine.call('host.pickPaths', { title, mode: 'filesOrFolders' })
     // Show the selection in the dialog, so that the user can add more paths.
-    if (paths !== null && paths.length > 0) useDialogStore.setState({ dialog: 'dump', paths })
+    if (paths !== null && paths.length > 0) useDialogStore.setState({ dialog: 'snapshot', paths })
   } catch (error) {
     announceError(error)
   }

@@ -39,7 +39,7 @@ const storageLabels: Readonly<Record<StorageCategory, StorageLabels>> = {
     consequence:
       'Unapplied drafts in all contexts are deleted, including Secret drafts, which exist only in memory. Drafts that are being applied are kept.',
   },
-  journal: {
+  history: {
     title: 'Change history',
     clear: 'Delete…',
     confirmTitle: 'Delete the change history?',

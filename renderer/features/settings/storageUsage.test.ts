@@ -16,8 +16,8 @@ it.each([
   ['a singular count', item('pasted', 12), counts, /^12 B in 1 kubeconfig$/],
   ['the draft count instead of the file count', item('drafts', 12, 6), counts, /^12 B in 3 drafts$/],
   ['in-memory drafts', item('drafts', 0, 0), { ...counts, draftsInMemory: 2 }, /^empty, 2 in memory only$/],
-  ['entries', item('journal', 12, 2), counts, /^12 B in 12 entries$/],
-  ['empty storage', item('journal', 0, 0), { ...counts, historyEntries: 0 }, /^empty$/],
+  ['entries', item('history', 12, 2), counts, /^12 B in 12 entries$/],
+  ['empty storage', item('history', 0, 0), { ...counts, historyEntries: 0 }, /^empty$/],
 ] as const)('formats %s', (_name, stored, itemCounts, expected) =>
   expect(formatStorageUsage(stored, itemCounts)).toMatch(expected),
 )

@@ -26,7 +26,7 @@ function formatContents({ category, files }: StoredItem, counts: StorageCounts):
       return formatCount(counts.pasted, 'kubeconfig', 'kubeconfigs')
     case 'drafts':
       return formatCount(counts.drafts, 'draft', 'drafts')
-    case 'journal':
+    case 'history':
       return formatCount(counts.historyEntries, 'entry', 'entries')
     case 'settings':
     case 'log':

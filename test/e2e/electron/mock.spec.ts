@@ -19,7 +19,7 @@ test.describe('Electron mock', () => {
     const display = '[{"x":0,"y":0,"width":1600,"height":1000}]'
     const desktop = await startOnMock({
       home,
-      env: { STAND_IN_DISPLAYS: display, STAND_IN_THEME: 'dark' },
+      env: { MOCK_ELECTRON_DISPLAYS: display, MOCK_ELECTRON_THEME: 'dark' },
     })
     const windowState = await desktop.evaluate(({ BrowserWindow }) => {
       const [window] = BrowserWindow.getAllWindows()
@@ -52,7 +52,7 @@ test.describe('Electron mock', () => {
         return {
           keys: Object.keys(exposed as object).sort(),
           isReplaced: Reflect.set(window, 'gatehouse', null) || Reflect.get(window, 'gatehouse') !== exposed,
-          binding: typeof Reflect.get(window, 'standInSend'),
+          binding: typeof Reflect.get(window, 'mockSend'),
         }
       })
       expect(globals).toEqual({

@@ -25,7 +25,7 @@ async function installApp(): Promise<{ home: string; appImage: string; start(): 
   await mkdir(join(home, 'resources'))
   const packaged = {
     ...env,
-    STAND_IN_RESOURCES: join(home, 'resources'),
+    MOCK_ELECTRON_RESOURCES: join(home, 'resources'),
     APPIMAGE: appImage,
     SHELL: '/bin/sh',
   }

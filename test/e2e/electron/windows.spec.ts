@@ -58,7 +58,12 @@ async function expectQuitConfirmation(desktop: Desktop): Promise<void> {
 
 test('Linux: two windows on a small Wayland screen', async ({ cluster }) => {
   const screen = '[{"x":0,"y":0,"width":1280,"height":712}]'
-  const env = { ...cluster.env, STAND_IN_PLATFORM: 'linux', STAND_IN_WAYLAND: '1', STAND_IN_DISPLAYS: screen }
+  const env = {
+    ...cluster.env,
+    MOCK_ELECTRON_PLATFORM: 'linux',
+    MOCK_ELECTRON_WAYLAND: '1',
+    MOCK_ELECTRON_DISPLAYS: screen,
+  }
   const desktop = await startOnMock({ home: cluster.home, env })
   const first = desktop.page
   await expect.poll(() => getWindows(desktop)).toMatchObject([{ isVisible: true, width: 1280, height: 672 }])
@@ -183,7 +188,7 @@ async function testWindowRestore(desktop: Desktop): Promise<void> {
 }
 
 test('macOS: terminal shortcuts, and running without a window', async ({ cluster }) => {
-  const env = { ...cluster.env, STAND_IN_PLATFORM: 'darwin', SHELL: '/bin/sh' }
+  const env = { ...cluster.env, MOCK_ELECTRON_PLATFORM: 'darwin', SHELL: '/bin/sh' }
   const desktop = await startOnMock({ home: cluster.home, env })
   const closeWindow = async (page: Page): Promise<void> => {
     await expect(page.getByRole('navigation', { name: 'Contexts' })).toBeVisible()

@@ -62,7 +62,7 @@ test('the installed command runs the CLI for subcommands and the app otherwise',
   const resources = join(folder, 'linux-unpacked/resources')
   const command = join(folder, 'linked command')
   await symlink(join(resources, 'cli/bin/gatehouse'), command)
-  const env = { ...isolatedEnv(folder), STAND_IN_RESOURCES: resources }
+  const env = { ...isolatedEnv(folder), MOCK_ELECTRON_RESOURCES: resources }
   const { stdout: help } = await runCommand(command, ['--help'], { env })
   const subcommands = help
     .split('Commands:')[1]

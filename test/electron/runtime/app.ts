@@ -24,7 +24,7 @@ const events = [
 ]
 
 class App extends StrictEmitter {
-  readonly isPackaged = process.env.STAND_IN_RESOURCES !== undefined
+  readonly isPackaged = process.env.MOCK_ELECTRON_RESOURCES !== undefined
   readonly commandLine = strict('app.commandLine', {
     hasSwitch: (name: string) => process.argv.includes(`--${name}`),
   })
@@ -42,13 +42,13 @@ class App extends StrictEmitter {
 
   constructor() {
     super('app', events)
-    const platform = process.env.STAND_IN_PLATFORM
+    const platform = process.env.MOCK_ELECTRON_PLATFORM
     if (platform !== undefined) Object.defineProperty(process, 'platform', { value: platform })
     setRoleRunner(role => (role === 'quit' ? this.quit() : runWindowRole(role)))
     if (this.isPackaged) {
       // A packaged app has no script among its arguments.
       process.argv.splice(1, 1)
-      Reflect.set(process, 'resourcesPath', process.env.STAND_IN_RESOURCES)
+      Reflect.set(process, 'resourcesPath', process.env.MOCK_ELECTRON_RESOURCES)
     }
     // The app's entry module runs first, as in Electron.
     setTimeout(() => void this.#start(), 0)

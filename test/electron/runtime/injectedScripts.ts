@@ -7,7 +7,7 @@
 /** Name of the isolated world. */
 export const preloadContextName = 'gatehouse-preload'
 /** The DevTools binding that the isolated world uses to message the main process. */
-export const sendBinding = 'standInSend'
+export const sendBinding = 'mockSend'
 
 /** Builds the script for the page's main world. */
 export function buildPageScript(token: string): string {

@@ -15,7 +15,7 @@ interface Display {
 /** Returns the displays configured in the environment, starting with the primary one. */
 function getDisplays(): readonly Display[] {
   const areas: readonly Rectangle[] = JSON.parse(
-    process.env.STAND_IN_DISPLAYS ?? '[{"x":0,"y":0,"width":1920,"height":1080}]',
+    process.env.MOCK_ELECTRON_DISPLAYS ?? '[{"x":0,"y":0,"width":1920,"height":1080}]',
   )
   return areas.map(bounds => ({ bounds, workArea: { ...bounds, height: bounds.height - 40 } }))
 }
@@ -55,7 +55,7 @@ class NativeTheme extends StrictEmitter {
   }
 
   get shouldUseDarkColors(): boolean {
-    return this.#source === 'system' ? process.env.STAND_IN_THEME === 'dark' : this.#source === 'dark'
+    return this.#source === 'system' ? process.env.MOCK_ELECTRON_THEME === 'dark' : this.#source === 'dark'
   }
 }
 

@@ -90,7 +90,7 @@ export class WebContents extends StrictEmitter {
       this.command('Runtime.addBinding', { name: sendBinding, executionContextName: preloadContextName }),
       this.command('Emulation.setFocusEmulationEnabled', { enabled: true }),
       script(buildPageScript(token)),
-      process.env.STAND_IN_PLATFORM === 'darwin' &&
+      process.env.MOCK_ELECTRON_PLATFORM === 'darwin' &&
         script("Object.defineProperty(navigator, 'platform', { value: 'MacIntel' })"),
       script(buildPreloadScript(token, readFileSync(preload, 'utf8')), preloadContextName),
     ])

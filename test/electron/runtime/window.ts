@@ -149,7 +149,7 @@ export class BrowserWindow extends StrictEmitter {
     await this.#setTheme()
     nativeTheme.on('updated', () => void this.#setTheme())
     // On Wayland, a hidden window may never paint.
-    if (process.env.STAND_IN_WAYLAND === undefined)
+    if (process.env.MOCK_ELECTRON_WAYLAND === undefined)
       contents.once('did-finish-load', () => this.emit('ready-to-show'))
     const url = await this.#url.promise
     await this.#setPermissions(chromium, url)

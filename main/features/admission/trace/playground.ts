@@ -17,12 +17,12 @@ export function evaluatePlayground(
     return { state: 'evaluated', ...evaluations, durationMs: performance.now() - start }
   }
   const parsed = singleObject(readManifest(input.text))
-  if (parsed.type === 'invalid') return { state: 'invalid', part: 'scratch', ...parsed.problem }
+  if (parsed.type === 'invalid') return { state: 'invalid', part: 'input', ...parsed.problem }
   const { object, line } = parsed
   if (object.kind !== 'ValidatingAdmissionPolicy' && object.kind !== 'MutatingAdmissionPolicy')
     return {
       state: 'invalid',
-      part: 'scratch',
+      part: 'input',
       error: {
         kind: 'invalid',
         message: 'Expected a ValidatingAdmissionPolicy or MutatingAdmissionPolicy.',

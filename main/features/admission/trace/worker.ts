@@ -72,8 +72,8 @@ function runJob(job: Job, stateKey: string, isCancelled: () => boolean): JobResu
     case 'findings':
       return job.jobs.map(findingJob => runFindingJob(findingJob, () => getStore(stateKey)))
     case 'compile':
-    case 'holds':
-    case 'try':
+    case 'matchConditions':
+    case 'evaluateSamples':
       return runFindingJob(job, () => getStore(stateKey))
     default:
       return assertNever(job)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { at, listOf } from '#shared/kube/index.ts'
-import { apps, configMap, setUpWritableCluster, shop } from '#test/support/simulatorWrites.ts'
+import { apps, configMap, setUpWritableCluster, shop } from '#test/support/simulator/writes.ts'
 import type { StoredResource } from '../store/index.ts'
 import { text } from '../tables/index.ts'
 

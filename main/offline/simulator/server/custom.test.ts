@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { getJson, sendRequest, tableMediaType } from './testClient.ts'
-import { type List, setUpTestServer } from './testServer.ts'
+import { getJson, sendRequest, tableMediaType } from '#test/support/simulator/client.ts'
+import { type List, setUpTestServer } from '#test/support/simulator/server.ts'
 
 const crds = { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' }
 

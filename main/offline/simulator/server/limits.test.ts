@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { apps, setUpWritableCluster, shop } from '#test/support/simulatorWrites.ts'
+import { apps, setUpWritableCluster, shop } from '#test/support/simulator/writes.ts'
 
 const cluster = setUpWritableCluster()
 const labels = { app: 'many', team: 'many' }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { getJson, openWatch, sendRequest, tableMediaType } from './testClient.ts'
-import { type List, namesOf, pod, pods, setUpTestServer } from './testServer.ts'
+import { getJson, openWatch, sendRequest, tableMediaType } from '#test/support/simulator/client.ts'
+import { type List, namesOf, pod, pods, setUpTestServer } from '#test/support/simulator/server.ts'
 
 const fixture = setUpTestServer()
 

@@ -3,11 +3,11 @@ import { createServer, type Server } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { sendRequest } from '#test/support/simulator/client.ts'
+import { pod } from '#test/support/simulator/server.ts'
 import { type LogRequest, type PodLogs, sendPodLog } from './podLog.ts'
 import { sendStatus } from './respond.ts'
 import { StatusError } from './status.ts'
-import { sendRequest } from './testClient.ts'
-import { pod } from './testServer.ts'
 
 const now = Date.parse('2026-01-02T03:04:05.678Z')
 const web = pod(

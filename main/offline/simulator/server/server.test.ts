@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { getJson, sendRequest, tableMediaType } from './testClient.ts'
-import { pods, setUpTestServer } from './testServer.ts'
+import { getJson, sendRequest, tableMediaType } from '#test/support/simulator/client.ts'
+import { pods, setUpTestServer } from '#test/support/simulator/server.ts'
 
 const fixture = setUpTestServer()
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { openWatch, tableMediaType } from '#test/support/simulator/client.ts'
+import { pod, pods, setUpTestServer } from '#test/support/simulator/server.ts'
 import { PackedObject } from '../store/index.ts'
-import { openWatch, tableMediaType } from './testClient.ts'
-import { pod, pods, setUpTestServer } from './testServer.ts'
 
 const fixture = setUpTestServer()
 

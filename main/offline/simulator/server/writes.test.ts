@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { apps, configMap, setUpWritableCluster, shop } from '#test/support/simulatorWrites.ts'
-import { openWatch } from './testClient.ts'
+import { openWatch } from '#test/support/simulator/client.ts'
+import { apps, configMap, setUpWritableCluster, shop } from '#test/support/simulator/writes.ts'
 
 const cluster = setUpWritableCluster()
 const mergePatch = 'application/merge-patch+json'

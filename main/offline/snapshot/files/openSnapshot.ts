@@ -103,7 +103,7 @@ export class OpenSnapshot {
     // A failed worker leaves its socket behind.
     if (process.platform !== 'win32') await rm(socketPath, { force: true })
     if (this.#isClosed) return
-    const workerData: SnapshotWorkerData = { mode: 'dump', socketPath, paths, name, assumeComplete }
+    const workerData: SnapshotWorkerData = { mode: 'snapshot', socketPath, paths, name, assumeComplete }
     const worker = spawnWorker({
       url: workerUrl ?? defaultWorkerUrl,
       memoryMb: heapMegabytes,

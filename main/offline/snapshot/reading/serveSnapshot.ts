@@ -16,7 +16,12 @@ import { createSnapshotPodLogs } from './snapshotLogs.ts'
 
 /** Reads a snapshot, reports the result and serves it until the worker is terminated. */
 export async function serveSnapshot(
-  { paths, name, socketPath, assumeComplete = false }: Extract<SnapshotWorkerData, { readonly mode: 'dump' }>,
+  {
+    paths,
+    name,
+    socketPath,
+    assumeComplete = false,
+  }: Extract<SnapshotWorkerData, { readonly mode: 'snapshot' }>,
   postMessage: (message: SnapshotWorkerMessage) => void,
 ): Promise<void> {
   const problems = new Problems()

@@ -2,9 +2,9 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterEach, beforeEach, expect } from 'vitest'
+import { createSnapshotServer, type SnapshotServer } from '#main/offline/simulator/server/server.ts'
+import { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { SnapshotStore } from '../store/index.ts'
-import { createSnapshotServer, type SnapshotServer } from './server.ts'
 
 export const pods = { group: '', resource: 'pods' }
 

@@ -1,12 +1,12 @@
+import { seededRandom } from '#main/offline/sample/activity.ts'
+import { registry } from '#main/offline/sample/builder.ts'
+import { mergeFields, touchManager } from '#main/offline/sample/heartbeats.ts'
+import { kinds } from '#main/offline/sample/kinds.ts'
+import { withManagers } from '#main/offline/sample/managedFields.ts'
+import { makeObject, stableSuffix, stableUid, toTimestamp } from '#main/offline/sample/objects.ts'
+import { containerStatus, podConditions, podSpec } from '#main/offline/sample/pods.ts'
 import { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { seededRandom } from './activity.ts'
-import { registry } from './builder.ts'
-import { mergeFields, touchManager } from './heartbeats.ts'
-import { kinds } from './kinds.ts'
-import { withManagers } from './managedFields.ts'
-import { makeObject, stableSuffix, stableUid, toTimestamp } from './objects.ts'
-import { containerStatus, podConditions, podSpec } from './pods.ts'
 
 const namespaces = ['shop', 'payments', 'platform', 'search', 'batch'] as const
 const podsPerSet = 50
