@@ -5,6 +5,7 @@ import type { Consequence, Plan, PlanStep, Run } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatDiff } from './diff.ts'
 import { ExitError, UsageError } from './exit.ts'
+import { sourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import { printUnmatchedReadOnlyEntries } from './readOnlyNotes.ts'
@@ -16,12 +17,8 @@ interface ApplyOptions extends ManifestOptions {
   readonly yes: boolean
 }
 
-export function addApply(
-  program: Command,
-  version: string,
-  addSourceOptions: (command: Command) => Command,
-): void {
-  withManifestOptions(addSourceOptions(program.command('apply')))
+export function addApply(program: Command): void {
+  withManifestOptions(sourceCommand(program, 'apply'))
     .description('preview manifests, ask for confirmation, and apply them')
     .addOption(
       new Option('--dry-run <mode>', 'use "server" to preview the changes without applying them')
@@ -33,16 +30,16 @@ export function addApply(
       'after',
       '\nExit codes: 0 applied, 1 rejected or not confirmed, 2 usage or input error, 3 cluster unreachable.',
     )
-    .action((options: ApplyOptions) => apply(options, version))
+    .action(apply)
 }
 
 /** @throws ExitError with code 1 if a write or its dry run failed */
-async function apply(options: ApplyOptions, version: string): Promise<void> {
+async function apply(options: ApplyOptions): Promise<void> {
   const isDryRun = options.dryRun === 'server'
   const needsPrompt = !isDryRun && !options.yes
   if (needsPrompt && (options.filename?.includes('-') || !process.stdin.isTTY))
     throw new UsageError('Cannot prompt for confirmation. Use --yes to apply or --dry-run=server to preview.')
-  const succeeded = await withPlan(options, version, async (steps, plan, source) => {
+  const succeeded = await withPlan(options, async (steps, plan, source) => {
     if (needsPrompt) for (const line of steps.flatMap(formatDiff)) console.log(line)
     plan.consequences.forEach(printConsequence)
     const { settings, kubeconfig } = source.engine

@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import {
   AuditSession,
   findResourceForObject,
@@ -17,6 +17,7 @@ import { sumTotals } from '#shared/policy/audit/tally.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EngineResults, loadEngineResults } from './auditEngines.ts'
 import { ExitError, UsageError } from './exit.ts'
+import { collect, failOnOption, outputOption, sourceCommand } from './flags.ts'
 import {
   hasInput,
   type InputObject,
@@ -42,13 +43,8 @@ type Severity = 'error' | 'warning' | 'note'
 const severities: readonly Severity[] = ['error', 'warning', 'note']
 const progressIntervalMs = 2000
 
-export function addAudit(
-  program: Command,
-  version: string,
-  addSourceOptions: (command: Command) => Command,
-  collect: (value: string, previous: readonly string[]) => readonly string[],
-): void {
-  withInputOptions(addSourceOptions(program.command('audit')))
+export function addAudit(program: Command): void {
+  withInputOptions(sourceCommand(program, 'audit'))
     .description('evaluate admission policies against existing objects; use -f or -k to test draft policies')
     .option(
       '--policy <name>',
@@ -62,29 +58,21 @@ export function addAudit(
       collect,
       [],
     )
-    .addOption(
-      new Option('--fail-on <severity>', 'exit with code 1 on findings of this severity or higher').choices(
-        severities,
-      ),
-    )
+    .addOption(failOnOption(severities))
     .option(
       '--fail-on-engines',
       'count Kyverno, Gatekeeper and PolicyReport results and gaps toward the exit code',
     )
-    .addOption(
-      new Option('-o, --output <format>', 'output format')
-        .choices(['text', 'csv', 'json', 'sarif'])
-        .default('text'),
-    )
-    .action((options: AuditOptions) => audit(options, version))
+    .addOption(outputOption('text', 'csv', 'json', 'sarif'))
+    .action(audit)
 }
 
 /**
  * @throws ExitError with code 1 if findings reach the --fail-on severity, or 3 if the results are incomplete
  */
-async function audit(options: AuditOptions, version: string): Promise<void> {
+async function audit(options: AuditOptions): Promise<void> {
   const draft = hasInput(options) ? await readInputObjects(options) : undefined
-  const { view, engines, text } = await withSource(options, version, source => run(source, options, draft))
+  const { view, engines, text } = await withSource(options, source => run(source, options, draft))
   console.log(text.trimEnd())
   for (const { message } of view.gaps) console.error(`incomplete: ${oneLine(message)}`)
   const gaps = engineGaps(engines?.report)

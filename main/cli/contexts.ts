@@ -10,8 +10,8 @@ export interface ContextsOptions {
 }
 
 /** Prints all kubeconfig contexts, including invalid ones, and saved snapshots. Makes no network requests. */
-export async function listContexts(options: ContextsOptions, version: string): Promise<void> {
-  const engine = await startEngine({ version, kubeconfig: options.kubeconfig })
+export async function listContexts(options: ContextsOptions): Promise<void> {
+  const engine = await startEngine({ kubeconfig: options.kubeconfig })
   const { contexts, files, missingCurrent } = engine.kubeconfig.list.get()
   const entries = contexts.filter(({ origin }) => origin !== 'sample')
   if (options.output === 'json')

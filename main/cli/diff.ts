@@ -3,6 +3,7 @@ import type { FileStep } from '#main/features/writes/text/filePlan.ts'
 import { printYaml, unifiedDiff, withoutServerMetadata } from '#shared/diff/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { ExitError, UsageError } from './exit.ts'
+import { sourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import { oneLine } from './terminal.ts'
@@ -10,21 +11,17 @@ import { oneLine } from './terminal.ts'
 /** The same exit codes as `kubectl diff`. */
 const exitCodes = { same: 0, different: 1, failed: 2 } as const
 
-export function addDiff(
-  program: Command,
-  version: string,
-  addSourceOptions: (command: Command) => Command,
-): void {
-  withManifestOptions(addSourceOptions(program.command('diff')))
+export function addDiff(program: Command): void {
+  withManifestOptions(sourceCommand(program, 'diff'))
     .description('show what applying manifests would change, using a server-side dry run')
     .addHelpText('after', '\nExit codes: 0 no differences, 1 differences found, 2 error.')
     .action(async (options: ManifestOptions) => {
-      throw new ExitError(await diff(options, version).catch(handleFailure))
+      throw new ExitError(await diff(options).catch(handleFailure))
     })
 }
 
-async function diff(options: ManifestOptions, version: string): Promise<number> {
-  return withPlan(options, version, async (steps, plan, source) => {
+async function diff(options: ManifestOptions): Promise<number> {
+  return withPlan(options, async (steps, plan, source) => {
     const lines = steps.flatMap(formatDiff)
     if (lines.length > 0) console.log(lines.join('\n'))
     await printImpact(source, plan)

@@ -1,10 +1,11 @@
 import { createEngine, type Engine, type EngineOptions } from '#main/engine/engine.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { oneLine } from './terminal.ts'
+import { version } from './version.ts'
 
 /** Creates the engine for a command. */
-export async function startEngine(options: Omit<EngineOptions, 'host'>): Promise<Engine> {
-  const engine = await createEngine({ host: 'serve', ...options })
+export async function startEngine(options: Omit<EngineOptions, 'host' | 'version'>): Promise<Engine> {
+  const engine = await createEngine({ host: 'serve', version, ...options })
   warnAboutSettings(engine.settingsProblem)
   return engine
 }

@@ -25,7 +25,7 @@ export const terminationSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 export type TerminationSignal = (typeof terminationSignals)[number]
 
-export type ExitReason = TerminationSignal | 'reader gone'
+export type ExitReason = TerminationSignal | 'stdoutClosed'
 
 /** The shell convention: 130 for SIGINT, 143 for SIGTERM. */
 export function signalExitCode(signal: TerminationSignal): number {
@@ -66,7 +66,7 @@ export function createExitSignal({ ignoreClosedOutput = false } = {}): AbortSign
     }, shutdownGraceMs).unref()
   })
   if (!ignoreClosedOutput)
-    process.stdout.on('error', () => controller.abort('reader gone' satisfies ExitReason))
+    process.stdout.on('error', () => controller.abort('stdoutClosed' satisfies ExitReason))
   return controller.signal
 }
 

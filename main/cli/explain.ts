@@ -3,6 +3,7 @@ import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { type GroupVersionKind, parseApiVersion, visibleText } from '#shared/kube/index.ts'
 import { UsageError } from './exit.ts'
 import { explainText } from './explainText.ts'
+import { sourceCommand } from './flags.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 
@@ -11,17 +12,14 @@ interface ExplainOptions extends SourceOptions {
   readonly recursive: boolean
 }
 
-export function addExplain(program: Command, version: string, source: (command: Command) => Command): void {
-  source(
-    program
-      .command('explain')
-      .description('show the schema of a resource type or field')
-      .argument('<kind.path>', 'resource type and optional field path, such as deployments.spec.strategy'),
-  )
+export function addExplain(program: Command): void {
+  sourceCommand(program, 'explain')
+    .description('show the schema of a resource type or field')
+    .argument('<kind.path>', 'resource type and optional field path, such as deployments.spec.strategy')
     .option('--api-version <version>', 'API version, such as apps/v1 (default: the preferred version)')
     .option('--recursive', 'list all nested fields without descriptions', false)
     .action((target: string, options: ExplainOptions) =>
-      withSource(options, version, source => explain(source, target, options)),
+      withSource(options, source => explain(source, target, options)),
     )
 }
 

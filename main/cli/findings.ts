@@ -8,14 +8,15 @@ import {
   groupFindings,
   severities,
 } from '#shared/admission/findings/types.ts'
-import { assertNever } from '#shared/errors/index.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { formatFindingsJson, formatFindingsSarif, getFindingsGaps } from '#shared/policy/findings/export.ts'
 import { ExitError } from './exit.ts'
+import { failOnOption, outputOption, sourceCommand } from './flags.ts'
 import { includedChecks } from './includedFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
 import { indentLines, oneLine } from './terminal.ts'
+import { version } from './version.ts'
 
 interface FindingsOptions extends SourceOptions {
   readonly failOn?: FindingSeverity
@@ -26,37 +27,27 @@ interface FindingsOptions extends SourceOptions {
   readonly output: 'text' | 'json' | 'sarif'
 }
 
-export function addFindings(
-  program: Command,
-  version: string,
-  addSourceOptions: (command: Command) => Command,
-): void {
-  addSourceOptions(
-    program.command('findings').description('report problems and risks in the admission configuration'),
-  )
-    .addOption(
-      new Option('--fail-on <severity>', 'exit with code 1 on findings of this severity or higher').choices(
-        severities,
-      ),
-    )
+export function addFindings(program: Command): void {
+  sourceCommand(program, 'findings')
+    .description('report problems and risks in the admission configuration')
+    .addOption(failOnOption(severities))
     .option('--fail-on-engines', 'count Kyverno and Gatekeeper findings toward the exit code')
     .addOption(
       new Option('--include <checks...>', 'also run these checks').choices(Object.keys(includedChecks)),
     )
     .option('--read-secrets', 'read Secrets to check webhook serving certificates')
     .option('--handshake', 'check webhook certificates with a TLS handshake over a port forward')
-    .addOption(
-      new Option('-o, --output <format>', 'output format').choices(['text', 'json', 'sarif']).default('text'),
-    )
-    .action((options: FindingsOptions) => printFindings(options, version))
+    .addOption(outputOption('text', 'json', 'sarif'))
+    .action(printFindings)
 }
 
 /**
  * @throws ExitError with code 1 if findings reach the --fail-on severity, or 3 if the results are incomplete
  */
-async function printFindings(options: FindingsOptions, version: string): Promise<void> {
-  const view = await withSource(options, version, source => loadFindings(source, options))
-  console.log(formatFindings(view, options.output, version).trimEnd())
+async function printFindings(options: FindingsOptions): Promise<void> {
+  const view = await withSource(options, source => loadFindings(source, options))
+  const formatters = { text: findingsText, json: formatFindingsJson, sarif: formatFindingsSarif }
+  console.log(formatters[options.output](view, version).trimEnd())
   const engineGaps = options.failOnEngines ? (view.engineGaps ?? []) : []
   const gaps = [...getFindingsGaps(view).map(({ message }) => message), ...engineGaps]
   for (const message of gaps) console.error(`incomplete: ${oneLine(message)}`)
@@ -97,19 +88,6 @@ function waitForFindings(
 
 function isSettled({ loading, trials }: FindingsView): boolean {
   return loading === 0 && trials.done === trials.total
-}
-
-function formatFindings(view: FindingsView, output: FindingsOptions['output'], version: string): string {
-  switch (output) {
-    case 'text':
-      return findingsText(view)
-    case 'json':
-      return formatFindingsJson(view)
-    case 'sarif':
-      return formatFindingsSarif(view, version)
-    default:
-      return assertNever(output)
-  }
 }
 
 function findingsText(view: FindingsView): string {

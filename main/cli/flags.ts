@@ -76,3 +76,28 @@ function parseImpersonation(command: Command): ImpersonationOverride | undefined
 export function findOption(options: readonly Option[], name: string | undefined): Option | undefined {
   return name === undefined ? undefined : options.find(({ long, short }) => long === name || short === name)
 }
+
+export const assumeCompleteHelp = 'with --snapshot, treat the files as the whole cluster'
+
+/** Adds a command that reads one cluster or snapshot. */
+export function sourceCommand(program: Command, name: string): Command {
+  return program
+    .command(name)
+    .option('--snapshot <path...>', 'read a snapshot (files, folders or archives) instead of a cluster', [])
+    .option('--assume-complete', assumeCompleteHelp)
+}
+
+/** The first format is the default. */
+export function outputOption(...formats: readonly string[]): Option {
+  return new Option('-o, --output <format>', 'output format').choices(formats).default(formats[0])
+}
+
+export function failOnOption(severities: readonly string[]): Option {
+  const description = 'exit with code 1 on findings of this severity or higher'
+  return new Option('--fail-on <severity>', description).choices(severities)
+}
+
+export function contextsOption(): Option {
+  const description = 'contexts (comma-separated or repeated; default: the current context)'
+  return new Option('--context <name>', description).argParser(collect)
+}

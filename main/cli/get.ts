@@ -4,22 +4,21 @@ import type { Engine } from '#main/engine/engine.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import { JsonPathError } from '#shared/printing/jsonPath.ts'
-import { startEngine } from './engine.ts'
-import { createExitSignal, ExitError, rejectOnAbort, UsageError } from './exit.ts'
-import { collect, repeated } from './flags.ts'
+import { createExitSignal, ExitError, UsageError } from './exit.ts'
+import { collect, contextsOption, repeated } from './flags.ts'
 import { findKinds } from './kinds.ts'
 import { getResponseFormat, outputFormats, parseOutput, parsePath } from './output.ts'
 import { chooseContexts } from './ready.ts'
 import { RowPrinter } from './rowPrinter.ts'
 import { readRows, sortRows } from './rows.ts'
-import { type OpenedSource, openSource } from './session.ts'
-import { type GetOptions, type GetTarget, parseSelections, type Selection } from './target.ts'
+import { type OpenedSource, openSource, withEngine } from './session.ts'
+import { expandTargets, type GetOptions, type GetTarget, parseSelections, type Selection } from './target.ts'
 import { printError } from './terminal.ts'
 import { watchRows } from './watch.ts'
 
 const maxParallelReads = 8
 
-export function addGet(program: Command, version: string): void {
+export function addGet(program: Command): void {
   program
     .command('get')
     .description('list or show resources')
@@ -30,11 +29,7 @@ export function addGet(program: Command, version: string): void {
     .argument('[name...]', 'object names, or more TYPE/NAME arguments')
     .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
     .option('-A, --all-namespaces', 'list across all namespaces')
-    .option(
-      '--context <name>',
-      'contexts (comma-separated or repeated; default: the current context)',
-      collect,
-    )
+    .addOption(contextsOption())
     .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', repeated)
     .option('-l, --selector <selector>', 'label selector')
     .option('--field-selector <selector>', 'field selector')
@@ -53,23 +48,18 @@ export function addGet(program: Command, version: string): void {
     .option('-w, --watch', 'list the objects, then watch for changes')
     .option('--watch-only', 'watch for changes without listing the objects first')
     .action((kind: string, names: readonly string[], options: GetOptions) =>
-      get(parseSelections([kind, ...names]), options, version),
+      get(parseSelections([kind, ...names]), options),
     )
 }
 
-async function get(selections: readonly Selection[], options: GetOptions, version: string): Promise<void> {
+async function get(selections: readonly Selection[], options: GetOptions): Promise<void> {
   validate(selections, options)
   const signal = createExitSignal()
-  const { kubeconfig, impersonate } = options
-  const engine = await startEngine({ usesTerminal: true, version, kubeconfig, impersonate })
   try {
-    await Promise.race([run(engine, selections, options, signal), rejectOnAbort(signal)])
+    await withEngine(options, signal, engine => run(engine, selections, options, signal))
   } catch (error) {
     if (!(error instanceof JsonPathError)) throw error
     throw new AppError({ kind: 'invalid', message: `Cannot evaluate the JSONPath: ${error.message}.` })
-  } finally {
-    // Also ends pending requests, plugins and watches.
-    await engine.close()
   }
 }
 
@@ -112,21 +102,9 @@ function resolveTargets(
   const namespaces = options.namespace?.length
     ? [...new Set(options.namespace)]
     : [entry.namespace || 'default']
-  return findKinds(api, type, entry.origin === 'snapshot').flatMap(resource => {
-    if (resource.namespaced && allNamespaces && names.length > 0)
-      throw new UsageError('Cannot get an object by name across all namespaces. Use -n instead of -A.')
-    return (resource.namespaced && !allNamespaces ? namespaces : ['']).flatMap(namespace =>
-      (names.length === 0 ? [undefined] : names).map(name => ({
-        entry,
-        api,
-        resource,
-        namespace,
-        name,
-        labelSelector,
-        fieldSelector,
-      })),
-    )
-  })
+  const scope = { namespaces, allNamespaces, names, labelSelector, fieldSelector }
+  const resources = findKinds(api, type, entry.origin === 'snapshot')
+  return resources.flatMap(resource => expandTargets({ ...scope, entry, api, resource }, 'get'))
 }
 
 /** Like kubectl, prints what could be read before reporting what could not. */

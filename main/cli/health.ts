@@ -1,11 +1,11 @@
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import { builtInResources } from '#main/offline/simulator/catalog/builtIn.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
-import { AppError, isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
+import { isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
 import { canHaveHealth, healthOf } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { collect } from './flags.ts'
+import { collect, outputOption, sourceCommand } from './flags.ts'
 import {
   type HealthItem,
   type HealthReport,
@@ -15,12 +15,12 @@ import {
   skippedLines,
 } from './healthReport.ts'
 import { hasInput, type InputOptions, inputError, readInputObjects, withInputOptions } from './input.ts'
-import { findKinds } from './kinds.ts'
+import { findKinds, requireKind } from './kinds.ts'
 import { defaultNamespace } from './namespace.ts'
 import { validateObjectType } from './objectType.ts'
 import { readPages } from './rows.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { type GetTarget, parseSelections, type Selection } from './target.ts'
+import { expandTargets, type GetTarget, parseSelections, type Selection } from './target.ts'
 
 interface HealthOptions extends SourceOptions, InputOptions {
   readonly namespace?: readonly string[]
@@ -31,12 +31,8 @@ interface HealthOptions extends SourceOptions, InputOptions {
 
 const maxParallelReads = 8
 
-export function addHealth(
-  program: Command,
-  version: string,
-  addSourceOptions: (command: Command) => Command,
-): void {
-  withInputOptions(addSourceOptions(program.command('health')))
+export function addHealth(program: Command): void {
+  withInputOptions(sourceCommand(program, 'health'))
     .description('show the health of objects, unhealthy ones first')
     .argument(
       '[kind]',
@@ -46,9 +42,9 @@ export function addHealth(
     .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
     .option('-A, --all-namespaces', 'check all namespaces and cluster-scoped kinds')
     .option('-l, --selector <selector>', 'label selector')
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .addOption(outputOption('text', 'json'))
     .action((kind: string | undefined, names: readonly string[], options: HealthOptions) =>
-      printHealth(kind === undefined ? [] : parseSelections([kind, ...names], 'health'), options, version),
+      printHealth(kind === undefined ? [] : parseSelections([kind, ...names], 'health'), options),
     )
 }
 
@@ -56,17 +52,13 @@ export function addHealth(
  * @throws ExitError with code 1 if an object is degraded or not found, otherwise 3 if any health is unknown
  * or a read failed
  */
-async function printHealth(
-  selections: readonly Selection[],
-  options: HealthOptions,
-  version: string,
-): Promise<void> {
+async function printHealth(selections: readonly Selection[], options: HealthOptions): Promise<void> {
   if (options.selector && selections.some(({ names }) => names.length > 0))
     throw new UsageError('Specify either names or a selector, not both.')
   const isInput = hasInput(options)
   const report = isInput
     ? await checkInput(selections, options)
-    : await withSource(options, version, source => checkCluster(source, selections, options))
+    : await withSource(options, source => checkCluster(source, selections, options))
   const listsAll = isInput || selections.length > 0
   console.log(options.output === 'json' ? healthJson(report) : healthText(report, listsAll))
   for (const line of [...skippedLines(report), ...(options.output === 'json' ? [] : scopeNotes(report))])
@@ -108,7 +100,9 @@ async function checkCluster(
     selections.length === 0
       ? kindsWithHealth(source, options).flatMap(resource => resolveTargets(source, resource, [], options))
       : selections.flatMap(({ type, names }) =>
-          resolveKinds(source, type).flatMap(resource => resolveTargets(source, resource, names, options)),
+          requireKind(source, type, findKinds).flatMap(resource =>
+            resolveTargets(source, resource, names, options),
+          ),
         )
   const reports = await mapConcurrent(targets, maxParallelReads, target => checkTarget(target, source.signal))
   const includesAllKinds = selections.length === 0 || selections.some(({ type }) => type === 'all')
@@ -139,35 +133,15 @@ function kindsWithHealth({ api }: OpenedSource, { allNamespaces }: HealthOptions
   )
 }
 
-function resolveKinds({ api, entry }: OpenedSource, type: string): readonly ResourceInfo[] {
-  try {
-    return findKinds(api, type, entry.origin === 'snapshot')
-  } catch (error) {
-    // If discovery failed for a group, the type may exist after all.
-    const isUnknownType = error instanceof AppError && !error.body.causes?.length
-    throw isUnknownType ? new UsageError(error.body.message) : error
-  }
-}
-
 function resolveTargets(
   source: OpenedSource,
   resource: ResourceInfo,
   names: readonly string[],
   { namespace: requested = [], allNamespaces, selector = '' }: HealthOptions,
 ): readonly GetTarget[] {
-  if (resource.namespaced && allNamespaces && names.length > 0)
-    throw new UsageError('Cannot check an object by name across all namespaces. Use -n instead of -A.')
   const namespaces = requested.length > 0 ? [...new Set(requested)] : [defaultNamespace(source, '')]
-  const common = {
-    entry: source.entry,
-    api: source.api,
-    resource,
-    labelSelector: selector,
-    fieldSelector: '',
-  }
-  return (resource.namespaced && !allNamespaces ? namespaces : ['']).flatMap(namespace =>
-    (names.length === 0 ? [undefined] : names).map(name => ({ ...common, namespace, name })),
-  )
+  const scope = { namespaces, allNamespaces, names, labelSelector: selector, fieldSelector: '' }
+  return expandTargets({ ...scope, entry: source.entry, api: source.api, resource }, 'check')
 }
 
 /** Keeps only each object's health. Kinds without a health status, such as Secrets, are read as metadata. */

@@ -1,6 +1,8 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, isAppError } from '#shared/errors/index.ts'
 import { kindNames, type ResourceInfo } from '#shared/kube/index.ts'
+import { UsageError } from './exit.ts'
+import type { OpenedSource } from './session.ts'
 
 /** The resources of a category such as `all`, or else the one resource with this name. */
 export function findKinds(api: ApiClient, text: string, isSnapshot: boolean): readonly ResourceInfo[] {
@@ -51,4 +53,18 @@ function matchesSuffix(info: ResourceInfo, suffix: string): boolean {
 function rank(info: ResourceInfo, name: string): number {
   const isFullName = [info.resource, info.singular, info.kind.toLowerCase()].includes(name)
   return (isFullName ? 0 : 4) + (info.preferred ? 0 : 2) + (info.group === '' ? 0 : 1)
+}
+
+/** Runs `findKind` or `findKinds`, and reports an unknown type as a usage error. */
+export function requireKind<T>(
+  { api, entry }: OpenedSource,
+  type: string,
+  find: (...args: Parameters<typeof findKinds>) => T,
+): T {
+  try {
+    return find(api, type, entry.origin === 'snapshot')
+  } catch (error) {
+    // If discovery failed for a group, the type may exist after all.
+    throw isAppError(error) && !error.body.causes?.length ? new UsageError(error.body.message) : error
+  }
 }

@@ -33,12 +33,11 @@ const maxErrors = 20
  */
 export async function withPlan<T>(
   options: ManifestOptions,
-  version: string,
   run: (steps: FilesPlan['steps'], plan: Plan, source: OpenedSource) => Promise<T>,
 ): Promise<T> {
   const { namespace, fieldManager: manager, forceConflicts: force } = options
   const files = await readInputFiles(options)
-  return withSource(options, version, async source => {
+  return withSource(options, async source => {
     const {
       plan,
       steps,

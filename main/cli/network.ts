@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
 import { kindNames, sourceGaps } from '#shared/kube/index.ts'
 import type { Connection, PeerRef } from '#shared/network/connections.ts'
@@ -6,6 +6,7 @@ import { formatPorts } from '#shared/network/ports.ts'
 import { describeDecision, type ReachabilityResult } from '#shared/network/reachability.ts'
 import { refId } from '#shared/network/refs.ts'
 import { ExitError } from './exit.ts'
+import { outputOption, sourceCommand } from './flags.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
 import { oneLine } from './terminal.ts'
@@ -19,16 +20,9 @@ interface NetworkOptions extends SourceOptions {
   readonly output: 'text' | 'json'
 }
 
-export function addNetwork(
-  program: Command,
-  version: string,
-  withSourceOptions: (command: Command) => Command,
-): void {
-  withSourceOptions(
-    program
-      .command('network')
-      .description('list the connections that network policies allow, or explain one'),
-  )
+export function addNetwork(program: Command): void {
+  sourceCommand(program, 'network')
+    .description('list the connections that network policies allow, or explain one')
     .option('--from <peer>', 'source: NAMESPACE/KIND/NAME of a workload, an address or a CIDR block')
     .option(
       '--to <peer>',
@@ -37,9 +31,9 @@ export function addNetwork(
     .option('--port <port>', 'destination port, such as 443 or 53/UDP')
     .option('-n, --namespace <namespace>', 'only connections from or to this namespace')
     .option('-A, --all-namespaces', 'connections of all namespaces (default)')
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .addOption(outputOption('text', 'json'))
     .action(async (options: NetworkOptions) => {
-      const code = await withSource(options, version, source => printNetwork(source, options))
+      const code = await withSource(options, source => printNetwork(source, options))
       if (code !== 0) throw new ExitError(code)
     })
 }

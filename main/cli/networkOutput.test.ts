@@ -24,14 +24,14 @@ it.each([
   ['shop', ['Malformed.'], 'Incomplete. No allowed connections were found.'],
 ])('explains an empty list of connections in %s with gaps %j', async (namespace, incomplete, message) => {
   const result = { list: [], workloads: [{ namespace: 'shop' }], incomplete }
-  vi.mocked(withSource).mockImplementation(async (_options, _version, use) => {
+  vi.mocked(withSource).mockImplementation(async (_options, use) => {
     await use(fakeSource('network.view', { sources: [], result }))
     return 0
   })
   const log = vi.spyOn(console, 'log').mockReturnValue()
   vi.spyOn(console, 'error').mockReturnValue()
   const program = new Command()
-  addNetwork(program, '', command => command)
+  addNetwork(program)
   await program.parseAsync(['network', '-n', namespace], { from: 'user' })
   expect(log.mock.calls).toEqual([[message]])
   // The list call registers the namespace for users who cannot list namespaces.

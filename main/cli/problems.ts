@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import { ObservedCalls } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { systemClock } from '#shared/async/index.ts'
@@ -6,6 +6,7 @@ import { affectsNamespace, type ClusterProblem, type ClusterProblems } from '#sh
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError, UsageError } from './exit.ts'
+import { outputOption, sourceCommand } from './flags.ts'
 import { objectReference } from './objectReference.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
@@ -17,17 +18,14 @@ interface ProblemsOptions extends SourceOptions {
   readonly output: 'text' | 'json'
 }
 
-export function addProblems(
-  program: Command,
-  version: string,
-  withSourceOptions: (command: Command) => Command,
-): void {
-  withSourceOptions(program.command('problems').description('list what is broken, what it blocks, and why'))
+export function addProblems(program: Command): void {
+  sourceCommand(program, 'problems')
+    .description('list what is broken, what it blocks, and why')
     .option('-n, --namespace <namespace>', 'only problems that affect this namespace (default: all)')
     .option('--test-webhooks', 'send a dry run to each admission webhook, to see whether it works now')
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .addOption(outputOption('text', 'json'))
     .action(async (options: ProblemsOptions) => {
-      const code = await withSource(options, version, source => printProblems(source, options))
+      const code = await withSource(options, source => printProblems(source, options))
       if (code !== 0) throw new ExitError(code)
     })
 }

@@ -1,4 +1,4 @@
-import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
+import { Command, CommanderError, InvalidArgumentError } from 'commander'
 import { isAppError } from '#shared/errors/index.ts'
 import { addApply } from './apply.ts'
 import { normalizeArgs } from './args.ts'
@@ -8,23 +8,20 @@ import { addDiff } from './diff.ts'
 import { ExitError, type ExitReason, signalExitCode, terminationSignals, UsageError } from './exit.ts'
 import { addExplain } from './explain.ts'
 import { addFindings } from './findings.ts'
-import { addGlobalFlags, collect } from './flags.ts'
+import { addGlobalFlags, assumeCompleteHelp, outputOption } from './flags.ts'
 import { addGet } from './get.ts'
 import { addHealth } from './health.ts'
 import { addNetwork } from './network.ts'
 import { addProblems } from './problems.ts'
 import { addSearch } from './search.ts'
-import { type ServeCommandOptions, serveCommand } from './serve.ts'
+import { serveCommand } from './serve.ts'
 import { escapeWrites, printError } from './terminal.ts'
 import { addTest } from './testCommand.ts'
 import { addTrace } from './trace.ts'
 import { addTree } from './tree.ts'
+import { version } from './version.ts'
 import { addWhoCan } from './whoCan.ts'
 import { addWhy } from './why.ts'
-
-const assumeCompleteHelp = 'with --snapshot, treat the files as the whole cluster'
-
-const version = process.env.GATEHOUSE_VERSION ?? 'development'
 
 export function createProgram(): Command {
   const program = new Command('gatehouse')
@@ -39,21 +36,21 @@ export function createProgram(): Command {
     })
   addServe(program)
   addContexts(program)
-  addGet(program, version)
-  addProblems(program, version, withSourceOptions)
-  addHealth(program, version, withSourceOptions)
-  addTree(program, version, withSourceOptions)
-  addSearch(program, version)
-  addWhy(program, version, withSourceOptions)
-  addWhoCan(program, version, withSourceOptions)
-  addNetwork(program, version, withSourceOptions)
-  addDiff(program, version, withSourceOptions)
-  addApply(program, version, withSourceOptions)
-  addTrace(program, version, withSourceOptions)
-  addAudit(program, version, withSourceOptions, collect)
-  addFindings(program, version, withSourceOptions)
+  addGet(program)
+  addProblems(program)
+  addHealth(program)
+  addTree(program)
+  addSearch(program)
+  addWhy(program)
+  addWhoCan(program)
+  addNetwork(program)
+  addDiff(program)
+  addApply(program)
+  addTrace(program)
+  addAudit(program)
+  addFindings(program)
   addTest(program)
-  addExplain(program, version, withSourceOptions)
+  addExplain(program)
   addGlobalFlags(program)
   return program
 }
@@ -72,19 +69,13 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
       return 2
     }
     // A closed pipe is not a failure. For other write errors, `reportOutputErrors` sets the exit code.
-    if (error === ('reader gone' satisfies ExitReason)) return 0
+    if (error === ('stdoutClosed' satisfies ExitReason)) return 0
     const signal = terminationSignals.find(candidate => candidate === error)
     if (signal !== undefined) return signalExitCode(signal)
     if (!isAppError(error)) throw error
     printError(error.body.message, error.body.causes)
     return 1
   }
-}
-
-function withSourceOptions(command: Command): Command {
-  return command
-    .option('--snapshot <path...>', 'read a snapshot (files, folders or archives) instead of a cluster', [])
-    .option('--assume-complete', assumeCompleteHelp)
 }
 
 function addServe(program: Command): void {
@@ -95,17 +86,15 @@ function addServe(program: Command): void {
     .option('--no-open', 'print the URL without opening a browser')
     .option('--snapshot <path...>', 'open a snapshot (files, folders or archives) as a context')
     .option('--assume-complete', assumeCompleteHelp)
-    .action((options: ServeCommandOptions) => serveCommand(options, version))
+    .action(serveCommand)
 }
 
 function addContexts(program: Command): void {
   program
     .command('contexts')
     .description('list kubeconfig contexts without connecting')
-    .addOption(
-      new Option('-o, --output <format>', 'output format').choices(['table', 'json']).default('table'),
-    )
-    .action((options: { kubeconfig?: string; output: 'table' | 'json' }) => listContexts(options, version))
+    .addOption(outputOption('table', 'json'))
+    .action(listContexts)
 }
 
 function parsePort(text: string): number {

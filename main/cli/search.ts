@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import type { Engine } from '#main/engine/engine.ts'
 import { parseQuery } from '#main/features/search/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
@@ -6,11 +6,10 @@ import type { SearchResults } from '#shared/ipc/index.ts'
 import { apiVersionOf, type ContextId, dnsLabelErrors } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { alignColumns } from './columns.ts'
-import { startEngine } from './engine.ts'
-import { createExitSignal, ExitError, rejectOnAbort, UsageError } from './exit.ts'
-import { collect, type GlobalOptions, repeated } from './flags.ts'
+import { createExitSignal, ExitError, UsageError } from './exit.ts'
+import { collect, contextsOption, type GlobalOptions, outputOption, repeated } from './flags.ts'
 import { chooseContexts } from './ready.ts'
-import { openSource } from './session.ts'
+import { openSource, withEngine } from './session.ts'
 import { oneLine } from './terminal.ts'
 
 interface SearchOptions extends GlobalOptions {
@@ -21,28 +20,24 @@ interface SearchOptions extends GlobalOptions {
   readonly output: 'text' | 'json'
 }
 
-export function addSearch(program: Command, version: string): void {
+export function addSearch(program: Command): void {
   program
     .command('search')
     .description('find objects of any kind by name or label')
     .argument('<text...>', 'part of a name, or a label selector; optionally with a kind or namespace')
     .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
     .option('-A, --all-namespaces', 'search all namespaces and cluster-scoped kinds (the default)')
-    .option(
-      '--context <name>',
-      'contexts (comma-separated or repeated; default: the current context)',
-      collect,
-    )
+    .addOption(contextsOption())
     .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', repeated)
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
-    .action((words: readonly string[], options: SearchOptions) => search(words.join(' '), options, version))
+    .addOption(outputOption('text', 'json'))
+    .action((words: readonly string[], options: SearchOptions) => search(words.join(' '), options))
 }
 
 /**
  * @throws ExitError with code 3 if a context is unreachable, or if nothing matched and some kinds were not
  * searched
  */
-async function search(text: string, options: SearchOptions, version: string): Promise<void> {
+async function search(text: string, options: SearchOptions): Promise<void> {
   const { keywords, selector, error } = parseQuery(text)
   if (keywords.length + selector.length === 0)
     throw new UsageError(error || 'Specify a name or a label selector.')
@@ -50,18 +45,14 @@ async function search(text: string, options: SearchOptions, version: string): Pr
   const invalid = options.namespace?.find(name => dnsLabelErrors(name).length > 0)
   if (invalid !== undefined) throw new UsageError(`"${invalid}" is not a valid namespace name.`)
   const signal = createExitSignal()
-  const { kubeconfig, impersonate } = options
-  const engine = await startEngine({ usesTerminal: true, version, kubeconfig, impersonate })
-  try {
-    const results = await Promise.race([run(engine, text, options, signal), rejectOnAbort(signal)])
+  await withEngine(options, signal, async engine => {
+    const results = await run(engine, text, options, signal)
     const nameOf = (context: ContextId): string => engine.kubeconfig.find(context)?.name ?? context
     if (options.output === 'json') console.log(JSON.stringify(toJson(results, nameOf), null, 2))
     else printText(results, nameOf, (options.context?.length ?? 0) > 1)
     const { total, skipped } = results
     if (skipped.some(({ resource }) => total === 0 || resource === '*')) throw new ExitError(3)
-  } finally {
-    await engine.close()
-  }
+  })
 }
 
 async function run(

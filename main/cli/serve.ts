@@ -8,7 +8,7 @@ import { AppError } from '#shared/errors/index.ts'
 import { startEngine } from './engine.ts'
 import { onTermination } from './exit.ts'
 import type { GlobalOptions } from './flags.ts'
-import { openBrowser } from './open-browser.ts'
+import { openBrowser } from './openBrowser.ts'
 import { isClosedOutput } from './outputErrors.ts'
 import { addSnapshot } from './snapshot.ts'
 
@@ -21,9 +21,8 @@ export interface ServeCommandOptions extends GlobalOptions {
 }
 
 /** Runs the serve host until it is interrupted. */
-export async function serveCommand(options: ServeCommandOptions, version: string): Promise<void> {
+export async function serveCommand(options: ServeCommandOptions): Promise<void> {
   const engine = await startEngine({
-    version,
     opensWindow: options.snapshot === undefined,
     kubeconfig: options.kubeconfig,
     impersonate: options.impersonate,

@@ -35,27 +35,29 @@ const progressDelayMs = 3000
  */
 export async function withSource<T>(
   options: SourceOptions,
-  version: string,
   run: (source: OpenedSource) => Promise<T>,
 ): Promise<T> {
   if (options.snapshot.length > 0 && options.context !== undefined)
     throw new UsageError('--snapshot cannot be used with --context.')
   // Piping into `head` must not interrupt writes or replace the verdict in the exit code.
   const signal = createExitSignal({ ignoreClosedOutput: true })
-  const engine = await startEngine({
-    usesTerminal: true,
-    version,
-    kubeconfig: options.kubeconfig,
-    impersonate: options.impersonate,
-  })
-  try {
-    // Closing the engine cancels any pending requests, plugins, watches and workers.
-    return await Promise.race([openSource(engine, options, signal).then(run), rejectOnAbort(signal)])
-  } catch (error) {
+  return withEngine(options, signal, engine => openSource(engine, options, signal).then(run)).catch(error => {
     // Report the interruption instead of the errors that it caused.
     if (signal.aborted) throw signal.reason
     throw isAppError(error) ? toExitError(error.body) : error
+  })
+}
+
+export async function withEngine<T>(
+  { kubeconfig, impersonate }: GlobalOptions,
+  signal: AbortSignal,
+  run: (engine: Engine) => Promise<T>,
+): Promise<T> {
+  const engine = await startEngine({ usesTerminal: true, kubeconfig, impersonate })
+  try {
+    return await Promise.race([run(engine), rejectOnAbort(signal)])
   } finally {
+    // Cancels any pending requests, plugins, watches and workers.
     await engine.close()
   }
 }

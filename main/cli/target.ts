@@ -60,3 +60,19 @@ function parseTypeAndName(arg: string, command: string): Selection {
     `Invalid argument "${arg}". Use either "${command} TYPE NAME..." or "${command} TYPE/NAME...".`,
   )
 }
+
+interface TargetSet extends Omit<GetTarget, 'namespace' | 'name'> {
+  readonly namespaces: readonly string[]
+  readonly allNamespaces: boolean | undefined
+  readonly names: readonly string[]
+}
+
+/** Returns one target for each namespace and name. */
+export function expandTargets(set: TargetSet, verb: 'get' | 'check'): readonly GetTarget[] {
+  const { namespaces, allNamespaces, names, ...target } = set
+  if (target.resource.namespaced && allNamespaces && names.length > 0)
+    throw new UsageError(`Cannot ${verb} an object by name across all namespaces. Use -n instead of -A.`)
+  return (target.resource.namespaced && !allNamespaces ? namespaces : ['']).flatMap(namespace =>
+    (names.length === 0 ? [undefined] : names).map(name => ({ ...target, namespace, name })),
+  )
+}

@@ -1,11 +1,12 @@
 import { join } from 'node:path'
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import { Opa } from '#main/platform/opa/opa.ts'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { warnAboutSettings } from './engine.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
+import { outputOption } from './flags.ts'
 import { oneLine } from './terminal.ts'
 import { countOutcomes, testJson, testJunit, testText } from './testReport.ts'
 import { findSuites, runSuites } from './testSuites.ts'
@@ -21,9 +22,7 @@ export function addTest(program: Command): void {
     .description('run Kyverno, gator and native policy tests without a cluster')
     .argument('<path...>', 'test files, or folders to search recursively')
     .option('--all', 'also list the tests that pass', false)
-    .addOption(
-      new Option('-o, --output <format>', 'output format').choices(['text', 'json', 'junit']).default('text'),
-    )
+    .addOption(outputOption('text', 'json', 'junit'))
     .action(runTests)
 }
 

@@ -8,7 +8,7 @@ import { isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { repeated } from './flags.ts'
+import { outputOption, repeated, sourceCommand } from './flags.ts'
 import {
   hasInput,
   type InputObject,
@@ -17,12 +17,12 @@ import {
   readInputObjects,
   withInputOptions,
 } from './input.ts'
-import { findKind } from './kinds.ts'
+import { findKind, requireKind } from './kinds.ts'
 import { declaredNamespace, defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
 import { startProgress } from './progress.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { type TracedRequest, traceJson, traceText } from './traceOutput.ts'
-import { buildTraceQuery, type TraceQueryOptions, toUsageError } from './traceQuery.ts'
+import { buildTraceQuery, notServedError, type TraceQueryOptions, toUsageError } from './traceQuery.ts'
 
 export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOptions {
   readonly old?: string
@@ -34,12 +34,8 @@ export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOpt
 
 const exitCodes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
 
-export function addTrace(
-  program: Command,
-  version: string,
-  addSourceOptions: (command: Command) => Command,
-): void {
-  withInputOptions(addSourceOptions(program.command('trace')))
+export function addTrace(program: Command): void {
+  withInputOptions(sourceCommand(program, 'trace'))
     .description('show how admission handles a request, step by step')
     .addOption(
       new Option(
@@ -72,8 +68,8 @@ export function addTrace(
     )
     .option('--fail-on-pods', 'exit with code 1 if the Pods of a workload would be denied', false)
     .option('--all', 'also show steps that do not match', false)
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
-    .action((options: TraceOptions) => trace(options, version))
+    .addOption(outputOption('text', 'json'))
+    .action(trace)
 }
 
 /**
@@ -81,7 +77,7 @@ export function addTrace(
  * @throws ExitError with the exit code
  * @throws UsageError for an invalid request
  */
-async function trace(options: TraceOptions, version: string): Promise<void> {
+async function trace(options: TraceOptions): Promise<void> {
   if (options.asGroup.length > 0 && options.as === undefined) throw new UsageError('--as-group needs --as.')
   if (options.filename?.includes('-') && options.old === '-')
     throw new UsageError('Standard input can be read only once. Use either -f - or --old -.')
@@ -91,7 +87,7 @@ async function trace(options: TraceOptions, version: string): Promise<void> {
   if (options.old !== undefined && objects.length > 1)
     throw new UsageError('--old requires a single input object, but the input contains several.')
   const old = options.old === undefined ? undefined : await readOldObject(options.old)
-  const results = await withSource(options, version, async source => {
+  const results = await withSource(options, async source => {
     const { engine, api, signal } = source
     const traceAll = async (batch: TraceBatch): Promise<readonly TracedRequest[]> => {
       const completed: TracedRequest[] = []
@@ -147,10 +143,6 @@ function requestNamespace(source: OpenedSource, input: InputObject | null, flag:
   return declared || defaultNamespace(source, flag)
 }
 
-function isSnapshot({ entry }: OpenedSource): boolean {
-  return entry.origin === 'snapshot'
-}
-
 interface BatchSource extends OpenedSource {
   readonly batch: TraceBatch
   readonly isFirst: boolean
@@ -163,14 +155,9 @@ async function traceObject(
   options: TraceOptions,
 ): Promise<TracedRequest> {
   const info = resolveResource(source, input, options)
-  const namespace = info?.namespaced ? requestNamespace(source, input, options.namespace) : ''
-  const query = buildTraceQuery({
-    inputObject: input,
-    info,
-    old,
-    options: { ...options, namespace },
-    isSnapshot: isSnapshot(source),
-  })
+  if (info === null) throw notServedError(input, options, source.entry.origin === 'snapshot')
+  const namespace = info.namespaced ? requestNamespace(source, input, options.namespace) : ''
+  const query = buildTraceQuery(input, info, old, { ...options, namespace })
   try {
     const { request, trace } = await source.batch.trace(query, input?.object)
     const predicted = { request, trace, check: null, predicted: trace.verdict }
@@ -209,22 +196,9 @@ function resolveResource(
   input: InputObject | null,
   options: TraceOptions,
 ): ResourceInfo | null {
-  const { api } = source
-  if (options.resource === undefined)
-    return input === null
-      ? null
-      : findResourceForObject(
-          [...api.discovery.get().resources, ...source.batch.resources],
-          input.object,
-          options.subresource,
-        )
-  try {
-    return findKind(api, options.resource, isSnapshot(source))
-  } catch (error) {
-    // The kind may belong to an API group whose discovery failed.
-    if (!isAppError(error) || (error.body.causes ?? []).length > 0) throw error
-    throw new UsageError(error.body.message)
-  }
+  if (options.resource !== undefined) return requireKind(source, options.resource, findKind)
+  const resources = [...source.api.discovery.get().resources, ...source.batch.resources]
+  return input && findResourceForObject(resources, input.object, options.subresource)
 }
 
 function worstCode(traces: readonly { readonly verdict: keyof typeof exitCodes }[]): number {

@@ -23,21 +23,13 @@ export function toUsageError({ problem }: InvalidRequestError, inputObject: Inpu
   return inputError(inputObject, error.message, field)
 }
 
-/**
- * Builds the trace query for one object from the CLI options.
- * @throws UsageError if the kind is not served
- */
-export function buildTraceQuery(input: {
-  readonly inputObject: InputObject | null
-  readonly info: ResourceInfo | null
-  readonly old: string | undefined
-  readonly options: TraceQueryOptions
-  readonly isSnapshot: boolean
-}): TraceQuery {
-  const { inputObject, info, old, options, isSnapshot } = input
-  const object = inputObject?.object ?? null
-  if (info === null) throw notServedError(inputObject, options, isSnapshot)
-  const { group, version, resource } = info
+export function buildTraceQuery(
+  input: InputObject | null,
+  { group, version, resource }: ResourceInfo,
+  old: string | undefined,
+  options: TraceQueryOptions,
+): TraceQuery {
+  const object = input?.object ?? null
   return {
     operation: operations[options.operation],
     ...(options.operation === 'patch' ? { isPatch: true } : {}),
@@ -65,7 +57,7 @@ const operations = {
   connect: 'CONNECT',
 } as const
 
-function notServedError(
+export function notServedError(
   inputObject: InputObject | null,
   { subresource }: TraceQueryOptions,
   isSnapshot: boolean,

@@ -1,12 +1,11 @@
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { isAppError } from '#shared/errors/index.ts'
 import type { MapGroup, MapNode, ResourceMap } from '#shared/ipc/index.ts'
 import { healthLabel } from '#shared/kinds/index.ts'
-import type { ResourceInfo } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { findKind } from './kinds.ts'
+import { outputOption, sourceCommand } from './flags.ts'
+import { findKind, requireKind } from './kinds.ts'
 import { defaultNamespace } from './namespace.ts'
 import { objectReference } from './objectReference.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -19,25 +18,18 @@ interface TreeOptions extends SourceOptions {
   readonly output: 'text' | 'json'
 }
 
-export function addTree(
-  program: Command,
-  version: string,
-  withSourceOptions: (command: Command) => Command,
-): void {
-  withSourceOptions(
-    program.command('tree').description('show an object with its owners, children and references'),
-  )
+export function addTree(program: Command): void {
+  sourceCommand(program, 'tree')
+    .description('show an object with its owners, children and references')
     .argument('<object...>', 'KIND/NAME or KIND NAME')
     .option('-n, --namespace <namespace>', "namespace of the object (default: the context's namespace)")
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .addOption(outputOption('text', 'json'))
     .action(async (args: readonly string[], options: TreeOptions) => {
       const [selection, ...others] = parseSelections(args, 'tree')
       const [name, ...otherNames] = selection?.names ?? []
       if (selection === undefined || name === undefined || others.length + otherNames.length > 0)
         throw new UsageError('Specify one object, as KIND/NAME or KIND NAME.')
-      const code = await withSource(options, version, source =>
-        printTree(source, selection.type, name, options),
-      )
+      const code = await withSource(options, source => printTree(source, selection.type, name, options))
       if (code !== 0) throw new ExitError(code)
     })
 }
@@ -50,7 +42,7 @@ async function printTree(
   options: TreeOptions,
 ): Promise<0 | 1 | 3> {
   const { engine, entry, api, signal } = source
-  const { group, version, resource, kind, namespaced } = resolveKind(source, type)
+  const { group, version, resource, kind, namespaced } = requireKind(source, type, findKind)
   const namespace = namespaced ? defaultNamespace(source, options.namespace ?? '') : ''
   const scope = {
     type: 'object',
@@ -81,14 +73,6 @@ async function printTree(
   for (const notice of map.notices) console.error(`warning: ${oneLine(notice)}`)
   for (const gap of gaps) console.error(`incomplete: ${oneLine(gap)}`)
   return subject?.type === 'missing' ? 1 : subject?.type === 'object' && map.complete ? 0 : 3
-}
-
-function resolveKind({ api, entry }: OpenedSource, type: string): ResourceInfo {
-  try {
-    return findKind(api, type, entry.origin === 'snapshot')
-  } catch (error) {
-    throw isAppError(error) && !error.body.causes?.length ? new UsageError(error.body.message) : error
-  }
 }
 
 function collectGaps({ unreadable, complete, groups }: ResourceMap): readonly string[] {

@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
 import type { AccessQuery, AllowedSubject } from '#shared/ipc/index.ts'
 import { type ResourceInfo, sourceGaps } from '#shared/kube/index.ts'
@@ -6,6 +6,7 @@ import { virtualResources } from '#shared/rbac/scope.ts'
 import { accessRequest, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError } from './exit.ts'
+import { outputOption, sourceCommand } from './flags.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
@@ -19,14 +20,9 @@ interface WhoCanOptions extends SourceOptions {
   readonly output: 'text' | 'json'
 }
 
-export function addWhoCan(
-  program: Command,
-  version: string,
-  withSourceOptions: (command: Command) => Command,
-): void {
-  withSourceOptions(
-    program.command('who-can').description('list the subjects that RBAC allows to make a request'),
-  )
+export function addWhoCan(program: Command): void {
+  const command = sourceCommand(program, 'who-can')
+    .description('list the subjects that RBAC allows to make a request')
     .argument('<verb>', 'a verb, or several separated by commas, such as get,list,watch')
     .argument('<resource>', 'RESOURCE[.GROUP], or a non-resource URL such as /metrics')
     .argument('[name]', 'the name of one object')
@@ -34,31 +30,21 @@ export function addWhoCan(
     .option('-n, --namespace <namespace>', "namespace of the request (default: the context's)")
     .option('-A, --all-namespaces', 'include subjects that are allowed in any namespace')
     .option('--show-defaults', 'include Kubernetes components in the text output')
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
-    .action(
-      async (
-        verb: string,
-        resource: string,
-        name: string | undefined,
-        options: WhoCanOptions,
-        command: Command,
-      ) => {
-        if (resource.startsWith('/') && (name || options.subresource))
-          command.error('error: A non-resource URL has no name or subresource.', { exitCode: 2 })
-        const code = await withSource(options, version, source => {
-          const target = resource.startsWith('/')
-            ? { resource, name: '' }
-            : resolveTarget(source, resource, name ?? '', options.subresource)
-          // Queries about Namespace objects do not default to the context's namespace.
-          const fallback = /^namespaces(\/|$)/.test(target.resource)
-            ? ''
-            : source.entry.namespace || 'default'
-          const namespace = options.allNamespaces ? '' : options.namespace || fallback
-          return printWhoCan(source, { type: 'whoCan', verb, ...target, namespace, subject: '' }, options)
-        })
-        if (code !== 0) throw new ExitError(code)
-      },
-    )
+    .addOption(outputOption('text', 'json'))
+    .action(async (verb: string, resource: string, name: string | undefined, options: WhoCanOptions) => {
+      if (resource.startsWith('/') && (name || options.subresource))
+        command.error('error: A non-resource URL has no name or subresource.', { exitCode: 2 })
+      const code = await withSource(options, source => {
+        const target = resource.startsWith('/')
+          ? { resource, name: '' }
+          : resolveTarget(source, resource, name ?? '', options.subresource)
+        // Queries about Namespace objects do not default to the context's namespace.
+        const fallback = /^namespaces(\/|$)/.test(target.resource) ? '' : source.entry.namespace || 'default'
+        const namespace = options.allNamespaces ? '' : options.namespace || fallback
+        return printWhoCan(source, { type: 'whoCan', verb, ...target, namespace, subject: '' }, options)
+      })
+      if (code !== 0) throw new ExitError(code)
+    })
 }
 
 /**

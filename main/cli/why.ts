@@ -1,8 +1,9 @@
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import { maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { type CauseTarget, findProblemsForObject } from '#shared/ipc/index.ts'
 import { ExitError, UsageError } from './exit.ts'
+import { outputOption, sourceCommand } from './flags.ts'
 import { objectReference } from './objectReference.ts'
 import { problemJson, problemLines, readProblems } from './problems.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -14,19 +15,15 @@ interface WhyOptions extends SourceOptions {
   readonly output: 'text' | 'json'
 }
 
-export function addWhy(
-  program: Command,
-  version: string,
-  withSourceOptions: (command: Command) => Command,
-): void {
-  withSourceOptions(program.command('why').description('find the cause of an error from kubectl or Helm'))
+export function addWhy(program: Command): void {
+  sourceCommand(program, 'why')
+    .description('find the cause of an error from kubectl or Helm')
     .argument('[text]', 'the error (default: standard input)')
     .option('-n, --namespace <namespace>', 'namespace of the request, if the error does not name it')
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .addOption(outputOption('text', 'json'))
     .action(async (argument: string | undefined, options: WhyOptions) => {
       const text = await readError(argument)
-      if (!(await withSource(options, version, source => printCauses(source, text, options))))
-        throw new ExitError(3)
+      if (!(await withSource(options, source => printCauses(source, text, options)))) throw new ExitError(3)
     })
 }
 

@@ -1,0 +1,1 @@
+export const version: string = process.env.GATEHOUSE_VERSION ?? 'development'
