@@ -112,3 +112,12 @@ export function isEqual(a: unknown, b: unknown): boolean {
     names.every(name => Object.hasOwn(b, name) && isEqual(a[name], b[name]))
   )
 }
+
+/** Drops the undefined fields, so that the result can be spread into optional properties. */
+export function omitUndefined<T extends object>(
+  fields: T,
+): { [Key in keyof T]?: Exclude<T[Key], undefined> } {
+  const defined: Record<string, unknown> = {}
+  for (const key in fields) if (fields[key] !== undefined) defined[key] = fields[key]
+  return defined as ReturnType<typeof omitUndefined<T>>
+}

@@ -4,7 +4,6 @@ import { printYaml } from '#shared/diff/index.ts'
 import { fieldsOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { base64 } from './certificates.ts'
-import { appliedBy } from './managedFields.ts'
 import { days, hours, makeObject, toTimestamp } from './objects.ts'
 import { fraudWorkload } from './payments.ts'
 import { cartWorkload } from './shop.ts'
@@ -103,7 +102,7 @@ function addRelease(
       labels: { owner: 'helm', name, status, version: String(version) },
       data: { release: base64(gzipSync(JSON.stringify(release)).toString('base64')) },
     })
-    builder.add(appliedBy(secret, 'helm', deployed))
+    builder.apply(secret, { manager: 'helm' })
   }
 }
 
@@ -157,7 +156,7 @@ function addArgoApplication(builder: SampleBuilder): void {
       })),
     },
   })
-  builder.add(appliedBy(application, 'argocd-controller', created, 'argocd-application-controller'))
+  builder.apply(application, { controller: 'argocd-application-controller' })
 }
 
 function addFluxKustomization(builder: SampleBuilder): void {
@@ -194,5 +193,5 @@ function addFluxKustomization(builder: SampleBuilder): void {
       inventory: { entries },
     },
   })
-  builder.add(appliedBy(kustomization, 'kustomize-controller', created, 'gotk-kustomize-controller'))
+  builder.apply(kustomization, { manager: 'kustomize-controller', controller: 'gotk-kustomize-controller' })
 }

@@ -44,7 +44,7 @@ export function addBlockedRollout(
     const set = makeReplicaSet(builder, current, workload, position, isCurrent)
     builder.add(set)
     for (let pod = 0; isCurrent && pod < workload.replicas; pod++)
-      builder.add(makeReplica(builder, set, workload, pod, { type: 'running' }))
+      builder.add(makeReplica(builder, set, workload, pod))
   }
   const blockedSet = {
     ...newSet,
@@ -93,7 +93,7 @@ function withStalledRollout(
   return {
     ...current,
     metadata: { ...metadata, generation, annotations: { ...metadata.annotations, ...revision } },
-    spec: { ...(spec as object), template: makePodTemplate(next, next.tags.at(-1) ?? '') },
+    spec: { ...(spec as object), template: makePodTemplate(next) },
     status: {
       ...(status as object),
       observedGeneration: generation,

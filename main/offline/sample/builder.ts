@@ -1,5 +1,6 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import { stableSuffix } from './objects.ts'
+import { applied, type Managers } from './managedFields.ts'
+import { makeObject, stableSuffix } from './objects.ts'
 
 export const nodeNames = ['mill-a1', 'mill-a2', 'mill-b1'] as const
 export const domain = 'lanternfish.example'
@@ -19,6 +20,16 @@ export class SampleBuilder {
 
   add(...objects: readonly KubeObject[]): void {
     this.#objects.push(...objects)
+  }
+
+  /** Adds an object with typical managedFields. */
+  apply(object: KubeObject, managers?: Managers): void {
+    this.add(applied(object, managers))
+  }
+
+  /** Adds a new object that Argo CD manages. */
+  create(...args: Parameters<typeof makeObject>): void {
+    this.apply(makeObject(...args))
   }
 
   /** Replaces the matching objects, and returns the new ones. */

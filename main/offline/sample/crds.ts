@@ -1,6 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
-import { appliedBy } from './managedFields.ts'
 import { days, makeObject, minutes, toTimestamp } from './objects.ts'
 
 interface CrdOptions {
@@ -19,17 +18,15 @@ interface CrdOptions {
 
 /** Custom kinds: policy parameters, certificates, and Argo CD and Flux objects. */
 export function addCrds(builder: SampleBuilder): void {
-  addCrd(builder, replicaLimits)
-  addCrd(builder, certificates)
-  addCrd(builder, applications)
-  addCrd(builder, kustomizations)
-  addReplicaLimit(builder, 'shop', 'default', 12, 2)
-  addReplicaLimit(builder, 'payments', 'default', 6, 1)
+  for (const crd of [replicaLimits, certificates, applications, kustomizations]) addCrd(builder, crd)
+  addReplicaLimit(builder, 'shop', 'default', { maxReplicas: 12, minReplicas: 2 })
+  addReplicaLimit(builder, 'payments', 'default', { maxReplicas: 6, minReplicas: 1 })
   addCertificate(builder, 'shop', 'web-tls', 'shop.lanternfish.example', 70)
   addCertificate(builder, 'payments', 'gateway-tls', 'pay.lanternfish.example', 41)
 }
 
 const text = { type: 'string' }
+const dateTime = { type: 'string', format: 'date-time' }
 const integer = { type: 'integer', format: 'int32' }
 
 const replicaLimits: CrdOptions = {
@@ -87,19 +84,13 @@ const certificates: CrdOptions = {
   status: {
     type: 'object',
     properties: {
-      notAfter: { type: 'string', format: 'date-time' },
-      renewalTime: { type: 'string', format: 'date-time' },
+      notAfter: dateTime,
+      renewalTime: dateTime,
       conditions: {
         type: 'array',
         items: {
           type: 'object',
-          properties: {
-            type: text,
-            status: text,
-            reason: text,
-            message: text,
-            lastTransitionTime: { type: 'string', format: 'date-time' },
-          },
+          properties: { type: text, status: text, reason: text, message: text, lastTransitionTime: dateTime },
         },
       },
     },
@@ -136,21 +127,9 @@ const kustomizations: CrdOptions = {
   status: anyObject,
 }
 
-export function addCrd(
-  builder: SampleBuilder,
-  {
-    group,
-    version = 'v1',
-    plural,
-    kind,
-    shortNames,
-    columns,
-    spec,
-    status,
-    scope = 'Namespaced',
-    hasOtherFields,
-  }: CrdOptions,
-): void {
+export function addCrd(builder: SampleBuilder, options: CrdOptions): void {
+  const { group, version = 'v1', plural, kind, shortNames, scope = 'Namespaced' } = options
+  const { columns, spec, status, hasOtherFields } = options
   const created = builder.ago(340 * days)
   const names = { plural, singular: kind.toLowerCase(), kind, listKind: `${kind}List`, shortNames }
   const schema = {
@@ -200,23 +179,16 @@ export function addCrd(
       storedVersions: [version],
     },
   })
-  builder.add(appliedBy(object, 'argocd-controller', created, 'kube-apiserver'))
+  builder.apply(object, { controller: 'kube-apiserver' })
 }
 
-function addReplicaLimit(
-  builder: SampleBuilder,
-  namespace: string,
-  name: string,
-  maxReplicas: number,
-  minReplicas: number,
-): void {
+function addReplicaLimit(builder: SampleBuilder, namespace: string, name: string, spec: object): void {
   const created = builder.ago(95 * days)
-  const object = makeObject('ReplicaLimit', namespace, name, created, {
+  builder.create('ReplicaLimit', namespace, name, created, {
     labels: { team: namespace },
     generation: 1,
-    spec: { maxReplicas, minReplicas },
+    spec,
   })
-  builder.add(appliedBy(object, 'argocd-controller', created))
 }
 
 function addCertificate(
@@ -250,7 +222,5 @@ function addCertificate(
       ],
     },
   })
-  builder.add(
-    appliedBy(object, 'argocd-controller', created, 'cert-manager-certificates-readiness', issued + minutes),
-  )
+  builder.apply(object, { controller: 'cert-manager-certificates-readiness', statusAt: issued + minutes })
 }

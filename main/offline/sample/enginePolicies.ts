@@ -2,7 +2,6 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import { registry, type SampleBuilder } from './builder.ts'
 import type { SampleKindName } from './kinds.ts'
-import { appliedBy } from './managedFields.ts'
 import { days, makeObject, minutes, type ObjectFields, toTimestamp } from './objects.ts'
 import { labsSelector } from './policyEngines.ts'
 import { addDeployment } from './workloads.ts'
@@ -24,7 +23,7 @@ export function addEnginePolicies(builder: SampleBuilder): void {
   const created = builder.ago(30 * days)
   const add: AddObject = (kind, namespace, name, content) => {
     const object = makeObject(kind, namespace, name, created, { generation: 1, ...content })
-    builder.add(appliedBy(object, 'argocd-controller', created, 'policy-controller'))
+    builder.apply(object, { controller: 'policy-controller' })
     return object
   }
   // These objects are older than the policies. The Deployments are scaled to zero.
@@ -44,7 +43,7 @@ export function addEnginePolicies(builder: SampleBuilder): void {
   const datasets = makeObject('ConfigMap', 'labs', 'datasets', builder.ago(60 * days), {
     data: { orders: 's3://labs/orders' },
   })
-  builder.add(appliedBy(datasets, 'argocd-controller', builder.ago(60 * days)))
+  builder.apply(datasets, { at: builder.ago(60 * days) })
   addKyvernoPolicies(add, toTimestamp(created))
   addGatekeeperPolicies(add, toTimestamp(builder.ago(minutes)))
   const owner = { policy: 'require-owner', source: 'KyvernoValidatingPolicy' }
@@ -222,5 +221,5 @@ function addReport(
     results: [{ ...result, scored: true, timestamp: { seconds: scanned / 1000, nanos: 0 } }],
     summary: { pass: 0, fail: 0, warn: 0, error: 0, skip: 0, [result.result ?? '']: 1 },
   })
-  builder.add(appliedBy(report, 'reports-controller', scanned))
+  builder.apply(report, { manager: 'reports-controller', at: scanned })
 }

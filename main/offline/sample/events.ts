@@ -3,7 +3,7 @@ import { makeObject, stableSuffix, toTimestamp } from './objects.ts'
 
 export interface EventOptions {
   readonly involvedObject: KubeObject
-  readonly type: 'Normal' | 'Warning'
+  readonly type?: 'Normal' | 'Warning'
   readonly reason: string
   readonly message: string
   readonly component: string
@@ -11,49 +11,35 @@ export interface EventOptions {
   readonly fieldPath?: string
   /** Milliseconds since the epoch. */
   readonly first: number
-  readonly last: number
-  readonly count: number
+  readonly last?: number
+  readonly count?: number
 }
 
 /** Creates an Event with a deterministic name. */
-export function makeEvent({
-  involvedObject,
-  type,
-  reason,
-  message,
-  component,
-  host,
-  fieldPath,
-  first,
-  last,
-  count,
-}: EventOptions): KubeObject {
+export function makeEvent(options: EventOptions): KubeObject {
+  const { involvedObject, reason, message, component, host, fieldPath } = options
+  const { type = 'Normal', first, last = first, count = 1 } = options
   const { name, namespace = 'default', uid, resourceVersion } = involvedObject.metadata
-  return makeObject(
-    'Event',
-    namespace,
-    `${name}.${stableSuffix(16, uid ?? '', reason, message.slice(0, 24), String(first))}`,
-    first,
-    {
-      involvedObject: {
-        kind: involvedObject.kind,
-        ...(involvedObject.metadata.namespace === undefined ? {} : { namespace }),
-        name,
-        uid,
-        apiVersion: involvedObject.apiVersion,
-        ...(resourceVersion === undefined ? {} : { resourceVersion }),
-        ...(fieldPath === undefined ? {} : { fieldPath }),
-      },
-      reason,
-      message,
-      source: { component, ...(host === undefined ? {} : { host }) },
-      firstTimestamp: toTimestamp(first),
-      lastTimestamp: toTimestamp(last),
-      count,
-      type,
-      eventTime: null,
-      reportingComponent: component,
-      reportingInstance: host ?? '',
+  const suffix = stableSuffix(16, uid ?? '', reason, message.slice(0, 24), String(first))
+  return makeObject('Event', namespace, `${name}.${suffix}`, first, {
+    involvedObject: {
+      kind: involvedObject.kind,
+      ...(involvedObject.metadata.namespace === undefined ? {} : { namespace }),
+      name,
+      uid,
+      apiVersion: involvedObject.apiVersion,
+      ...(resourceVersion === undefined ? {} : { resourceVersion }),
+      ...(fieldPath === undefined ? {} : { fieldPath }),
     },
-  )
+    reason,
+    message,
+    source: { component, ...(host === undefined ? {} : { host }) },
+    firstTimestamp: toTimestamp(first),
+    lastTimestamp: toTimestamp(last),
+    count,
+    type,
+    eventTime: null,
+    reportingComponent: component,
+    reportingInstance: host ?? '',
+  })
 }

@@ -1,5 +1,4 @@
 import type { SampleBuilder } from './builder.ts'
-import { appliedBy } from './managedFields.ts'
 import { days, makeObject, toTimestamp } from './objects.ts'
 
 const group = (name: string) => ({ kind: 'Group', group: { name } })
@@ -62,9 +61,7 @@ export function addFlowControl(builder: SampleBuilder): void {
   const created = builder.ago(90 * days)
   const add = (kind: 'FlowSchema' | 'PriorityLevelConfiguration', name: string, content: object): void => {
     const manager = ['exempt', 'catch-all'].includes(name) ? 'kube-apiserver' : 'argocd-controller'
-    builder.add(
-      appliedBy(makeObject(kind, '', name, created, { generation: 1, ...content }), manager, created),
-    )
+    builder.apply(makeObject(kind, '', name, created, { generation: 1, ...content }), { manager })
   }
   for (const [name, spec] of Object.entries(levels))
     add('PriorityLevelConfiguration', name, { spec, status: {} })

@@ -1,5 +1,5 @@
 import { nodeAddress, nodeNames, type SampleBuilder } from './builder.ts'
-import { appliedBy } from './managedFields.ts'
+import { applied } from './managedFields.ts'
 import { addService } from './networking.ts'
 import { days, hours, makeObject, minutes, toTimestamp } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
@@ -40,7 +40,7 @@ function addNamespaces(builder: SampleBuilder): void {
       spec: { finalizers: ['kubernetes'] },
       status: { phase: 'Active' },
     })
-    builder.add(appliedBy(object, team === '' ? 'kube-apiserver' : 'argocd-controller', created))
+    builder.apply(object, { manager: team === '' ? 'kube-apiserver' : 'argocd-controller' })
     const account = makeObject('ServiceAccount', name, 'default', created + 1000)
     builder.add(account)
   }
@@ -52,15 +52,7 @@ function addNamespaces(builder: SampleBuilder): void {
     spec: { hard: quota.hard },
     status: quota,
   })
-  builder.add(
-    appliedBy(
-      object,
-      'argocd-controller',
-      builder.ago(398 * days),
-      'kube-controller-manager',
-      builder.ago(3 * hours),
-    ),
-  )
+  builder.apply(object, { controller: 'kube-controller-manager', statusAt: builder.ago(3 * hours) })
 }
 
 function nodeConditions(builder: SampleBuilder, created: number): readonly object[] {
@@ -131,7 +123,7 @@ function addNode(builder: SampleBuilder, name: string): void {
     spec: { podCIDR, podCIDRs: [podCIDR], ...taints },
     status,
   })
-  builder.add(appliedBy(node, 'kubelet', created, 'kubelet', builder.ago(2 * minutes)))
+  builder.apply(node, { manager: 'kubelet', controller: 'kubelet', statusAt: builder.ago(2 * minutes) })
   builder.add(nodeLease(builder.now, node.metadata.name, created, node.metadata.uid ?? ''))
 }
 
@@ -148,7 +140,7 @@ function nodeLease(now: number, name: string, created: number, uid: string): Ret
     ...lease,
     metadata: { ...lease.metadata, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] },
   }
-  return appliedBy(owned, 'kubelet', now)
+  return applied(owned, { manager: 'kubelet', at: now })
 }
 
 function addStorageClasses(builder: SampleBuilder): void {
@@ -166,7 +158,7 @@ function addStorageClasses(builder: SampleBuilder): void {
       allowVolumeExpansion: isDefault,
       volumeBindingMode: 'WaitForFirstConsumer',
     })
-    builder.add(appliedBy(object, 'kubectl-client-side-apply', created))
+    builder.apply(object, { manager: 'kubectl-client-side-apply' })
   }
 }
 
@@ -183,18 +175,17 @@ function addPriorityClasses(builder: SampleBuilder): void {
       ...(description === '' ? {} : { description }),
       preemptionPolicy: 'PreemptLowerPriority',
     })
-    builder.add(appliedBy(object, 'kubectl-client-side-apply', created))
+    builder.apply(object, { manager: 'kubectl-client-side-apply' })
   }
 }
 
 function addIngressClass(builder: SampleBuilder): void {
   const created = builder.ago(398 * days)
-  const object = makeObject('IngressClass', '', 'edge', created, {
+  builder.create('IngressClass', '', 'edge', created, {
     generation: 1,
     annotations: { 'ingressclass.kubernetes.io/is-default-class': 'true' },
     spec: { controller: 'lanternfish.example/edge' },
   })
-  builder.add(appliedBy(object, 'argocd-controller', created))
 }
 
 function addSystemWorkloads(builder: SampleBuilder): void {
@@ -214,15 +205,7 @@ function addSystemWorkloads(builder: SampleBuilder): void {
     spec: { priorityClassName: 'system-cluster-critical', dnsPolicy: 'Default' },
   }
   addDeployment(builder, dns)
-  addService(builder, {
-    namespace: 'kube-system',
-    name: 'kube-dns',
-    age: common.age,
-    selector: selectorOf(dns),
-    port: 53,
-    targetPort: 53,
-    portName: 'dns',
-  })
+  addService(builder, { ...dns, name: 'kube-dns' }, { selector: selectorOf(dns), port: 53, portName: 'dns' })
   addDaemonSet(builder, {
     ...common,
     name: 'kube-proxy',
@@ -237,5 +220,5 @@ function addSystemWorkloads(builder: SampleBuilder): void {
         '.:53 {\n    errors\n    health\n    kubernetes cluster.local in-addr.arpa ip6.arpa\n    forward . /etc/resolv.conf\n    cache 30\n}\n',
     },
   })
-  builder.add(appliedBy(config, 'kubectl-client-side-apply', builder.ago(common.age)))
+  builder.apply(config, { manager: common.manager })
 }

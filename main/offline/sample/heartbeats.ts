@@ -41,7 +41,7 @@ export function recordCrash(store: SnapshotStore, now: number): void {
     // A replacement Pod may not be scheduled yet.
     if (previousRestarts === 0) continue
     const restarts = previousRestarts + 1
-    const container = makeContainer(fraudWorkload, fraudWorkload.tags.at(-1) ?? '')
+    const container = makeContainer(fraudWorkload)
     const status = containerStatus(pod, container, { type: 'crashLooping', restarts, lastRestartAge: 0 }, now)
     const crashed = store.put(
       kinds.Pod,

@@ -1,9 +1,12 @@
-import type { KubeObject } from '#shared/kube/index.ts'
+import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { makeEvent } from './events.ts'
 import { hours, minutes } from './objects.ts'
 
-const nodeOf = (pod: KubeObject): string => (pod.spec as { readonly nodeName: string }).nodeName
+function fromKubelet(pod: KubeObject, container: string) {
+  const host = textAt(pod, 'spec', 'nodeName')
+  return { involvedObject: pod, component: 'kubelet', host, fieldPath: `spec.containers{${container}}` }
+}
 
 /** Adds the Events of the last hour. */
 export function addIncidents(builder: SampleBuilder): void {
@@ -16,20 +19,8 @@ export function addIncidents(builder: SampleBuilder): void {
   }
   for (const pod of builder.pods('platform', { 'app.kubernetes.io/name': 'image-verifier' })) {
     const message = 'Error: ImagePullBackOff'
-    builder.add(
-      makeEvent({
-        involvedObject: pod,
-        type: 'Warning',
-        reason: 'Failed',
-        message,
-        component: 'kubelet',
-        host: nodeOf(pod),
-        fieldPath: 'spec.containers{image-verifier}',
-        first: now - 55 * minutes,
-        last: now - 4 * minutes,
-        count: 218,
-      }),
-    )
+    const event = { ...fromKubelet(pod, 'image-verifier'), reason: 'Failed', message, count: 218 }
+    builder.add(makeEvent({ ...event, type: 'Warning', first: now - 55 * minutes, last: now - 4 * minutes }))
   }
   const find = (kind: string, name: string): KubeObject | undefined =>
     builder.objects.find(object => object.kind === kind && object.metadata.name === name)
@@ -38,13 +29,10 @@ export function addIncidents(builder: SampleBuilder): void {
     builder.add(
       makeEvent({
         involvedObject: autoscaler,
-        type: 'Normal',
         reason: 'SuccessfulRescale',
         message: 'New size: 3; reason: All metrics below target',
         component: 'horizontal-pod-autoscaler',
         first: now - 31 * minutes,
-        last: now - 31 * minutes,
-        count: 1,
       }),
     )
   const gateway = builder.objects.find(
@@ -70,31 +58,12 @@ export function addIncidents(builder: SampleBuilder): void {
 
 export function backOffEvent(pod: KubeObject, first: number, last: number, count: number): KubeObject {
   const { name, namespace = '', uid = '' } = pod.metadata
-  return makeEvent({
-    involvedObject: pod,
-    type: 'Warning',
-    reason: 'BackOff',
-    message: `Back-off restarting failed container fraud-check in pod ${name}_${namespace}(${uid})`,
-    component: 'kubelet',
-    host: nodeOf(pod),
-    fieldPath: 'spec.containers{fraud-check}',
-    first,
-    last,
-    count,
-  })
+  const message = `Back-off restarting failed container fraud-check in pod ${name}_${namespace}(${uid})`
+  const source = fromKubelet(pod, 'fraud-check')
+  return makeEvent({ ...source, type: 'Warning', reason: 'BackOff', message, first, last, count })
 }
 
 export function startedEvent(pod: KubeObject, first: number, last: number, count: number): KubeObject {
-  return makeEvent({
-    involvedObject: pod,
-    type: 'Normal',
-    reason: 'Started',
-    message: 'Container started',
-    component: 'kubelet',
-    host: nodeOf(pod),
-    fieldPath: 'spec.containers{fraud-check}',
-    first,
-    last,
-    count,
-  })
+  const source = fromKubelet(pod, 'fraud-check')
+  return makeEvent({ ...source, reason: 'Started', message: 'Container started', first, last, count })
 }

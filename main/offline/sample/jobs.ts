@@ -1,6 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
-import { appliedBy } from './managedFields.ts'
 import { days, makeObject, minutes, toTimestamp } from './objects.ts'
 import { type ContainerOptions, makePod, podName, podSpec } from './pods.ts'
 import { appLabels, makeContainer, type WorkloadOptions } from './workloads.ts'
@@ -10,13 +9,12 @@ export interface CronJobOptions extends Omit<WorkloadOptions, 'replicas'> {
   /** Milliseconds since each recent Job started, newest first. */
   readonly runs: readonly number[]
   readonly durationMs: number
-  readonly isSuspended?: boolean
 }
 
 /** Adds a CronJob with its recent completed Jobs and their Pods. */
 export function addCronJob(builder: SampleBuilder, options: CronJobOptions): KubeObject {
-  const { namespace, name, age, schedule, runs, durationMs, isSuspended = false, tags } = options
-  const container = makeContainer({ ...options, replicas: 1 }, tags.at(-1) ?? '')
+  const { namespace, name, age, schedule, runs, durationMs } = options
+  const container = makeContainer({ ...options, replicas: 1 })
   const podTemplate = {
     metadata: { labels: appLabels(options) },
     spec: podSpec(container, { restartPolicy: 'OnFailure', ...options.spec }),
@@ -26,7 +24,7 @@ export function addCronJob(builder: SampleBuilder, options: CronJobOptions): Kub
     schedule,
     timeZone: 'Etc/UTC',
     concurrencyPolicy: 'Forbid',
-    suspend: isSuspended,
+    suspend: false,
     jobTemplate: { spec: { backoffLimit: 3, template: podTemplate } },
     successfulJobsHistoryLimit: 3,
     failedJobsHistoryLimit: 1,
@@ -36,19 +34,9 @@ export function addCronJob(builder: SampleBuilder, options: CronJobOptions): Kub
     runs.length === 0
       ? {}
       : { lastScheduleTime: toTimestamp(last), lastSuccessfulTime: toTimestamp(last + durationMs) }
-  const cron = appliedBy(
-    makeObject('CronJob', namespace, name, created, {
-      labels: appLabels(options),
-      generation: 2,
-      spec,
-      status,
-    }),
-    'argocd-controller',
-    created,
-    'kube-controller-manager',
-    last + durationMs,
-  )
-  builder.add(cron)
+  const labels = appLabels(options)
+  const cron = makeObject('CronJob', namespace, name, created, { labels, generation: 2, spec, status })
+  builder.apply(cron, { controller: 'kube-controller-manager', statusAt: last + durationMs })
   for (const run of runs) addJob(builder, cron, options, builder.ago(run), podTemplate, container)
   return cron
 }
@@ -70,6 +58,7 @@ function addJob(
     'batch.kubernetes.io/job-name': name,
     'job-name': name,
   }
+  const manager = 'kube-controller-manager'
   const ended = toTimestamp(started + durationMs)
   const condition = (type: string): object => ({
     type,
@@ -103,19 +92,7 @@ function addJob(
       uncountedTerminatedPods: {},
     },
   })
-  builder.add(
-    appliedBy(job, 'kube-controller-manager', started, 'kube-controller-manager', started + durationMs),
-  )
-  builder.add(
-    makePod(builder, {
-      namespace,
-      name: podName(job, 0),
-      created: started,
-      owner: job,
-      labels,
-      spec: template.spec,
-      container,
-      state: { type: 'completed', durationMs },
-    }),
-  )
+  builder.apply(job, { manager, controller: manager, statusAt: started + durationMs })
+  const pod = { name: podName(job, 0), created: started, owner: job, labels, spec: template.spec, container }
+  builder.add(makePod(builder, { ...pod, state: { type: 'completed', durationMs } }))
 }

@@ -199,34 +199,24 @@ const javaTrace = [
 ]
 
 const javaLine = ({ now }: LogContext, level: string, logger: string, text: string): string =>
-  `${iso(now).slice(0, 23).replace('T', ' ')} ${level.padStart(5)} 1 --- [search] ${logger.padEnd(40)} : ${text}`
+  `${iso(now).slice(0, 23).replace('T', ' ')} ${level.padStart(5)} 1 --- [search] e.lanternfish.${logger.padEnd(26)} : ${text}`
 
 /** A Java service with occasional stack traces. */
 const java: LogProfile = {
   period: 5000,
   startup: ctx => [
-    javaLine(
-      ctx,
-      'INFO',
-      'e.lanternfish.search.SearchApplication',
-      'Starting SearchApplication using Java 21.0.9',
-    ),
-    javaLine(
-      ctx,
-      'INFO',
-      'e.lanternfish.search.SearchApplication',
-      'Started SearchApplication in 6.214 seconds',
-    ),
+    javaLine(ctx, 'INFO', 'search.SearchApplication', 'Starting SearchApplication using Java 21.0.9'),
+    javaLine(ctx, 'INFO', 'search.SearchApplication', 'Started SearchApplication in 6.214 seconds'),
   ],
   recurring: ctx => {
     if (ctx.random() < 0.06)
-      return [javaLine(ctx, 'ERROR', 'e.lanternfish.search.QueryPhase', 'Query failed'), ...javaTrace]
+      return [javaLine(ctx, 'ERROR', 'search.QueryPhase', 'Query failed'), ...javaTrace]
     if (ctx.random() < 0.15)
       return [
         javaLine(
           ctx,
           'WARN',
-          'e.lanternfish.search.MergePolicy',
+          'search.MergePolicy',
           `Merging ${randomInt(ctx, 3, 12)} segments took ${randomInt(ctx, 900, 4000)} ms`,
         ),
       ]
@@ -234,7 +224,7 @@ const java: LogProfile = {
       javaLine(
         ctx,
         'INFO',
-        'e.lanternfish.search.QueryLog',
+        'search.QueryLog',
         `q="${pick(ctx, products)}" hits=${randomInt(ctx, 0, 300)} took=${randomInt(ctx, 4, 190)}ms`,
       ),
     ]
@@ -343,12 +333,12 @@ const job: LogProfile = {
 const failing: LogProfile = {
   period: 600,
   startup: ctx => [
-    javaLine(ctx, 'INFO', 'e.lanternfish.fraud.FraudCheck', 'Starting FraudCheck v0.22.0'),
-    javaLine(ctx, 'INFO', 'e.lanternfish.fraud.ModelLoader', 'Loading model from /models/v7'),
+    javaLine(ctx, 'INFO', 'fraud.FraudCheck', 'Starting FraudCheck v0.22.0'),
+    javaLine(ctx, 'INFO', 'fraud.ModelLoader', 'Loading model from /models/v7'),
   ],
   recurring: () => [],
   failure: ctx => [
-    javaLine(ctx, 'ERROR', 'e.lanternfish.fraud.FraudCheck', 'Could not start'),
+    javaLine(ctx, 'ERROR', 'fraud.FraudCheck', 'Could not start'),
     'java.io.FileNotFoundException: /models/v7/weights.bin (No such file or directory)',
     '\tat java.base/java.io.FileInputStream.open0(Native Method)',
     '\tat example.lanternfish.fraud.ModelLoader.read(ModelLoader.java:52)',

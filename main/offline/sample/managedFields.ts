@@ -1,4 +1,10 @@
-import type { Fields, KubeObject, ManagedFieldsEntry } from '#shared/kube/index.ts'
+import {
+  type Fields,
+  type KubeObject,
+  type ManagedFieldsEntry,
+  omitUndefined,
+  timeAt,
+} from '#shared/kube/index.ts'
 
 /** The merge keys of associative lists. All other lists are atomic. */
 const listKeys: Readonly<Record<string, readonly string[]>> = {
@@ -88,21 +94,23 @@ export function withManagers(object: KubeObject, entries: readonly ManagerEntry[
   return { ...object, metadata: { ...object.metadata, managedFields } }
 }
 
-/** Adds typical managedFields: `controller` owns the status, and `manager` owns everything else. */
-export function appliedBy(
-  object: KubeObject,
-  manager: string,
-  at: number,
-  controller?: string,
-  statusUpdatedAt = at,
-): KubeObject {
+export interface Managers {
+  /** Owns everything except the status. Defaults to Argo CD. */
+  readonly manager?: string | undefined
+  /** Epoch milliseconds. Defaults to the creation time. */
+  readonly at?: number
+  /** Owns the status. */
+  readonly controller?: string
+  readonly statusAt?: number
+}
+
+/** Adds typical managedFields. */
+export function applied(object: KubeObject, managers: Managers = {}): KubeObject {
+  const created = timeAt(object, 'metadata', 'creationTimestamp')
+  const { manager = 'argocd-controller', at = created, controller, statusAt = at } = managers
   const { metadata, status, apiVersion: _apiVersion, kind: _kind, ...rest } = object
   const { labels, annotations, ownerReferences, finalizers } = metadata
-  const owned = Object.fromEntries(
-    Object.entries({ labels, annotations, ownerReferences, finalizers }).filter(
-      ([, value]) => value !== undefined,
-    ),
-  )
+  const owned = omitUndefined({ labels, annotations, ownerReferences, finalizers })
   const operation = manager === 'argocd-controller' ? ('Apply' as const) : ('Update' as const)
   return withManagers(object, [
     {
@@ -113,6 +121,6 @@ export function appliedBy(
     },
     ...(status === undefined || controller === undefined
       ? []
-      : [{ manager: controller, subresource: 'status', at: statusUpdatedAt, fields: { status } }]),
+      : [{ manager: controller, subresource: 'status', at: statusAt, fields: { status } }]),
   ])
 }

@@ -1,10 +1,17 @@
+import type { Fields } from '#shared/kube/index.ts'
 import { registry, type SampleBuilder } from './builder.ts'
-import { appliedBy } from './managedFields.ts'
-import { days, makeObject } from './objects.ts'
+import { applied } from './managedFields.ts'
+import { days, makeObject, requirement } from './objects.ts'
+import { matchConstraints, matchResources, pods } from './validatingPolicies.ts'
 
-type Content = Readonly<Record<string, unknown>>
+type PolicySpec = Fields & { readonly binding: Fields }
 
-function addPolicy(builder: SampleBuilder, name: string, age: number, spec: Content, binding: Content): void {
+function addPolicy(
+  builder: SampleBuilder,
+  name: string,
+  age: number,
+  { binding, ...spec }: PolicySpec,
+): void {
   const created = builder.ago(age * days)
   const labels = { team: 'platform' }
   const policy = makeObject('MutatingAdmissionPolicy', '', name, created, { labels, generation: 1, spec })
@@ -14,87 +21,59 @@ function addPolicy(builder: SampleBuilder, name: string, age: number, spec: Cont
     spec: { policyName: name, ...binding },
   })
   builder.add(
-    appliedBy(policy, 'kubectl-client-side-apply', created),
-    appliedBy(policyBinding, 'kubectl-client-side-apply', created),
+    applied(policy, { manager: 'kubectl-client-side-apply' }),
+    applied(policyBinding, { manager: 'kubectl-client-side-apply' }),
   )
 }
 
-const matchConstraints = (group: string, resource: string): object => ({
-  resourceRules: [
-    { apiGroups: [group], apiVersions: ['v1'], operations: ['CREATE'], resources: [resource], scope: '*' },
-  ],
-  matchPolicy: 'Equivalent',
-  namespaceSelector: {},
-  objectSelector: {},
-})
+const podCreation = matchConstraints({ ...pods, operations: ['CREATE'] })
 
 /** Mutating policies of both patch types. */
 export function addMutatingPolicies(builder: SampleBuilder): void {
-  addPolicy(
-    builder,
-    'spread-over-zones',
-    64,
-    {
-      matchConstraints: matchConstraints('', 'pods'),
-      matchConditions: [
-        { name: 'not-spread-yet', expression: '!has(object.spec.topologySpreadConstraints)' },
-      ],
-      mutations: [
-        {
-          patchType: 'JSONPatch',
-          jsonPatch: {
-            // Uses two patches, because the 1.36 API server panics on a list of these objects.
-            expression: `[JSONPatch{op: "add", path: "/spec/topologySpreadConstraints", value: []}, JSONPatch{op: "add", path: "/spec/topologySpreadConstraints/-", value: Object.spec.topologySpreadConstraints{maxSkew: 1, topologyKey: "topology.kubernetes.io/zone", whenUnsatisfiable: "ScheduleAnyway", labelSelector: Object.spec.topologySpreadConstraints.labelSelector{matchLabels: {"app.kubernetes.io/name": object.metadata.?labels[?"app.kubernetes.io/name"].orValue("")}}}}]`,
-          },
+  addPolicy(builder, 'spread-over-zones', 64, {
+    matchConstraints: podCreation,
+    matchConditions: [{ name: 'not-spread-yet', expression: '!has(object.spec.topologySpreadConstraints)' }],
+    mutations: [
+      {
+        patchType: 'JSONPatch',
+        jsonPatch: {
+          // Uses two patches, because the 1.36 API server panics on a list of these objects.
+          expression: `[JSONPatch{op: "add", path: "/spec/topologySpreadConstraints", value: []}, JSONPatch{op: "add", path: "/spec/topologySpreadConstraints/-", value: Object.spec.topologySpreadConstraints{maxSkew: 1, topologyKey: "topology.kubernetes.io/zone", whenUnsatisfiable: "ScheduleAnyway", labelSelector: Object.spec.topologySpreadConstraints.labelSelector{matchLabels: {"app.kubernetes.io/name": object.metadata.?labels[?"app.kubernetes.io/name"].orValue("")}}}}]`,
         },
-      ],
-      failurePolicy: 'Ignore',
-      reinvocationPolicy: 'Never',
-    },
-    {
-      matchResources: {
-        matchPolicy: 'Equivalent',
-        namespaceSelector: {
-          matchExpressions: [{ key: 'team', operator: 'In', values: ['shop', 'payments'] }],
-        },
-        objectSelector: {},
       },
-    },
-  )
-  addPolicy(
-    builder,
-    'pods-carry-their-team',
-    120,
-    {
-      paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
-      variables: [{ name: 'team', expression: `params.data[?'team'].orValue('unknown')` }],
-      matchConstraints: matchConstraints('', 'pods'),
-      matchConditions: [
-        {
-          name: 'no-team-yet',
-          expression: `!has(object.metadata.labels) || !('team' in object.metadata.labels)`,
+    ],
+    failurePolicy: 'Ignore',
+    reinvocationPolicy: 'Never',
+    binding: { matchResources: matchResources(requirement('team', 'In', ['shop', 'payments'])) },
+  })
+  addPolicy(builder, 'pods-carry-their-team', 120, {
+    paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
+    variables: [{ name: 'team', expression: `params.data[?'team'].orValue('unknown')` }],
+    matchConstraints: podCreation,
+    matchConditions: [
+      {
+        name: 'no-team-yet',
+        expression: `!has(object.metadata.labels) || !('team' in object.metadata.labels)`,
+      },
+    ],
+    mutations: [
+      {
+        patchType: 'ApplyConfiguration',
+        applyConfiguration: {
+          expression: 'Object{metadata: Object.metadata{labels: {"team": variables.team}}}',
         },
-      ],
-      mutations: [
-        {
-          patchType: 'ApplyConfiguration',
-          applyConfiguration: {
-            expression: 'Object{metadata: Object.metadata{labels: {"team": variables.team}}}',
-          },
-        },
-      ],
-      failurePolicy: 'Fail',
-      reinvocationPolicy: 'IfNeeded',
-    },
-    { paramRef: { name: 'team-defaults', namespace: 'platform', parameterNotFoundAction: 'Allow' } },
-  )
+      },
+    ],
+    failurePolicy: 'Fail',
+    reinvocationPolicy: 'IfNeeded',
+    binding: { paramRef: { name: 'team-defaults', namespace: 'platform', parameterNotFoundAction: 'Allow' } },
+  })
   addLogShipping(builder)
   const created = builder.ago(120 * days)
-  const defaults = makeObject('ConfigMap', 'platform', 'team-defaults', created, {
+  builder.create('ConfigMap', 'platform', 'team-defaults', created, {
     labels: { team: 'platform' },
     data: { team: 'platform' },
   })
-  builder.add(appliedBy(defaults, 'argocd-controller', created))
 }
 
 /**
@@ -106,35 +85,26 @@ function addLogShipping(builder: SampleBuilder): void {
   const resources = `${type}.resources{requests: {"cpu": "10m", "memory": "24Mi"}, limits: {"memory": "48Mi"}}`
   const security = `${type}.securityContext{allowPrivilegeEscalation: false, runAsNonRoot: true, capabilities: ${type}.securityContext.capabilities{drop: ["ALL"]}, seccompProfile: ${type}.securityContext.seccompProfile{type: "RuntimeDefault"}}`
   const shipper = `${type}{name: "log-shipper", image: "${registry}/platform/log-shipper:latest", resources: ${resources}, securityContext: ${security}}`
-  addPolicy(
-    builder,
-    'ship-logs',
-    9,
-    {
-      matchConstraints: matchConstraints('', 'pods'),
-      matchConditions: [
-        {
-          name: 'not-shipped-yet',
-          expression: '!object.spec.containers.exists(c, c.name == "log-shipper")',
-        },
-      ],
-      mutations: [
-        {
-          patchType: 'JSONPatch',
-          jsonPatch: {
-            expression: `[JSONPatch{op: "add", path: "/spec/containers/-", value: ${shipper}}]`,
-          },
-        },
-      ],
-      failurePolicy: 'Fail',
-      reinvocationPolicy: 'Never',
-    },
-    {
-      matchResources: {
-        matchPolicy: 'Equivalent',
-        namespaceSelector: { matchLabels: { team: 'shop' } },
-        objectSelector: { matchLabels: { logs: 'ship' } },
+  addPolicy(builder, 'ship-logs', 9, {
+    matchConstraints: podCreation,
+    matchConditions: [
+      {
+        name: 'not-shipped-yet',
+        expression: '!object.spec.containers.exists(c, c.name == "log-shipper")',
       },
+    ],
+    mutations: [
+      {
+        patchType: 'JSONPatch',
+        jsonPatch: {
+          expression: `[JSONPatch{op: "add", path: "/spec/containers/-", value: ${shipper}}]`,
+        },
+      },
+    ],
+    failurePolicy: 'Fail',
+    reinvocationPolicy: 'Never',
+    binding: {
+      matchResources: matchResources({ matchLabels: { team: 'shop' } }, { matchLabels: { logs: 'ship' } }),
     },
-  )
+  })
 }

@@ -1,16 +1,13 @@
 import { isPodReady, type KubeObject } from '#shared/kube/index.ts'
 import { clusterAddress, domain, type SampleBuilder } from './builder.ts'
-import { appliedBy } from './managedFields.ts'
+import { applied } from './managedFields.ts'
 import { makeObject, stableSuffix } from './objects.ts'
+import { selectorOf, type WorkloadOptions } from './workloads.ts'
 
 export interface ServiceOptions {
-  readonly namespace: string
-  readonly name: string
-  readonly age: number
-  readonly selector: Readonly<Record<string, string>>
-  readonly labels?: Readonly<Record<string, string>>
+  readonly selector?: Readonly<Record<string, string>>
   readonly port: number
-  readonly targetPort: number
+  readonly targetPort?: number
   readonly portName?: string
   readonly isHeadless?: boolean
   /** The external IP. If set, the Service has type LoadBalancer. */
@@ -18,22 +15,17 @@ export interface ServiceOptions {
 }
 
 /** Adds a Service and an EndpointSlice for the matching Pods added so far. */
-export function addService(builder: SampleBuilder, options: ServiceOptions): KubeObject {
-  const {
-    namespace,
-    name,
-    age,
-    selector,
-    port,
-    targetPort,
-    portName = 'http',
-    isHeadless = false,
-    loadBalancer,
-  } = options
+export function addService(
+  builder: SampleBuilder,
+  { namespace, name, age }: Pick<WorkloadOptions, 'namespace' | 'name' | 'age'>,
+  options: ServiceOptions,
+): void {
+  const { port, targetPort = port, portName = 'http', isHeadless = false, loadBalancer } = options
+  const selector = options.selector ?? selectorOf({ name })
   const created = builder.ago(age)
   const address = isHeadless ? 'None' : clusterAddress(namespace, name)
   const partOf = builder.pods(namespace, selector)[0]?.metadata.labels?.['app.kubernetes.io/part-of']
-  const labels = { ...(options.labels ?? selector), ...(partOf && { 'app.kubernetes.io/part-of': partOf }) }
+  const labels = { ...selector, ...(partOf && { 'app.kubernetes.io/part-of': partOf }) }
   const spec = {
     ports: [
       {
@@ -56,16 +48,11 @@ export function addService(builder: SampleBuilder, options: ServiceOptions): Kub
   const status = {
     loadBalancer: loadBalancer === undefined ? {} : { ingress: [{ ip: loadBalancer, ipMode: 'VIP' }] },
   }
-  const service = appliedBy(
-    makeObject('Service', namespace, name, created, { labels, spec, status }),
-    'argocd-controller',
-    created,
-  )
+  const service = applied(makeObject('Service', namespace, name, created, { labels, spec, status }))
   builder.add(
     service,
     makeEndpointSlice(service, builder.pods(namespace, selector), created, targetPort, portName),
   )
-  return service
 }
 
 /** Builds a Service's EndpointSlice as kube-controller-manager would. */
@@ -89,60 +76,40 @@ export function makeEndpointSlice(
       zone: nodeName.includes('-a') ? 'lisbon-a' : 'lisbon-b',
     }
   })
-  const slice = makeObject(
-    'EndpointSlice',
-    namespace,
-    `${name}-${stableSuffix(5, 'slice', namespace, name)}`,
-    created,
-    {
-      labels: {
-        ...service.metadata.labels,
-        'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
-        'kubernetes.io/service-name': name,
-      },
-      owner: service,
-      generation: 1,
-      addressType: 'IPv4',
-      endpoints,
-      ports: [{ name: portName, protocol: 'TCP', port }],
+  const sliceName = `${name}-${stableSuffix(5, 'slice', namespace, name)}`
+  const slice = makeObject('EndpointSlice', namespace, sliceName, created, {
+    labels: {
+      ...service.metadata.labels,
+      'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
+      'kubernetes.io/service-name': name,
     },
-  )
-  return appliedBy(slice, 'kube-controller-manager', created)
+    owner: service,
+    generation: 1,
+    addressType: 'IPv4',
+    endpoints,
+    ports: [{ name: portName, protocol: 'TCP', port }],
+  })
+  return applied(slice, { manager: 'kube-controller-manager' })
 }
 
 export function addIngress(
   builder: SampleBuilder,
-  namespace: string,
-  name: string,
+  { namespace, name, age }: WorkloadOptions,
   host: string,
-  service: string,
-  age: number,
 ): void {
   const created = builder.ago(age)
+  const backend = { service: { name, port: { name: 'http' } } }
   const fqdn = `${host}.${domain}`
   const object = makeObject('Ingress', namespace, name, created, {
-    labels: { 'app.kubernetes.io/name': service, team: namespace },
+    labels: { 'app.kubernetes.io/name': name, team: namespace },
     annotations: { 'cert-manager.io/cluster-issuer': 'lanternfish-public' },
     generation: 1,
     spec: {
       ingressClassName: 'edge',
-      rules: [
-        {
-          host: fqdn,
-          http: {
-            paths: [
-              {
-                path: '/',
-                pathType: 'Prefix',
-                backend: { service: { name: service, port: { name: 'http' } } },
-              },
-            ],
-          },
-        },
-      ],
+      rules: [{ host: fqdn, http: { paths: [{ path: '/', pathType: 'Prefix', backend }] } }],
       tls: [{ hosts: [fqdn], secretName: `${name}-tls` }],
     },
     status: { loadBalancer: { ingress: [{ ip: '203.0.113.40' }] } },
   })
-  builder.add(appliedBy(object, 'argocd-controller', created, 'edge-controller'))
+  builder.apply(object, { controller: 'edge-controller' })
 }

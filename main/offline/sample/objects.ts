@@ -86,3 +86,8 @@ export function lastRuns(now: number, period: number, offset: number): readonly 
   const age = (now - offset) % period
   return [age, age + period]
 }
+
+/** A label selector with one requirement. */
+export function requirement(key: string, operator: string, values?: readonly string[]): object {
+  return { matchExpressions: [{ key, operator, ...(values && { values }) }] }
+}

@@ -1,11 +1,10 @@
 import { registry, type SampleBuilder } from './builder.ts'
 import { base64 } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
-import { appliedBy } from './managedFields.ts'
 import { addIngress, addService } from './networking.ts'
-import { days, hours, lastRuns, makeObject, minutes } from './objects.ts'
+import { days, hours, lastRuns, makeObject, minutes, requirement } from './objects.ts'
 import { addStatefulSet } from './stateful.ts'
-import { addDeployment, selectorOf, type WorkloadOptions } from './workloads.ts'
+import { addDeployment, type WorkloadOptions } from './workloads.ts'
 
 const namespace = 'payments'
 const team = 'payments'
@@ -37,16 +36,8 @@ export function addPayments(builder: SampleBuilder): void {
     labels: { 'pci-scope': 'in' },
   }
   addDeployment(builder, gateway)
-  addService(builder, {
-    namespace,
-    name: 'gateway',
-    age: gateway.age,
-    selector: selectorOf(gateway),
-    port: 443,
-    targetPort: 8443,
-    loadBalancer: '203.0.113.41',
-  })
-  addIngress(builder, namespace, 'gateway', 'pay', 'gateway', gateway.age)
+  addService(builder, gateway, { port: 443, targetPort: 8443, loadBalancer: '203.0.113.41' })
+  addIngress(builder, gateway, 'pay')
   const ledger: WorkloadOptions = {
     namespace,
     team,
@@ -59,24 +50,9 @@ export function addPayments(builder: SampleBuilder): void {
     labels: { 'pci-scope': 'in' },
   }
   addStatefulSet(builder, { ...ledger, storage: '100Gi', storageClass: 'block-ssd' })
-  addService(builder, {
-    namespace,
-    name: 'ledger',
-    age: ledger.age,
-    selector: selectorOf(ledger),
-    port: 5432,
-    targetPort: 5432,
-    isHeadless: true,
-  })
+  addService(builder, ledger, { port: 5432, isHeadless: true })
   addDeployment(builder, fraudWorkload)
-  addService(builder, {
-    namespace,
-    name: 'fraud-check',
-    age: fraudWorkload.age,
-    selector: selectorOf(fraudWorkload),
-    port: 8080,
-    targetPort: 8080,
-  })
+  addService(builder, fraudWorkload, { port: 8080 })
   addCronJob(builder, {
     namespace,
     team,
@@ -117,17 +93,7 @@ function addObjects(builder: SampleBuilder): void {
       spec: {
         podSelector: { matchLabels: { 'app.kubernetes.io/name': 'ledger' } },
         ingress: [
-          {
-            from: [
-              {
-                podSelector: {
-                  matchExpressions: [
-                    { key: 'app.kubernetes.io/name', operator: 'In', values: ['gateway', 'settle'] },
-                  ],
-                },
-              },
-            ],
-          },
+          { from: [{ podSelector: requirement('app.kubernetes.io/name', 'In', ['gateway', 'settle']) }] },
         ],
         policyTypes: ['Ingress'],
       },
@@ -139,5 +105,5 @@ function addObjects(builder: SampleBuilder): void {
       data: { holidays: '2026-12-25\n2027-01-01\n', cutoff: '02:30' },
     }),
   ]
-  builder.add(...objects.map(object => appliedBy(object, 'argocd-controller', created)))
+  for (const object of objects) builder.apply(object)
 }

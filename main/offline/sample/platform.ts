@@ -1,6 +1,5 @@
 import { registry, type SampleBuilder } from './builder.ts'
 import { base64, type CertificateRequest, createCertificate, privateKey } from './certificates.ts'
-import { appliedBy } from './managedFields.ts'
 import { addService } from './networking.ts'
 import { days, hours, makeObject } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
@@ -16,6 +15,8 @@ const webhookCas = {
   certManager: { issuer: 'cert-manager webhook CA', age: 357, daysLeft: 8 },
 } as const
 
+const webhookPort = { port: 443, targetPort: 9443, portName: 'https' }
+
 type CaName = keyof typeof webhookCas
 
 function caRequest(builder: SampleBuilder, name: CaName): CertificateRequest {
@@ -28,13 +29,9 @@ export function caBundle(builder: SampleBuilder, name: CaName): string {
   return base64(createCertificate(caRequest(builder, name)))
 }
 
-function addServingSecret(
-  builder: SampleBuilder,
-  secretNamespace: string,
-  name: string,
-  dnsName: string,
-  caName: CaName,
-): void {
+function addServingSecret(builder: SampleBuilder, backend: WorkloadOptions, caName: CaName): void {
+  const name = `${backend.name}-tls`
+  const dnsName = `${backend.name}.${backend.namespace}.svc`
   const notBefore = builder.ago(Math.min(60, webhookCas[caName].age) * days)
   const request = {
     name: dnsName,
@@ -43,7 +40,7 @@ function addServingSecret(
     notAfter: builder.now + 60 * days,
     dnsNames: [dnsName, `${dnsName}.cluster.local`],
   }
-  const secret = makeObject('Secret', secretNamespace, name, notBefore, {
+  const secret = makeObject('Secret', backend.namespace, name, notBefore, {
     type: 'kubernetes.io/tls',
     annotations: { 'cert-manager.io/certificate-name': name, 'cert-manager.io/common-name': dnsName },
     data: {
@@ -52,27 +49,16 @@ function addServingSecret(
       'tls.key': base64(privateKey(dnsName)),
     },
   })
-  builder.add(appliedBy(secret, 'cert-manager-certificates-issuing', notBefore))
+  builder.apply(secret, { manager: 'cert-manager-certificates-issuing', at: notBefore })
 }
 
 /** Adds the platform team's webhook backends, agents and certificates. */
 export function addPlatform(builder: SampleBuilder): void {
-  addWebhookBackend(
-    builder,
-    { namespace, name: 'policy-guard', tags: ['1.5.2', '1.6.0'], age: 260 * days },
-    'guard',
-  )
-  addWebhookBackend(
-    builder,
-    { namespace, name: 'sidecar-injector', tags: ['0.11.0'], age: 200 * days },
-    'guard',
-  )
+  addWebhookBackend(builder, { namespace, name: 'policy-guard', tags: ['1.5.2', '1.6.0'], age: 260 * days })
+  addWebhookBackend(builder, { namespace, name: 'sidecar-injector', tags: ['0.11.0'], age: 200 * days })
   addWebhookBackend(builder, { namespace, name: 'tenant-quota', tags: ['0.4.1'], age: 377 * days }, 'quota')
-  addWebhookBackend(
-    builder,
-    { namespace: 'cert-manager', name: 'cert-manager-webhook', tags: ['1.19.1'], age: 357 * days },
-    'certManager',
-  )
+  const certManager = { namespace: 'cert-manager', name: 'cert-manager-webhook' }
+  addWebhookBackend(builder, { ...certManager, tags: ['1.19.1'], age: 357 * days }, 'certManager')
   addBrokenBackend(builder)
   addDecoy(builder)
   addDaemonSet(builder, {
@@ -90,7 +76,7 @@ export function addPlatform(builder: SampleBuilder): void {
 export function addWebhookBackend(
   builder: SampleBuilder,
   backend: Pick<WorkloadOptions, 'namespace' | 'name' | 'tags' | 'age'>,
-  caName: CaName,
+  caName: CaName = 'guard',
   args?: readonly string[],
 ): void {
   const workload: WorkloadOptions = {
@@ -101,20 +87,8 @@ export function addWebhookBackend(
     container: { name: backend.name, port: 9443, ...(args && { args }) },
   }
   addDeployment(builder, workload)
-  addService(builder, {
-    ...backend,
-    selector: selectorOf(workload),
-    port: 443,
-    targetPort: 9443,
-    portName: 'https',
-  })
-  addServingSecret(
-    builder,
-    backend.namespace,
-    `${backend.name}-tls`,
-    `${backend.name}.${backend.namespace}.svc`,
-    caName,
-  )
+  addService(builder, workload, webhookPort)
+  addServingSecret(builder, workload, caName)
 }
 
 /** Adds a backend whose image cannot be pulled, so its Service has no ready endpoints. */
@@ -131,15 +105,7 @@ function addBrokenBackend(builder: SampleBuilder): void {
     states: [{ type: 'imagePullBackOff' }, { type: 'imagePullBackOff' }],
   }
   addDeployment(builder, workload)
-  addService(builder, {
-    namespace,
-    name: workload.name,
-    age: workload.age,
-    selector: selectorOf(workload),
-    port: 443,
-    targetPort: 9443,
-    portName: 'https',
-  })
+  addService(builder, workload, webhookPort)
 }
 
 /**
@@ -147,15 +113,8 @@ function addBrokenBackend(builder: SampleBuilder): void {
  * same name in another namespace.
  */
 function addDecoy(builder: SampleBuilder): void {
-  addService(builder, {
-    namespace,
-    name: 'ledger-guard',
-    age: 30 * days,
-    selector: { 'app.kubernetes.io/name': 'policy-guard' },
-    port: 443,
-    targetPort: 9443,
-    portName: 'https',
-  })
+  const selector = selectorOf({ name: 'policy-guard' })
+  addService(builder, { namespace, name: 'ledger-guard', age: 30 * days }, { ...webhookPort, selector })
 }
 
 function addRoles(builder: SampleBuilder): void {
@@ -197,7 +156,7 @@ function addRoles(builder: SampleBuilder): void {
     }),
     makeObject('ServiceAccount', namespace, 'policy-guard', created, { labels: { team } }),
   ]
-  builder.add(...objects.map(object => appliedBy(object, 'argocd-controller', created)))
+  for (const object of objects) builder.apply(object)
   const lease = makeObject('Lease', namespace, 'policy-guard-leader', builder.ago(9 * hours), {
     spec: {
       holderIdentity: 'policy-guard-0_6c0b',
@@ -207,5 +166,5 @@ function addRoles(builder: SampleBuilder): void {
       renewTime: new Date(builder.now).toISOString().replace('Z', '000Z'),
     },
   })
-  builder.add(appliedBy(lease, 'policy-guard', builder.now))
+  builder.apply(lease, { manager: 'policy-guard', at: builder.now })
 }

@@ -25,15 +25,16 @@ export type PodState =
   | { readonly type: 'pending'; readonly reason: string }
   | { readonly type: 'completed'; readonly durationMs: number }
 
+const running: PodState = { type: 'running' }
+
 export interface PodOptions {
-  readonly namespace: string
   readonly name: string
   readonly created: number
   readonly owner: KubeObject
   readonly labels: Readonly<Record<string, string>>
   readonly spec: Readonly<Record<string, unknown>>
   readonly container: ContainerOptions
-  readonly state: PodState
+  readonly state?: PodState | undefined
   readonly node?: string
 }
 
@@ -110,10 +111,6 @@ function terminated(
   }
 }
 
-function backOffMessage(pod: string, namespace: string, uid: string, container: string): string {
-  return `back-off 5m0s restarting failed container=${container} pod=${pod}_${namespace}(${uid})`
-}
-
 export function containerStatus(
   pod: KubeObject,
   container: ContainerOptions,
@@ -127,7 +124,10 @@ export function containerStatus(
     image: container.image,
     imageID: `${container.image.split(':')[0]}@sha256:${createHash('sha256').update(container.image).digest('hex')}`,
   }
-  const started = { startedAt: toTimestamp(created + 4000) }
+  const status = (current: object, restartCount = 0, lastState = {}): object => {
+    const isRunning = state.type === 'running'
+    return { ...common, ready: isRunning, started: isRunning, restartCount, state: current, lastState }
+  }
   switch (state.type) {
     case 'running': {
       const { restarts = 0, lastRestartAge = 0 } = state
@@ -135,68 +135,28 @@ export function containerStatus(
         restarts === 0
           ? {}
           : terminated(container, 137, now - lastRestartAge, 40 * minutes, `${uid}${restarts}`)
-      const running = restarts === 0 ? started : { startedAt: toTimestamp(now - lastRestartAge + 1000) }
-      return {
-        ...common,
-        ready: true,
-        started: true,
-        restartCount: restarts,
-        state: { running },
-        lastState: last,
-        containerID: containerId(uid, String(restarts)),
+      const running = {
+        startedAt: toTimestamp(restarts === 0 ? created + 4000 : now - lastRestartAge + 1000),
       }
+      return { ...status({ running }, restarts, last), containerID: containerId(uid, String(restarts)) }
     }
     case 'crashLooping': {
-      const waiting = {
-        reason: 'CrashLoopBackOff',
-        message: backOffMessage(name, namespace, uid, container.name),
-      }
-      const last = terminated(container, 1, now - state.lastRestartAge, 2000, `${uid}${state.restarts}`)
-      return {
-        ...common,
-        ready: false,
-        started: false,
-        restartCount: state.restarts,
-        state: { waiting },
-        lastState: last,
-        containerID: containerId(uid, String(state.restarts)),
-      }
+      const { restarts, lastRestartAge } = state
+      const message = `back-off 5m0s restarting failed container=${container.name} pod=${name}_${namespace}(${uid})`
+      const waiting = { reason: 'CrashLoopBackOff', message }
+      const last = terminated(container, 1, now - lastRestartAge, 2000, `${uid}${restarts}`)
+      return { ...status({ waiting }, restarts, last), containerID: containerId(uid, String(restarts)) }
     }
     case 'imagePullBackOff': {
-      const waiting = {
-        reason: 'ImagePullBackOff',
-        message: `Back-off pulling image "${container.image}": ErrImagePull: failed to pull and unpack image "${container.image}": not found`,
-      }
-      return {
-        ...common,
-        imageID: '',
-        ready: false,
-        started: false,
-        restartCount: 0,
-        state: { waiting },
-        lastState: {},
-      }
+      const message = `Back-off pulling image "${container.image}": ErrImagePull: failed to pull and unpack image "${container.image}": not found`
+      return { ...status({ waiting: { reason: 'ImagePullBackOff', message } }), imageID: '' }
     }
     case 'pending':
-      return {
-        ...common,
-        imageID: '',
-        ready: false,
-        started: false,
-        restartCount: 0,
-        state: { waiting: { reason: state.reason } },
-        lastState: {},
-      }
-    case 'completed':
-      return {
-        ...common,
-        ready: false,
-        started: false,
-        restartCount: 0,
-        state: terminated(container, 0, created + state.durationMs, state.durationMs, uid),
-        lastState: {},
-        containerID: containerId(uid),
-      }
+      return { ...status({ waiting: { reason: state.reason } }), imageID: '' }
+    case 'completed': {
+      const completed = terminated(container, 0, created + state.durationMs, state.durationMs, uid)
+      return { ...status(completed), containerID: containerId(uid) }
+    }
   }
 }
 
@@ -222,7 +182,7 @@ export function podConditions(
 }
 
 function podStatus(pod: KubeObject, options: PodOptions, node: string, address: string, now: number): object {
-  const { state, container, created } = options
+  const { state = running, container, created } = options
   const isReady = state.type === 'running'
   const readySince =
     state.type === 'running' && state.restarts !== undefined
@@ -255,10 +215,10 @@ function podStatus(pod: KubeObject, options: PodOptions, node: string, address: 
 
 /** Creates a Pod with the fields that its controller and the kubelet would set. */
 export function makePod(builder: SampleBuilder, options: PodOptions): KubeObject {
-  const { namespace, name, created, owner, labels, spec, state } = options
+  const { name, created, owner, labels, spec, state = running } = options
   const node = options.node ?? builder.allocateNode()
   const address = spec.hostNetwork === true ? nodeAddress(node) : builder.allocatePodIp(node)
-  const base = makeObject('Pod', namespace, name, created, {
+  const base = makeObject('Pod', owner.metadata.namespace ?? '', name, created, {
     labels,
     owner,
     generation: 1,
@@ -269,15 +229,10 @@ export function makePod(builder: SampleBuilder, options: PodOptions): KubeObject
     metadata: { ...base.metadata, generateName: name.slice(0, name.lastIndexOf('-') + 1) },
   }
   const status = podStatus(pod, options, node, address, builder.now)
-  const hasController =
-    owner.kind === 'Job' ||
-    owner.kind === 'ReplicaSet' ||
-    owner.kind === 'DaemonSet' ||
-    owner.kind === 'StatefulSet'
   const statusUpdatedAt = state.type === 'crashLooping' ? builder.now - state.lastRestartAge : created + 8000
   return withManagers({ ...pod, status }, [
     {
-      manager: hasController ? 'kube-controller-manager' : 'kubectl-run',
+      manager: 'kube-controller-manager',
       at: created,
       fields: { metadata: { labels, ownerReferences: [ownerReference(owner)] }, spec },
     },

@@ -2,7 +2,7 @@
 import type { SampleBuilder } from './builder.ts'
 import { addCrd, anyObject } from './crds.ts'
 import { kinds, type SampleKindName } from './kinds.ts'
-import { appliedBy } from './managedFields.ts'
+import { applied } from './managedFields.ts'
 import { days, makeObject } from './objects.ts'
 import { addWebhookBackend, caBundle } from './platform.ts'
 import { rule, service, webhook } from './webhooks.ts'
@@ -28,10 +28,7 @@ export function addPolicyEngines(builder: SampleBuilder): void {
       spec: { finalizers: ['kubernetes'] },
       status: { phase: 'Active' },
     })
-    builder.add(
-      appliedBy(object, 'argocd-controller', created),
-      makeObject('ServiceAccount', name, 'default', created),
-    )
+    builder.add(applied(object), makeObject('ServiceAccount', name, 'default', created))
   }
   for (const kind of [...clusterKinds, 'PolicyException', 'Config', 'PolicyReport'] as const) {
     const { group, resource, apiVersion } = kinds[kind]
@@ -63,7 +60,7 @@ export function addPolicyEngines(builder: SampleBuilder): void {
       spec: { match: [{ excludedNamespaces: ['kube-*', namespace], processes: ['*'] }] },
     }),
   ]
-  builder.add(...settings.map(object => appliedBy(object, 'argocd-controller', created)))
+  for (const object of settings) builder.apply(object)
   addEngineWebhooks(builder, created)
 }
 
@@ -79,7 +76,7 @@ function addEngineWebhooks(builder: SampleBuilder, created: number): void {
     }
   }
   const add = (kind: SampleKindName, name: string, manager: string, webhooks: readonly object[]): void =>
-    builder.add(appliedBy(makeObject(kind, '', name, created, { generation: 1, webhooks }), manager, created))
+    builder.apply(makeObject(kind, '', name, created, { generation: 1, webhooks }), { manager })
   add('ValidatingWebhookConfiguration', 'kyverno-resource-validating-webhook-cfg', 'kyverno', [
     hook('validate.kyverno.svc-fail', '/validate/fail', [rule([''], ['configmaps'], writes)]),
     hook('vpol.validate.kyverno.svc-fail', '/vpol/require-owner', [

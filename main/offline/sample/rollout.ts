@@ -6,12 +6,10 @@ import { mergeFields, touchManager } from './heartbeats.ts'
 import { getStoredResource, kinds } from './kinds.ts'
 import { makeEndpointSlice } from './networking.ts'
 import { annotate, toTimestamp } from './objects.ts'
-import { podSpec } from './pods.ts'
 import { webWorkload } from './shop.ts'
 import {
-  appLabels,
   deploymentStatus,
-  makeContainer,
+  makePodTemplate,
   makeReplica,
   makeReplicaSet,
   templateHash,
@@ -38,13 +36,8 @@ export class RollingUpdate {
     const uid = this.#deployment()?.metadata.uid
     if (uid === undefined || this.#isManaged(uid)) return 'done'
     // These Pods bypass the scheduler and could land on a drained node.
-    if (
-      this.#store
-        .collection(kinds.Node)
-        .list()
-        .some(node => at(node, 'spec', 'unschedulable') === true)
-    )
-      return 'done'
+    const nodes = this.#store.collection(kinds.Node).list()
+    if (nodes.some(node => at(node, 'spec', 'unschedulable') === true)) return 'done'
     if (this.#replaced === null) {
       this.#begin(now)
       this.#replaced = 0
@@ -65,12 +58,8 @@ export class RollingUpdate {
     if (deployment === null) return
     const { namespace } = this.#workload
     const hash = templateHash(namespace, this.#workload.name, tags.at(-1) ?? '')
-    const revision = Number(deployment.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0) + 1
-    const container = makeContainer(this.#workload, tags.at(-1) ?? '')
-    const template = {
-      metadata: { labels: appLabels(this.#workload) },
-      spec: podSpec(container, this.#workload.spec),
-    }
+    const revision = revisionOf(deployment) + 1
+    const template = makePodTemplate(this.#workload)
     const bumped = annotate(mergeFields(deployment, 'spec', { template }), {
       'deployment.kubernetes.io/revision': String(revision),
     })
@@ -97,9 +86,9 @@ export class RollingUpdate {
     const hash = templateHash(namespace, name, tags.at(-1) ?? '')
     const set = this.#store.get(kinds.ReplicaSet, namespace, `${name}-${hash}`)
     if (set === null) return
-    const pod = makeReplica(this.#builder, set, this.#workload, index, { type: 'running' }, now)
+    const pod = makeReplica(this.#builder, set, this.#workload, index, now)
     this.#store.put(kinds.Pod, pod)
-    const [old] = this.#pods().filter(({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash)
+    const [old] = this.#list('Pod').filter(({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash)
     if (old !== undefined) this.#store.remove(kinds.Pod, namespace, old.metadata.name)
     this.#updateEndpoints()
     this.#recordEvent(
@@ -113,7 +102,7 @@ export class RollingUpdate {
   #finish(now: number): void {
     const { namespace, name, tags, replicas } = this.#workload
     const hash = templateHash(namespace, name, tags.at(-1) ?? '')
-    for (const set of this.#replicaSets()) {
+    for (const set of this.#list('ReplicaSet')) {
       const isCurrent = set.metadata.name === `${name}-${hash}`
       const spec = set.spec as { readonly replicas: number }
       if (!isCurrent && spec.replicas === 0) continue
@@ -137,27 +126,16 @@ export class RollingUpdate {
     return this.#store.get(kinds.Deployment, this.#workload.namespace, this.#workload.name)
   }
 
-  #belongsToWorkload(object: KubeObject): boolean {
-    return object.metadata.labels?.['app.kubernetes.io/name'] === this.#workload.name
-  }
-
-  #pods(): readonly KubeObject[] {
-    return this.#store
-      .collection(kinds.Pod)
-      .list(this.#workload.namespace)
-      .filter(pod => this.#belongsToWorkload(pod))
-  }
-
-  #replicaSets(): readonly KubeObject[] {
-    return this.#store
-      .collection(kinds.ReplicaSet)
-      .list(this.#workload.namespace)
-      .filter(set => this.#belongsToWorkload(set))
+  #list(kind: 'Pod' | 'ReplicaSet'): readonly KubeObject[] {
+    const objects = this.#store.collection(kinds[kind]).list(this.#workload.namespace)
+    return objects.filter(
+      ({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] === this.#workload.name,
+    )
   }
 
   /** Keeps four ReplicaSets, like a small revisionHistoryLimit. */
   #pruneReplicaSets(current: string): void {
-    const past = this.#replicaSets()
+    const past = this.#list('ReplicaSet')
       .filter(({ metadata }) => !metadata.name.endsWith(current))
       .sort((a, b) => revisionOf(a) - revisionOf(b))
     for (const set of past.slice(0, Math.max(0, past.length - 3)))
@@ -168,7 +146,7 @@ export class RollingUpdate {
     const { namespace, name } = this.#workload
     const service = this.#store.get(kinds.Service, namespace, name)
     if (service === null) return
-    const slice = makeEndpointSlice(service, this.#pods().filter(isPodReady), 0, 8080, 'http')
+    const slice = makeEndpointSlice(service, this.#list('Pod').filter(isPodReady), 0, 8080, 'http')
     const existing = this.#store.get(kinds.EndpointSlice, namespace, slice.metadata.name)
     this.#store.put(
       kinds.EndpointSlice,
@@ -179,16 +157,7 @@ export class RollingUpdate {
   /** Records an Event and deletes Events older than an hour. */
   #recordEvent(involvedObject: KubeObject, reason: string, message: string, now: number): void {
     const component = reason === 'Scheduled' ? 'default-scheduler' : 'deployment-controller'
-    const event = makeEvent({
-      involvedObject,
-      type: 'Normal',
-      reason,
-      message,
-      component,
-      first: now,
-      last: now,
-      count: 1,
-    })
+    const event = makeEvent({ involvedObject, reason, message, component, first: now })
     this.#store.put(getStoredResource(event), event)
     const events = this.#store.collection(kinds.Event).list(this.#workload.namespace)
     const old = events.filter(({ lastTimestamp }) => now - Date.parse(String(lastTimestamp)) > 60 * 60_000)

@@ -2,11 +2,10 @@ import { addBlockedRollout } from './blockedRollout.ts'
 import { registry, type SampleBuilder } from './builder.ts'
 import { base64, createCertificate, privateKey } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
-import { appliedBy } from './managedFields.ts'
 import { addIngress, addService } from './networking.ts'
 import { days, hours, lastRuns, makeObject, minutes, toTimestamp } from './objects.ts'
 import { addStatefulSet } from './stateful.ts'
-import { addDeployment, selectorOf, type WorkloadOptions } from './workloads.ts'
+import { addDeployment, type WorkloadOptions } from './workloads.ts'
 
 const namespace = 'shop'
 const team = 'shop'
@@ -41,16 +40,9 @@ export function addShop(builder: SampleBuilder): void {
 
 function addWeb(builder: SampleBuilder): void {
   addDeployment(builder, webWorkload)
-  addService(builder, {
-    namespace,
-    name: 'web',
-    age: webWorkload.age,
-    selector: selectorOf(webWorkload),
-    port: 80,
-    targetPort: 8080,
-  })
-  addIngress(builder, namespace, 'web', 'shop', 'web', webWorkload.age)
-  addAutoscaler(builder, 'web', 3, 12, 61, 70)
+  addService(builder, webWorkload, { port: 80, targetPort: 8080 })
+  addIngress(builder, webWorkload, 'shop')
+  addAutoscaler(builder, 'web')
   addPdb(builder, 'web', { minAvailable: 2 }, 1)
   const notBefore = builder.ago(20 * days)
   const request = {
@@ -60,18 +52,12 @@ function addWeb(builder: SampleBuilder): void {
     notAfter: builder.now + 70 * days,
     dnsNames: ['shop.lanternfish.example'],
   }
-  const secret = makeObject(
-    'Secret',
-    namespace,
-    'web-tls',
-    webWorkload.age > 0 ? builder.ago(webWorkload.age) : notBefore,
-    {
-      type: 'kubernetes.io/tls',
-      annotations: { 'cert-manager.io/certificate-name': 'web-tls' },
-      data: { 'tls.crt': base64(createCertificate(request)), 'tls.key': base64(privateKey(request.name)) },
-    },
-  )
-  builder.add(appliedBy(secret, 'cert-manager-certificates-issuing', notBefore))
+  const secret = makeObject('Secret', namespace, 'web-tls', builder.ago(webWorkload.age), {
+    type: 'kubernetes.io/tls',
+    annotations: { 'cert-manager.io/certificate-name': 'web-tls' },
+    data: { 'tls.crt': base64(createCertificate(request)), 'tls.key': base64(privateKey(request.name)) },
+  })
+  builder.apply(secret, { manager: 'cert-manager-certificates-issuing', at: notBefore })
 }
 
 export const cartWorkload: WorkloadOptions = {
@@ -89,24 +75,16 @@ export const cartWorkload: WorkloadOptions = {
 function addCart(builder: SampleBuilder): void {
   const workload = cartWorkload
   addDeployment(builder, workload)
-  addService(builder, {
-    namespace,
-    name: 'cart',
-    age: workload.age,
-    selector: selectorOf(workload),
-    port: 8080,
-    targetPort: 8080,
-  })
+  addService(builder, workload, { port: 8080 })
   addPdb(builder, 'cart', { maxUnavailable: '50%' }, 1)
   const created = builder.ago(workload.age)
-  const secret = makeObject('Secret', namespace, 'cart-store', created, {
+  builder.create('Secret', namespace, 'cart-store', created, {
     type: 'Opaque',
     data: {
       STORE_URL: base64('redis://cart-store.shop.svc:6379/0'),
       STORE_PASSWORD: base64('not-a-real-password'),
     },
   })
-  builder.add(appliedBy(secret, 'argocd-controller', created))
 }
 
 function addCatalog(builder: SampleBuilder): void {
@@ -128,14 +106,7 @@ function addCatalog(builder: SampleBuilder): void {
     getError: pod =>
       `pods "${pod}" is forbidden: ValidatingAdmissionPolicy 'no-latest-tag' with binding 'no-latest-tag' denied request: images must have a tag other than latest`,
   })
-  addService(builder, {
-    namespace,
-    name: 'catalog',
-    age: workload.age,
-    selector: selectorOf(workload),
-    port: 8080,
-    targetPort: 8080,
-  })
+  addService(builder, workload, { port: 8080 })
   const search: WorkloadOptions = {
     namespace,
     team,
@@ -147,21 +118,13 @@ function addCatalog(builder: SampleBuilder): void {
     container: { name: 'search', port: 9200, cpu: '500m', memory: '1Gi' },
   }
   addStatefulSet(builder, { ...search, storage: '20Gi', storageClass: 'block-ssd' })
-  addService(builder, {
-    namespace,
-    name: 'search',
-    age: search.age,
-    selector: selectorOf(search),
-    port: 9200,
-    targetPort: 9200,
-    isHeadless: true,
-  })
+  addService(builder, search, { port: 9200, isHeadless: true })
   const created = builder.ago(workload.age)
   const features = makeObject('ConfigMap', namespace, 'feature-flags', created, {
     labels: { team },
     data: { 'flags.yaml': 'newCheckout: true\nvouchers: false\nsearchSuggestions: true\n' },
   })
-  builder.add(appliedBy(features, 'argocd-controller', builder.ago(3 * days)))
+  builder.apply(features, { at: builder.ago(3 * days) })
 }
 
 function addThumbnails(builder: SampleBuilder): void {
@@ -181,13 +144,7 @@ function addThumbnails(builder: SampleBuilder): void {
 
 function addAccess(builder: SampleBuilder): void {
   const created = builder.ago(214 * days)
-  builder.add(
-    appliedBy(
-      makeObject('ServiceAccount', namespace, 'web', created, { labels: { team } }),
-      'argocd-controller',
-      created,
-    ),
-  )
+  builder.create('ServiceAccount', namespace, 'web', created, { labels: { team } })
   const role = makeObject('Role', namespace, 'flag-reader', created, {
     rules: [
       {
@@ -219,54 +176,31 @@ function addAccess(builder: SampleBuilder): void {
       policyTypes: ['Ingress'],
     },
   })
-  builder.add(
-    ...[role, binding, developers, policy].map(object => appliedBy(object, 'argocd-controller', created)),
-  )
+  for (const object of [role, binding, developers, policy]) builder.apply(object)
 }
 
-function addAutoscaler(
-  builder: SampleBuilder,
-  target: string,
-  minReplicas: number,
-  maxReplicas: number,
-  currentUtilization: number,
-  targetUtilization: number,
-): void {
+function addAutoscaler(builder: SampleBuilder, target: string): void {
+  const cpu = (fields: object): object => ({ type: 'Resource', resource: { name: 'cpu', ...fields } })
   const created = builder.ago(150 * days)
   const object = makeObject('HorizontalPodAutoscaler', namespace, target, created, {
     labels: { team },
     spec: {
       scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: target },
-      minReplicas,
-      maxReplicas,
-      metrics: [
-        {
-          type: 'Resource',
-          resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: targetUtilization } },
-        },
-      ],
+      minReplicas: 3,
+      maxReplicas: 12,
+      metrics: [cpu({ target: { type: 'Utilization', averageUtilization: 70 } })],
     },
     status: {
       currentReplicas: 3,
       desiredReplicas: 3,
-      currentMetrics: [
-        {
-          type: 'Resource',
-          resource: {
-            name: 'cpu',
-            current: { averageUtilization: currentUtilization, averageValue: '152m' },
-          },
-        },
-      ],
+      currentMetrics: [cpu({ current: { averageUtilization: 61, averageValue: '152m' } })],
       conditions: [
         { type: 'AbleToScale', reason: 'ReadyForNewScale' },
         { type: 'ScalingActive', reason: 'ValidMetricFound' },
       ].map(condition => ({ ...condition, status: 'True', lastTransitionTime: toTimestamp(created) })),
     },
   })
-  builder.add(
-    appliedBy(object, 'argocd-controller', created, 'kube-controller-manager', builder.ago(minutes)),
-  )
+  builder.apply(object, { controller: 'kube-controller-manager', statusAt: builder.ago(minutes) })
 }
 
 function addPdb(builder: SampleBuilder, name: string, limit: object, disruptionsAllowed: number): void {
@@ -284,5 +218,5 @@ function addPdb(builder: SampleBuilder, name: string, limit: object, disruptions
       conditions: [],
     },
   })
-  builder.add(appliedBy(object, 'argocd-controller', created, 'kube-controller-manager', created))
+  builder.apply(object, { controller: 'kube-controller-manager' })
 }

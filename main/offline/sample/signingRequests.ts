@@ -1,5 +1,4 @@
 import { domain, type SampleBuilder } from './builder.ts'
-import { appliedBy } from './managedFields.ts'
 import { makeObject, minutes } from './objects.ts'
 
 /**
@@ -23,12 +22,8 @@ export function addSigningRequests(builder: SampleBuilder): void {
       username: `${name}@${domain}`,
       groups: ['system:authenticated'],
     }
-    builder.add(
-      appliedBy(
-        makeObject('CertificateSigningRequest', '', name, created, { spec, status: {} }),
-        'kubectl',
-        created,
-      ),
-    )
+    builder.apply(makeObject('CertificateSigningRequest', '', name, created, { spec, status: {} }), {
+      manager: 'kubectl',
+    })
   }
 }

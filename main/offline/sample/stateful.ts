@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { nodeNames, type SampleBuilder } from './builder.ts'
-import { appliedBy } from './managedFields.ts'
 import { makeObject, minutes } from './objects.ts'
-import { makePod, type PodState, podName, podSpec } from './pods.ts'
+import { makePod, podName, podSpec } from './pods.ts'
 import {
   appLabels,
   makeContainer,
@@ -14,8 +13,6 @@ import {
   templateHash,
   type WorkloadOptions,
 } from './workloads.ts'
-
-const running: PodState = { type: 'running' }
 
 /** Adds the ControllerRevisions of a StatefulSet or DaemonSet, and returns the current hash. */
 function addRevisions(builder: SampleBuilder, owner: KubeObject, options: WorkloadOptions): string {
@@ -32,7 +29,7 @@ function addRevisions(builder: SampleBuilder, owner: KubeObject, options: Worklo
       data: content,
       revision: index + 1,
     })
-    builder.add(appliedBy(object, 'kube-controller-manager', created))
+    builder.apply(object, { manager: 'kube-controller-manager' })
   }
   return hash
 }
@@ -60,7 +57,7 @@ export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptio
     replicas,
     selector: { matchLabels: selectorOf(options) },
     serviceName: name,
-    template: makePodTemplate(options, tags.at(-1) ?? ''),
+    template: makePodTemplate(options),
     volumeClaimTemplates: [
       { apiVersion: 'v1', kind: 'PersistentVolumeClaim', ...claim, status: { phase: 'Pending' } },
     ],
@@ -83,7 +80,7 @@ export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptio
     updateRevision: revision,
     collisionCount: 0,
   }
-  builder.add(appliedBy({ ...base, status }, 'argocd-controller', created, 'kube-controller-manager'))
+  builder.apply({ ...base, status }, { controller: 'kube-controller-manager' })
   for (let index = 0; index < replicas; index++) addStatefulReplica(builder, base, options, index, hash)
   return base
 }
@@ -95,7 +92,8 @@ function addStatefulReplica(
   index: number,
   hash: string,
 ): void {
-  const { namespace, name, storage, storageClass, tags } = options
+  const { name, tags } = options
+  const container = makeContainer(options)
   const pod = `${name}-${index}`
   const claim = `data-${pod}`
   const labels = {
@@ -106,68 +104,31 @@ function addStatefulReplica(
   }
   const created = rolloutTime(builder, options, tags.length - 1) + (options.replicas - index) * minutes
   const spec = {
-    ...podSpec(makeContainer(options, tags.at(-1) ?? ''), options.spec),
+    ...podSpec(container, options.spec),
     hostname: pod,
     subdomain: name,
     volumes: [{ name: 'data', persistentVolumeClaim: { claimName: claim } }],
   }
-  builder.add(
-    makePod(builder, {
-      namespace,
-      name: pod,
-      created,
-      owner,
-      labels,
-      spec,
-      container: makeContainer(options, tags.at(-1) ?? ''),
-      state: options.states?.[index] ?? running,
-    }),
-  )
-  addVolume(builder, {
-    namespace,
-    claim,
-    storage,
-    storageClass,
-    age: options.age,
-    labels: selectorOf(options),
-  })
-}
-
-interface VolumeOptions {
-  readonly namespace: string
-  readonly claim: string
-  readonly storage: string
-  readonly storageClass: string
-  readonly age: number
-  readonly labels: Readonly<Record<string, string>>
+  const state = options.states?.[index]
+  builder.add(makePod(builder, { name: pod, created, owner, labels, spec, container, state }))
+  addVolume(builder, options, claim)
 }
 
 /** Adds a PVC and its bound PersistentVolume. */
-function addVolume(
-  builder: SampleBuilder,
-  { namespace, claim, storage, storageClass, age, labels }: VolumeOptions,
-): void {
+function addVolume(builder: SampleBuilder, options: StatefulSetOptions, claim: string): void {
+  const { namespace, storage, storageClass, age } = options
   const created = builder.ago(age)
   const common = { accessModes: ['ReadWriteOnce'], storageClassName: storageClass, volumeMode: 'Filesystem' }
   const pvc = makeObject('PersistentVolumeClaim', namespace, claim, created, {
-    labels,
+    labels: selectorOf(options),
     finalizers: ['kubernetes.io/pvc-protection'],
     annotations: { 'pv.kubernetes.io/bind-completed': 'yes' },
   })
   const volume = `pvc-${pvc.metadata.uid}`
   const claimSpec = { ...common, resources: { requests: { storage } }, volumeName: volume }
-  builder.add(
-    appliedBy(
-      {
-        ...pvc,
-        spec: claimSpec,
-        status: { phase: 'Bound', accessModes: common.accessModes, capacity: { storage } },
-      },
-      'kube-controller-manager',
-      created,
-      'kube-controller-manager',
-    ),
-  )
+  const status = { phase: 'Bound', accessModes: common.accessModes, capacity: { storage } }
+  const manager = 'kube-controller-manager'
+  builder.apply({ ...pvc, spec: claimSpec, status }, { manager, controller: manager })
   const handle = createHash('sha1').update(volume).digest('hex').slice(0, 12)
   const volumeSpec = {
     ...common,
@@ -188,7 +149,7 @@ function addVolume(
     spec: volumeSpec,
     status: { phase: 'Bound' },
   })
-  builder.add(appliedBy(object, 'csi-provisioner', created + 3000, 'kube-controller-manager'))
+  builder.apply(object, { manager: 'csi-provisioner', controller: 'kube-controller-manager' })
 }
 
 export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptions, 'replicas'>): KubeObject {
@@ -197,7 +158,7 @@ export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptio
   const created = builder.ago(age)
   const spec = {
     selector: { matchLabels: selectorOf(options) },
-    template: makePodTemplate(workload, tags.at(-1) ?? ''),
+    template: makePodTemplate(workload),
     updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1, maxSurge: 0 } },
     revisionHistoryLimit: 10,
   }
@@ -218,36 +179,18 @@ export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptio
     updatedNumberScheduled: total,
     numberAvailable: total,
   }
-  builder.add(
-    appliedBy(
-      { ...base, status },
-      options.manager ?? 'argocd-controller',
-      created,
-      'kube-controller-manager',
-    ),
-  )
+  builder.apply({ ...base, status }, { manager: options.manager, controller: 'kube-controller-manager' })
   for (const [index, node] of nodeNames.entries()) {
     const labels = {
       ...appLabels(options),
       'controller-revision-hash': hash,
       'pod-template-generation': String(tags.length),
     }
-    const container = makeContainer(workload, tags.at(-1) ?? '')
+    const container = makeContainer(workload)
     const podCreated = rolloutTime(builder, workload, tags.length - 1) + index * minutes
     const spec = podSpec(container, options.spec)
-    builder.add(
-      makePod(builder, {
-        namespace,
-        name: podName(base, index),
-        created: podCreated,
-        owner: base,
-        labels,
-        spec,
-        container,
-        state: running,
-        node,
-      }),
-    )
+    const name = podName(base, index)
+    builder.add(makePod(builder, { name, created: podCreated, owner: base, labels, spec, container, node }))
   }
   return base
 }

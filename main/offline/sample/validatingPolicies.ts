@@ -1,25 +1,21 @@
 import type { SampleBuilder } from './builder.ts'
-import { appliedBy } from './managedFields.ts'
-import { days, makeObject } from './objects.ts'
+import { days, makeObject, requirement } from './objects.ts'
 
 type Content = Readonly<Record<string, unknown>>
 
 const writes = ['CREATE', 'UPDATE']
-const deployments = {
-  apiGroups: ['apps'],
+export const pods = {
+  apiGroups: [''],
   apiVersions: ['v1'],
   operations: writes,
-  resources: ['deployments'],
+  resources: ['pods'],
   scope: '*',
 }
-const pods = { apiGroups: [''], apiVersions: ['v1'], operations: writes, resources: ['pods'], scope: '*' }
+const deployments = { ...pods, apiGroups: ['apps'], resources: ['deployments'] }
 
-const matchConstraints = (...resourceRules: readonly object[]): object => ({
-  resourceRules,
-  matchPolicy: 'Equivalent',
-  namespaceSelector: {},
-  objectSelector: {},
-})
+export function matchConstraints(...resourceRules: readonly object[]): object {
+  return { resourceRules, ...matchResources({}) }
+}
 
 interface PolicyOptions {
   readonly name: string
@@ -38,7 +34,7 @@ function addPolicy(builder: SampleBuilder, { name, age, generation = 1, spec, st
     spec: { failurePolicy: 'Fail', ...spec },
     status: status ?? { observedGeneration: generation, typeChecking: {} },
   })
-  builder.add(appliedBy(object, 'kubectl-client-side-apply', created, 'kube-controller-manager', created))
+  builder.apply(object, { manager: 'kubectl-client-side-apply', controller: 'kube-controller-manager' })
 }
 
 function addBinding(builder: SampleBuilder, name: string, age: number, spec: Content): void {
@@ -48,14 +44,14 @@ function addBinding(builder: SampleBuilder, name: string, age: number, spec: Con
     generation: 1,
     spec,
   })
-  builder.add(appliedBy(object, 'kubectl-client-side-apply', created))
+  builder.apply(object, { manager: 'kubectl-client-side-apply' })
 }
 
-const matchTeam = (team: string): object => ({
-  matchPolicy: 'Equivalent',
-  namespaceSelector: { matchLabels: { team } },
-  objectSelector: {},
-})
+export function matchResources(namespaceSelector: object, objectSelector: object = {}): object {
+  return { matchPolicy: 'Equivalent', namespaceSelector, objectSelector }
+}
+
+const matchTeam = (team: string): object => matchResources({ matchLabels: { team } })
 
 /** Adds working validating policies and one example of each misconfiguration. */
 export function addValidatingPolicies(builder: SampleBuilder): void {
@@ -99,7 +95,6 @@ function addReplicaLimits(builder: SampleBuilder): void {
       ],
       auditAnnotations: [{ key: 'asked-replicas', valueExpression: 'string(variables.replicas)' }],
     },
-    status: { observedGeneration: 4, typeChecking: {} },
   })
   const parameters = { paramRef: { name: 'default', parameterNotFoundAction: 'Allow' } }
   addBinding(builder, 'replica-limits-shop', 95, {
@@ -138,11 +133,7 @@ function addOwnership(builder: SampleBuilder): void {
   })
   addBinding(builder, 'workloads-name-their-team', 180, {
     policyName: 'workloads-name-their-team',
-    matchResources: {
-      matchPolicy: 'Equivalent',
-      namespaceSelector: { matchExpressions: [{ key: 'team', operator: 'Exists' }] },
-      objectSelector: {},
-    },
+    matchResources: matchResources(requirement('team', 'Exists')),
     validationActions: ['Deny'],
   })
 }
@@ -240,11 +231,7 @@ function addImageOrigins(builder: SampleBuilder): void {
   })
   addBinding(builder, 'images-from-our-registry', 31, {
     policyName: 'images-from-our-registry',
-    matchResources: {
-      matchPolicy: 'Equivalent',
-      namespaceSelector: { matchExpressions: [{ key: 'team', operator: 'Exists' }] },
-      objectSelector: {},
-    },
+    matchResources: matchResources(requirement('team', 'Exists')),
     validationActions: ['Deny'],
   })
 }
@@ -278,11 +265,10 @@ function addDeployWindow(builder: SampleBuilder): void {
 function addIngressHosts(builder: SampleBuilder): void {
   const created = builder.ago(33 * days)
   const addHostsConfig = (name: string, domain: string): void => {
-    const object = makeObject('ConfigMap', 'platform', name, created, {
+    builder.create('ConfigMap', 'platform', name, created, {
       labels: { team: 'platform', purpose: 'ingress-hosts' },
       data: { suffix: domain },
     })
-    builder.add(appliedBy(object, 'argocd-controller', created))
   }
   addHostsConfig('ingress-hosts-public', '.lanternfish.example')
   addHostsConfig('ingress-hosts-internal', '.example')
@@ -292,11 +278,9 @@ function addIngressHosts(builder: SampleBuilder): void {
     spec: {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
       matchConstraints: matchConstraints({
+        ...pods,
         apiGroups: ['networking.k8s.io'],
-        apiVersions: ['v1'],
-        operations: writes,
         resources: ['ingresses'],
-        scope: '*',
       }),
       validations: [
         {

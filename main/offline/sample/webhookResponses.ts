@@ -9,6 +9,13 @@ import { engineMessages } from './enginePolicies.ts'
 const allowed = { type: 'answered', allowed: true } as const
 const simulated = (message: string): readonly string[] => [`simulated: ${message}`]
 
+const forbidden = (message: string): ReturnType<WebhookScript> => ({
+  type: 'answered',
+  allowed: false,
+  status: { code: 403, reason: 'Forbidden', message },
+  warnings: simulated(message),
+})
+
 const template = ['spec', 'template', 'spec'] as const
 const containersOf = (object: unknown, ...path: readonly string[]): readonly unknown[] =>
   ['containers', 'initContainers', 'ephemeralContainers'].flatMap(field => listOf(at(object, ...path, field)))
@@ -62,12 +69,7 @@ const guardImages: WebhookScript = ({ object }) => {
   )
   if (disallowed === undefined) return allowed
   const message = `image ${text(at(disallowed, 'image'))} is not from an allowed registry`
-  return {
-    type: 'answered',
-    allowed: false,
-    status: { code: 403, reason: 'Forbidden', message },
-    warnings: simulated(message),
-  }
+  return forbidden(message)
 }
 
 /** Denies Pod templates that use the `latest` tag. */
@@ -78,12 +80,7 @@ const guardWorkloads: WebhookScript = ({ object }) => {
   )
   if (latest === undefined) return allowed
   const message = `container ${text(at(latest, 'name'))}: the latest tag is not allowed`
-  return {
-    type: 'answered',
-    allowed: false,
-    status: { code: 403, reason: 'Forbidden', message },
-    warnings: simulated(message),
-  }
+  return forbidden(message)
 }
 
 const denied = (code: number, message: string): ReturnType<WebhookScript> => ({

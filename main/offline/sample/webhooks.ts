@@ -1,7 +1,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { withManagers } from './managedFields.ts'
-import { days, makeObject, type ObjectFields } from './objects.ts'
+import { days, makeObject, type ObjectFields, requirement } from './objects.ts'
 import { caBundle } from './platform.ts'
 
 type Webhook = Readonly<Record<string, unknown>> & { readonly name: string; readonly clientConfig: object }
@@ -49,23 +49,19 @@ export const rule = (
 })
 
 const writes = ['CREATE', 'UPDATE']
-const outsideSystem = {
-  matchExpressions: [
-    { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['kube-system', 'platform'] },
-  ],
-}
+const outsideSystem = requirement('kubernetes.io/metadata.name', 'NotIn', ['kube-system', 'platform'])
 
 /** Adds healthy webhooks and one example of each common misconfiguration. */
 export function addWebhooks(builder: SampleBuilder): void {
   const add = (
-    kind: 'ValidatingWebhookConfiguration' | 'MutatingWebhookConfiguration',
+    phase: 'Validating' | 'Mutating',
     name: string,
     age: number,
     webhooks: readonly Webhook[],
     fields: ObjectFields = {},
   ): void => {
     const created = builder.ago(age * days)
-    const object = makeObject(kind, '', name, created, {
+    const object = makeObject(`${phase}WebhookConfiguration`, '', name, created, {
       labels: { team: 'platform' },
       generation: 3,
       ...fields,
@@ -73,29 +69,23 @@ export function addWebhooks(builder: SampleBuilder): void {
     })
     builder.add(withFieldManagers(object, webhooks, created, builder.ago(Math.min(age, 20) * days)))
   }
-  add('ValidatingWebhookConfiguration', 'policy-guard', 260, policyGuard(builder))
-  add('ValidatingWebhookConfiguration', 'image-signatures', 40, imageSignatures(builder))
-  add('ValidatingWebhookConfiguration', 'ledger-guard', 160, ledgerGuard(builder))
-  add('ValidatingWebhookConfiguration', 'tenant-quota', 377, tenantQuota(builder))
-  add('ValidatingWebhookConfiguration', 'compliance-audit', 90, complianceAudit())
+  add('Validating', 'policy-guard', 260, policyGuard(builder))
+  add('Validating', 'image-signatures', 40, imageSignatures(builder))
+  add('Validating', 'ledger-guard', 160, ledgerGuard(builder))
+  add('Validating', 'tenant-quota', 377, tenantQuota(builder))
+  add('Validating', 'compliance-audit', 90, complianceAudit())
   const injected = {
     annotations: { 'cert-manager.io/inject-ca-from-secret': 'cert-manager/cert-manager-webhook-tls' },
   }
+  add('Validating', 'cert-manager-webhook', 357, certManager(builder, 'validate'), injected)
   add(
-    'ValidatingWebhookConfiguration',
-    'cert-manager-webhook',
-    357,
-    certManager(builder, 'validate'),
-    injected,
-  )
-  add(
-    'MutatingWebhookConfiguration',
+    'Mutating',
     'cert-manager-webhook',
     357,
     certManager(builder, 'mutate').map(hook => ({ ...hook, reinvocationPolicy: 'Never' })),
     injected,
   )
-  add('MutatingWebhookConfiguration', 'sidecar-injector', 200, sidecarInjector(builder))
+  add('Mutating', 'sidecar-injector', 200, sidecarInjector(builder))
 }
 
 /** Argo CD applies the configuration; cert-manager's injector fills in the bundles. */
@@ -131,7 +121,7 @@ function withFieldManagers(
 
 function policyGuard(builder: SampleBuilder): readonly Webhook[] {
   const bundle = caBundle(builder, 'guard')
-  const optOut = { matchExpressions: [{ key: 'guard.lanternfish.example/skip', operator: 'DoesNotExist' }] }
+  const optOut = requirement('guard.lanternfish.example/skip', 'DoesNotExist')
   return [
     webhook(
       'images.guard',
@@ -159,9 +149,7 @@ function policyGuard(builder: SampleBuilder): readonly Webhook[] {
         rule(['batch'], ['jobs', 'cronjobs'], writes),
       ],
       {
-        namespaceSelector: {
-          matchExpressions: [{ key: 'team', operator: 'In', values: ['shop', 'payments'] }],
-        },
+        namespaceSelector: requirement('team', 'In', ['shop', 'payments']),
         failurePolicy: 'Ignore',
         timeoutSeconds: 5,
       },
@@ -231,11 +219,7 @@ function certManager(builder: SampleBuilder, path: string): readonly Webhook[] {
         [rule(['cert-manager.io', 'acme.cert-manager.io'], ['*/*'], writes)],
         {
           timeoutSeconds: 30,
-          namespaceSelector: {
-            matchExpressions: [
-              { key: 'cert-manager.io/disable-validation', operator: 'NotIn', values: ['true'] },
-            ],
-          },
+          namespaceSelector: requirement('cert-manager.io/disable-validation', 'NotIn', ['true']),
         },
       ),
       name: 'webhook.cert-manager.io',
@@ -257,11 +241,7 @@ function sidecarInjector(builder: SampleBuilder): readonly Webhook[] {
             { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['platform', 'cert-manager'] },
           ],
         },
-        objectSelector: {
-          matchExpressions: [
-            { key: 'sidecar.lanternfish.example/inject', operator: 'NotIn', values: ['false'] },
-          ],
-        },
+        objectSelector: requirement('sidecar.lanternfish.example/inject', 'NotIn', ['false']),
         reinvocationPolicy: 'IfNeeded',
       },
     ),

@@ -22,8 +22,6 @@ export interface WorkloadOptions {
   readonly labels?: Readonly<Record<string, string>>
 }
 
-const running: PodState = { type: 'running' }
-
 export function appLabels({
   name,
   team,
@@ -45,8 +43,7 @@ export function addDeployment(builder: SampleBuilder, workload: WorkloadOptions)
     const set = makeReplicaSet(builder, deployment, workload, index, isCurrent)
     builder.add(set)
     if (!isCurrent) continue
-    for (let pod = 0; pod < workload.replicas; pod++)
-      builder.add(makeReplica(builder, set, workload, pod, workload.states?.[pod] ?? running))
+    for (let pod = 0; pod < workload.replicas; pod++) builder.add(makeReplica(builder, set, workload, pod))
   }
   return deployment
 }
@@ -58,17 +55,15 @@ export function rolloutTime(builder: SampleBuilder, { age, tags }: WorkloadOptio
   )
 }
 
-export function makeContainer(workload: WorkloadOptions, tag: string): ContainerOptions {
+export function makeContainer(workload: WorkloadOptions, tag = workload.tags.at(-1)): ContainerOptions {
   return { ...workload.container, image: `${workload.image}:${tag}` }
 }
 
 export function readyCount({ replicas, states = [] }: WorkloadOptions): number {
-  let ready = 0
-  for (let index = 0; index < replicas; index++) if ((states[index] ?? running).type === 'running') ready++
-  return ready
+  return replicas - states.filter(({ type }) => type !== 'running').length
 }
 
-export function makePodTemplate(workload: WorkloadOptions, tag: string): object {
+export function makePodTemplate(workload: WorkloadOptions, tag?: string): object {
   return {
     metadata: { labels: appLabels(workload) },
     spec: podSpec(makeContainer(workload, tag), workload.spec),
@@ -83,7 +78,7 @@ export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions
   const spec = {
     replicas,
     selector: { matchLabels: selectorOf(workload) },
-    template: makePodTemplate(workload, tags.at(-1) ?? ''),
+    template: makePodTemplate(workload),
     strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: '25%', maxSurge: '25%' } },
     revisionHistoryLimit: 10,
     progressDeadlineSeconds: 600,
@@ -120,7 +115,7 @@ export function deploymentStatus(
   updated: number,
 ): object {
   const isAvailable = ready >= Math.ceil(replicas * 0.75)
-  const set = `${object.metadata.name}`
+  const isComplete = ready === replicas
   const condition = (type: string, isTrue: boolean, reason: string, message: string): object => ({
     type,
     status: isTrue ? 'True' : 'False',
@@ -136,27 +131,18 @@ export function deploymentStatus(
     ...(ready === 0 ? {} : { readyReplicas: ready, availableReplicas: ready }),
     ...(ready === replicas ? {} : { unavailableReplicas: replicas - ready }),
     conditions: [
-      isAvailable
-        ? condition('Available', true, 'MinimumReplicasAvailable', 'Deployment has minimum availability.')
-        : condition(
-            'Available',
-            false,
-            'MinimumReplicasUnavailable',
-            'Deployment does not have minimum availability.',
-          ),
-      ready === replicas
-        ? condition(
-            'Progressing',
-            true,
-            'NewReplicaSetAvailable',
-            `ReplicaSet "${set}" has successfully progressed.`,
-          )
-        : condition(
-            'Progressing',
-            false,
-            'ProgressDeadlineExceeded',
-            `ReplicaSet "${set}" has timed out progressing.`,
-          ),
+      condition(
+        'Available',
+        isAvailable,
+        isAvailable ? 'MinimumReplicasAvailable' : 'MinimumReplicasUnavailable',
+        `Deployment ${isAvailable ? 'has' : 'does not have'} minimum availability.`,
+      ),
+      condition(
+        'Progressing',
+        isComplete,
+        isComplete ? 'NewReplicaSetAvailable' : 'ProgressDeadlineExceeded',
+        `ReplicaSet "${object.metadata.name}" has ${isComplete ? 'successfully progressed' : 'timed out progressing'}.`,
+      ),
     ],
   }
 }
@@ -218,25 +204,11 @@ export function makeReplica(
   set: KubeObject,
   workload: WorkloadOptions,
   index: number,
-  state: PodState,
-  created?: number,
+  created = Date.parse(set.metadata.creationTimestamp ?? '') + 1000 + index * 2000,
 ): KubeObject {
-  const tag = workload.tags.at(-1) ?? ''
-  const spec = podSpec(makeContainer(workload, tag), workload.spec)
-  const createdAt = created ?? Date.parse(set.metadata.creationTimestamp ?? '') + 1000 + index * 2000
-  const labels = {
-    ...appLabels(workload),
-    'pod-template-hash': templateHash(workload.namespace, workload.name, tag),
-  }
-  const container = makeContainer(workload, tag)
-  return makePod(builder, {
-    namespace: workload.namespace,
-    name: podName(set, index),
-    created: createdAt,
-    owner: set,
-    labels,
-    spec,
-    container,
-    state,
-  })
+  const { labels = {} } = set.metadata
+  const container = makeContainer(workload)
+  const spec = podSpec(container, workload.spec)
+  const state = workload.states?.[index]
+  return makePod(builder, { name: podName(set, index), created, owner: set, labels, spec, container, state })
 }
