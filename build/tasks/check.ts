@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
+import { findRetiredWords } from '../retiredWords.ts'
 import { root } from '../root.ts'
 import { type RunResult, run, runPackage } from '../run-tool.ts'
 
@@ -38,6 +39,8 @@ const checks: Readonly<Record<string, () => Promise<RunResult>>> = {
   'dead code': () => runPackage('knip', ['--no-progress'], quiet),
   sizes: checkSizes,
   wording: checkWording,
+  names: checkNames,
+  'import depth': checkImportDepth,
 }
 
 /** Runs `findErrors` on each matching file. Avoids `git grep -P`, which some Git builds do not support. */
@@ -75,12 +78,29 @@ function checkWording(): Promise<RunResult> {
   const withoutComment = (line: string): string => line.replace(/^\s*(\/?\*|\{\/\*).*|\/\/.*/, '')
   return scan(
     name =>
-      /^(main\/|renderer\/|shared\/|docs\/|README\.md$)/.test(name) &&
-      !/\.(test\.tsx?|fixture\.ts|css|png)$/.test(name),
+      /^(main\/|renderer\/|shared\/|docs\/|README\.md$)/.test(name) && !/\.(test\.tsx?|css|png)$/.test(name),
     (name, lines) =>
       lines.flatMap((line, index) =>
         bannedPattern.test(withoutComment(line)) ? [`${name}:${index + 1}:${line}`] : [],
       ),
+  )
+}
+
+function checkNames(): Promise<RunResult> {
+  const quotesOldNames = /^test\/(compat|cases)\/|^build\/retiredWords|\/releasedJson\./
+  return scan(
+    name => /\.(ts|tsx|mjs|go)$/.test(name) && !quotesOldNames.test(name),
+    (name, lines) =>
+      lines.flatMap((line, index) => findRetiredWords(line).map(error => `${name}:${index + 1}: ${error}`)),
+  )
+}
+
+function checkImportDepth(): Promise<RunResult> {
+  const deepImport = /(from |import[ (])'(\.\.\/){3}/
+  return scan(
+    name => /\.tsx?$/.test(name),
+    (name, lines) =>
+      lines.filter(line => deepImport.test(line)).map(line => `${name}: use a # import instead of ${line}`),
   )
 }
 
