@@ -38,7 +38,7 @@ function ShortcutRow({ shortcut }: { readonly shortcut: Shortcut }) {
   const keys = getBoundKeys(shortcut, useSettings()?.shortcuts ?? {})
   return (
     <div className={styles.line}>
-      <dt className={styles.keys}>
+      <dt className="button-row secondary-text gap-1">
         <span className="visually-hidden">{keys.length === 0 ? 'Unassigned' : keys.join(' or ')}</span>
         {keys.map(key => (
           <KeyHint key={key} keys={key} isLiteral />

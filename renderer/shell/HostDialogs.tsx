@@ -41,7 +41,7 @@ export function LinkDialog({ outcome, onOpen, onClose }: LinkDialogProps) {
       focusCancel
       primary={{ text: `Open ${entry.label}`, onPress: accept }}
     >
-      <div className={styles.body}>
+      <div className="column gap-3">
         <p>
           {candidates.length === 1
             ? 'An external link points to a context that is not open.'
@@ -150,7 +150,7 @@ export function AddFilesDialog({
       onClose={onClose}
       primary={{ text: 'Add', onPress: () => void add() }}
     >
-      <div className={styles.body}>
+      <div className="column gap-3">
         <ul className={styles.paths}>
           {paths.map(path => (
             <li key={path}>

@@ -103,7 +103,9 @@ function Search({ onClose, ...source }: PaletteProps) {
           >
             <span className={styles.title}>{item.title}</span>
             <span className={styles.detail}>{item.detail}</span>
-            <span className={styles.group}>{item.object?.contextName ?? groupLabels[item.group]}</span>
+            <span className="ellipsis faint-text no-shrink">
+              {item.object?.contextName ?? groupLabels[item.group]}
+            </span>
           </div>
         ))}
       </div>

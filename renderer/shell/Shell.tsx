@@ -74,7 +74,7 @@ export function Shell() {
           <div className={styles.middle}>
             {context !== null && <ClusterNav context={context} address={address} />}
             <ContextOpener value={backgroundOpener.open}>
-              <div className={styles.column}>
+              <div className="pane">
                 <main className={styles.views} aria-label="View" hidden={isDockMaximized}>
                   {context !== null && <TabBar context={context} />}
                   {context !== null && <SectionTabs context={context} address={address} />}

@@ -210,7 +210,7 @@ function AllTabs({ context, addresses, active, getTitle }: AllTabsProps) {
         label="All tabs"
         trigger={
           <Button variant="quiet" label={`All tabs: ${addresses.length}`}>
-            <span className={styles.count}>{addresses.length}</span>
+            <span className="caption-text tabular">{addresses.length}</span>
             <Icon name="chevronDown" />
           </Button>
         }

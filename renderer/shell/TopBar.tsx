@@ -20,7 +20,7 @@ export interface TopBarProps {
 export const TopBar = memo(function TopBar({ context, onOpen, onSearch }: TopBarProps) {
   return (
     <header className={styles.bar}>
-      <div className={styles.start}>
+      <div className="shrinking-row gap-1">
         <Button variant="quiet" label="Back" onPress={goBack}>
           <Icon name="back" />
         </Button>
@@ -82,7 +82,7 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
         <ContextOptionsDialog entry={entry} onClose={() => setIsConfiguring(false)} />
       )}
       {entry?.isReadOnly && (
-        <span className={styles.lock}>
+        <span className="icon-label caption-text gap-1">
           <Icon name="lock" /> read-only
         </span>
       )}

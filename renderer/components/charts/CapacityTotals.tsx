@@ -20,8 +20,8 @@ export function CapacityTotals({ usage }: { readonly usage: ClusterUsage }) {
 function TotalCard({ total }: { readonly total: Total }) {
   const { unit, title, used, requests, limits, allocatable } = total
   return (
-    <section className={styles.card} aria-label={`${title} of all nodes`}>
-      <h2 className={styles.cardTitle}>
+    <section className="dashboard-card" aria-label={`${title} of all nodes`}>
+      <h2 className="text-line card-title">
         {title}
         <span
           className={styles.muted}

@@ -21,24 +21,26 @@ export function TimeChart({ title, ...data }: TimeChartProps) {
   return (
     <figure className={styles.chart}>
       <figcaption className={styles.header}>
-        <span className={styles.title}>{title}</span>
+        <span className="strong">{title}</span>
         <ul className={styles.legend}>
           {lines.map(({ name, values }, line) => (
             <li key={name} className={styles.entry}>
               <span className={styles.key} data-line={line % 12} />
-              {lines.length > 1 && <span className={styles.name}>{visibleText(name)}</span>}
+              {lines.length > 1 && <span className="secondary-text break-anywhere">{visibleText(name)}</span>}
               <span className={styles.value}>{valueText(unit, values[index] ?? null)}</span>
             </li>
           ))}
           {bounds.map(({ name, value, token }) => (
             <li key={name} className={styles.entry}>
               <span className={styles.dash} data-token={token} />
-              <span className={styles.name}>{name}</span>
+              <span className="secondary-text break-anywhere">{name}</span>
               <span className={styles.value}>{formatUsage(unit, value)}</span>
             </li>
           ))}
         </ul>
-        <span className={styles.time}>{hoveredIndex === null ? '' : formatTimestamp(times[index] ?? 0)}</span>
+        <span className="secondary-text tabular">
+          {hoveredIndex === null ? '' : formatTimestamp(times[index] ?? 0)}
+        </span>
       </figcaption>
       <div ref={container} className={styles.plot} role="img" aria-label={describeChart(title, data)} />
     </figure>

@@ -39,7 +39,7 @@ export function DiffView({ rows, beforeLabel, afterLabel, emptyDetail }: DiffVie
       count={lines.length}
       changes={changes}
       header={
-        <div role="rowgroup" className={styles.diffHeader}>
+        <div role="rowgroup" className="sticky-header">
           <div role="row" className={styles.row}>
             <span role="columnheader" className={styles.headerCell}>
               {beforeLabel}

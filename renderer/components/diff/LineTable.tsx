@@ -63,7 +63,7 @@ export function LineTable({
         onKeyDown={onKeyDown}
       >
         {header}
-        <div role="rowgroup" className={styles.body} style={{ height: virtualizer.getTotalSize() }}>
+        <div role="rowgroup" className="relative" style={{ height: virtualizer.getTotalSize() }}>
           {virtualizer.getVirtualItems().map(item => (
             <div
               key={item.key}

@@ -65,7 +65,7 @@ export function GraphView(props: GraphViewProps): ReactNode {
           </Button>
         </div>
       ) : (
-        <div className={styles.toolbar}>
+        <div className="toolbar">
           {props.toolbar}
           <Tools {...{ isOutline, setIsOutline, hasCanvas, graphRef }} fileName={props.fileName} />
         </div>

@@ -157,7 +157,7 @@ function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
         )}
       </span>
       <Title text={node.title} />
-      <span className={styles.line}>
+      <span className="tight-row shrinkable no-wrap">
         <Status status={node.status} />
         {node.secondaryStatus?.tone && (
           <span className={styles.secondaryStatus}>
@@ -194,11 +194,11 @@ function Group({
           <span className={styles.chevron} data-toggle>
             <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
           </span>
-          <span className={styles.line}>
+          <span className="tight-row shrinkable no-wrap">
             <Title text={header.title} />
             <span className={styles.source}>{header.caption}</span>
           </span>
-          <span className={styles.line}>
+          <span className="tight-row shrinkable no-wrap">
             <Status status={header.status} />
             <span className={styles.source}>{header.summary}</span>
           </span>

@@ -192,7 +192,7 @@ function MatrixRow(
     >
       <div role="rowheader" aria-colindex={1} className={styles.header} title={name}>
         <span className={styles.name}>{name}</span>
-        <span className={styles.detail}>{visibleText(header.detail ?? '')}</span>
+        <span className="caption-text no-wrap">{visibleText(header.detail ?? '')}</span>
       </div>
       {columns.slice(left, right).map(({ id, title }, offset) => {
         const { mark, label, detail } = cellAt({ row, column: left + offset })

@@ -19,7 +19,7 @@ export function MatrixFooter({ children, actions, isTall, legend }: MatrixFooter
         <div className={styles.description}>{children}</div>
         {actions}
       </section>
-      <div className={styles.legend}>
+      <div className="footnote-line">
         {legend.map(item => (
           <MarkLabel key={item.mark} {...item} />
         ))}

@@ -81,7 +81,7 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
       : pluralize(objects, 'object')
   return (
     <div className={styles.violation}>
-      <div className={styles.violationHeader}>
+      <div className="text-line">
         <EffectChip
           effect={effect === 'unknown' && violation.engine !== undefined ? 'notEvaluated' : effect}
         />
@@ -92,7 +92,7 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
             {ref === null ? name : <a href={addressOf.object(context, ref)}>{name}</a>}
           </span>
         )}
-        <span className={styles.muted}>
+        <span className="caption-text">
           {sourceLabel(violation)}
           {time ? (
             <>

@@ -17,7 +17,7 @@ export function Chip({ tone, children, title }: ChipProps) {
   return (
     <span className={`${styles.chip} ${tone === undefined ? styles.neutral : styles[tone]}`} title={title}>
       {tone !== undefined && <StatusIcon tone={tone} />}
-      <span className={styles.text}>{visibleNode(children)}</span>
+      <span className="clipped">{visibleNode(children)}</span>
     </span>
   )
 }

@@ -1,5 +1,4 @@
 import { visibleText } from '#shared/kube/index.ts'
-import styles from './ContextName.module.css'
 
 export interface ContextNameProps {
   /** Null if the context is no longer in any kubeconfig. */
@@ -9,8 +8,8 @@ export interface ContextNameProps {
 /** The label and color of a context, with its full name on hover. */
 export function ContextName({ entry }: ContextNameProps) {
   return (
-    <span className={styles.context} title={visibleText(entry?.name ?? '')}>
-      <span className={styles.dot} data-context-color={entry?.color ?? 11} />
+    <span className="inline-row no-wrap" title={visibleText(entry?.name ?? '')}>
+      <span className="context-dot" data-context-color={entry?.color ?? 11} />
       {entry?.label ?? 'Unknown context'}
     </span>
   )

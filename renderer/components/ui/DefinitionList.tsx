@@ -13,7 +13,7 @@ export function DefinitionList({ items }: { readonly items: readonly Definition[
     <dl className={styles.list}>
       {items.map(({ term, description }) => (
         <div key={term} className={styles.item}>
-          <dt className={styles.term}>{visibleNode(term)}</dt>
+          <dt className="secondary-text break-anywhere">{visibleNode(term)}</dt>
           <dd className={styles.description}>{visibleNode(description)}</dd>
         </div>
       ))}

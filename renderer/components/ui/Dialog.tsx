@@ -38,12 +38,12 @@ export function Dialog({
     >
       <Modal className={styles.modal ?? ''}>
         <AriaDialog className={`${styles.dialog} ${isWide ? styles.wide : ''}`}>
-          <Heading slot="title" level={2} className={styles.dialogTitle ?? ''}>
+          <Heading slot="title" level={2} className="view-title">
             {title}
           </Heading>
           {children}
           {(actions !== undefined || primary !== undefined) && (
-            <div className={styles.dialogActions}>
+            <div className="action-row wrap">
               {actions}
               {primary !== undefined && (
                 <Button variant="primary" {...button}>

@@ -14,7 +14,7 @@ export interface DockTableProps {
 export function DockTable({ label, columns, children }: DockTableProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
-    <section className={styles.panel} aria-label={label} tabIndex={0}>
+    <section className="scroll-area small surface" aria-label={label} tabIndex={0}>
       <table className={styles.table}>
         <caption className="visually-hidden">{label}</caption>
         <thead>

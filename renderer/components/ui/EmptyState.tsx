@@ -31,7 +31,7 @@ export function EmptyState({ title, detail, causes, actions, tone }: EmptyStateP
             ))}
           </ul>
         )}
-        {actions !== undefined && <div className={styles.actions}>{actions}</div>}
+        {actions !== undefined && <div className="button-row">{actions}</div>}
       </div>
     </div>
   )

@@ -52,7 +52,7 @@ export function KeyList({ keys, selectedKey, onSelect, rowHeight, className = ''
       aria-activedescendant={index < 0 ? undefined : `${id}${index}`}
       onKeyDown={onKeyDown}
     >
-      <div style={{ height: virtualizer.getTotalSize() }} className={styles.body} role="presentation">
+      <div style={{ height: virtualizer.getTotalSize() }} className="relative" role="presentation">
         {virtualizer.getVirtualItems().map(item => {
           const entry = keys[item.index]
           if (entry === undefined) return null

@@ -16,7 +16,7 @@ export function Panel({ title, actions, children, tone }: PanelProps) {
   return (
     <div className={`${styles.panel} ${tone === undefined ? '' : styles[tone]}`}>
       {(title !== undefined || actions !== undefined) && (
-        <div className={styles.header}>
+        <div className="row shrinkable">
           <div className={styles.title}>{title}</div>
           {actions}
         </div>
@@ -38,12 +38,12 @@ export interface SectionProps {
 export function Section({ title, aside, actions, children }: SectionProps) {
   const id = useId()
   return (
-    <section className={styles.section} aria-labelledby={id}>
-      <div className={styles.header}>
-        <h2 id={id} className={styles.sectionTitle}>
+    <section className="stack gap-2" aria-labelledby={id}>
+      <div className="row shrinkable">
+        <h2 id={id} className="section-title">
           {visibleNode(title)}
         </h2>
-        {aside !== undefined && <span className={styles.aside}>{aside}</span>}
+        {aside !== undefined && <span className="faint-text">{aside}</span>}
         <span className="spacer" />
         {actions}
       </div>

@@ -112,7 +112,7 @@ export function PathField(props: PathFieldProps) {
       )}
       {(suggestions.length === 0 || isCompact) && <p className={styles.hint}>{hint}</p>}
       {error !== undefined && (
-        <p id={`${id}e`} role="alert" className={styles.error}>
+        <p id={`${id}e`} role="alert" className="error-text break-anywhere">
           {error}
         </p>
       )}

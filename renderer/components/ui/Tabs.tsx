@@ -22,11 +22,7 @@ export interface TabsProps {
 /** Tabs that follow the ARIA APG keyboard pattern. Only the selected tab's content is mounted. */
 export function Tabs({ label, items, selected, onSelect, children }: TabsProps) {
   return (
-    <AriaTabs
-      className={styles.tabs ?? ''}
-      selectedKey={selected}
-      onSelectionChange={key => onSelect(String(key))}
-    >
+    <AriaTabs className="fill-column" selectedKey={selected} onSelectionChange={key => onSelect(String(key))}>
       <TabList className={styles.list ?? ''} aria-label={label}>
         {items.map(item => (
           <Tab key={item.id} id={item.id} className={styles.tab ?? ''}>

@@ -48,8 +48,8 @@ export function TextField(props: TextFieldProps) {
   }
   const describedBy = [error && `${id}e`, description && `${id}d`].filter(Boolean).join(' ')
   return (
-    <div className={styles.field}>
-      <label htmlFor={id} className={props.isLabelHidden ? 'visually-hidden' : styles.label}>
+    <div className="stack gap-1">
+      <label htmlFor={id} className={props.isLabelHidden ? 'visually-hidden' : 'hint-text'}>
         {label}
       </label>
       <div className={`${styles.box} ${error ? styles.invalid : ''}`}>
@@ -75,7 +75,7 @@ export function TextField(props: TextFieldProps) {
         {after}
       </div>
       {error && (
-        <p id={`${id}e`} className={styles.error} role="alert">
+        <p id={`${id}e`} className="error-text" role="alert">
           {error}
         </p>
       )}

@@ -74,7 +74,7 @@ export function ManifestEditor(props: ManifestEditorProps) {
     view.current?.focus()
   }
   return (
-    <div className={styles.container}>
+    <div className="fill-column">
       <div ref={containerRef} className={styles.editor} />
       <ProblemList
         problems={allProblems}

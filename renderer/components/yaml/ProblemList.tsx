@@ -37,10 +37,10 @@ export function ProblemList({ problems, onGoTo, onFix }: ProblemListProps) {
                 >
                   {severityIcons[problem.severity]}
                 </span>
-                <span className={styles.line}>
+                <span className="secondary-text mono tabular">
                   {problem.line}:{problem.column}
                 </span>
-                <span className={styles.message}>{problem.message}</span>
+                <span className="break-anywhere">{problem.message}</span>
               </button>
               {problem.fix !== undefined && onFix !== undefined && (
                 <Button variant="quiet" onPress={() => onFix(problem)}>

@@ -79,12 +79,12 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
         <StatusIcon tone={tone} />
         {visibleText(`${title}: ${requestText(request)}`)}
       </h2>
-      <p className={styles.note}>
+      <p className="hint-text">
         {visibleText(
           `As ${identity.username || 'any member'}, with groups ${identity.groups.join(', ')}. ${note}`,
         )}
       </p>
-      {result.note !== '' && <p className={styles.note}>{visibleText(result.note)}</p>}
+      {result.note !== '' && <p className="hint-text">{visibleText(result.note)}</p>}
       {tone === 'bad' && identity.username !== '' && identity.groups.join() === 'system:authenticated' && (
         <p>
           The user may belong to other groups, which Gatehouse cannot see. A binding to one of them could
@@ -100,7 +100,7 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
         <>
           <h3>Nearest grants</h3>
           {nearest.length === 0 && (
-            <p className={styles.note}>
+            <p className="hint-text">
               {isIncomplete ? 'None among the readable roles.' : 'The subject has no similar permission.'}
             </p>
           )}
@@ -110,7 +110,7 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
                 {visibleText(
                   `${differenceLabels[nearGrant.differs]}: ${ruleVerbs(nearGrant.rule)} on ${ruleTargets(nearGrant.rule)}`,
                 )}
-                <div className={styles.note}>
+                <div className="hint-text">
                   <GrantLinks context={context} grant={nearGrant} />
                 </div>
               </li>

@@ -150,7 +150,7 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
             Only differences
           </Checkbox>
         )}
-        <span className={styles.note}>
+        <span className="hint-text">
           {visibleText(
             `${result.identity.username || 'Any member'}, with groups ${result.identity.groups.join(', ')}`,
           )}

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from 'react'
 import { type SearchOption, SearchSelect, TextField } from '#renderer/components/ui/index.ts'
-import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextList, useDiscovery, useNamespaces, useSessions } from '#renderer/platform/live/index.ts'
 import type { AccessQuery } from '#shared/ipc/index.ts'
 import { apiVerbs } from '#shared/rbac/scope.ts'

@@ -115,7 +115,7 @@ function PathItem({
               {visibleText(stepText(step, index === steps.length - 1))}
               {[...Map.groupBy(step.permissions, ({ grant }) => rbacLabel(grant.binding))].map(
                 ([key, permissions]) => (
-                  <div key={key} className={styles.note}>
+                  <div key={key} className="hint-text">
                     {visibleText(
                       permissions
                         .map(({ request }) => `${request.verb} ${resourceText({ ...request, group: '' })}`)

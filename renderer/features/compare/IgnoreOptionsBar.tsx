@@ -10,7 +10,7 @@ export function IgnoreOptionsBar({ kind }: { readonly kind: string }) {
   const { serverFields, defaults, paths } = useIgnoreOptions(kind)
   const [isOpen, setIsOpen] = useState(false)
   return (
-    <div className={styles.choices}>
+    <div className="wrapping-row">
       <Button
         isPressed={serverFields}
         onPress={() => reportSaveErrors(setIgnoreToggles({ serverFields: !serverFields }))}

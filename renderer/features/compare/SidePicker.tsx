@@ -32,8 +32,8 @@ export function SidePicker(props: SidePickerProps) {
     props.onChange(next)
   }
   return (
-    <fieldset className={styles.side} aria-label={label}>
-      <div className={styles.choices}>
+    <fieldset className="spaced-column plain-fieldset" aria-label={label}>
+      <div className="wrapping-row">
         <Select
           label={label}
           options={sources}

@@ -2,7 +2,6 @@ import { useId, useState } from 'react'
 import { announce, ConfirmDialog, TextField } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
-import styles from './Contexts.module.css'
 
 interface DialogProps {
   readonly onClose: () => void
@@ -74,7 +73,7 @@ export function PasteDialog({ onClose }: DialogProps) {
       </label>
       <textarea
         id={id}
-        className={styles.paste}
+        className="paste-area"
         rows={14}
         spellCheck={false}
         // biome-ignore lint/a11y/noAutofocus: the field is in a modal dialog
@@ -85,7 +84,7 @@ export function PasteDialog({ onClose }: DialogProps) {
         onChange={event => setText(event.target.value)}
       />
       {error !== undefined && (
-        <p id={`${id}e`} role="alert" className={styles.error}>
+        <p id={`${id}e`} role="alert" className="error-text">
           {error}
         </p>
       )}

@@ -30,8 +30,8 @@ export function ContextCell({ entry, row, column }: ContextCellProps) {
 function NameCell({ entry }: { readonly entry: ContextEntry }) {
   return (
     <>
-      <span className={styles.dot} data-context-color={entry.color} />
-      <span className={styles.name} title={entry.name}>
+      <span className="context-dot" data-context-color={entry.color} />
+      <span className="medium" title={entry.name}>
         {entry.label}
       </span>
     </>

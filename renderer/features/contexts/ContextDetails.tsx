@@ -41,7 +41,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
   const origin = originText(entry)
   return (
     <aside className={styles.details} aria-label="Context details" data-context-color={entry.color}>
-      <div className={styles.header}>
+      <div className="spaced-column">
         <h2 className={styles.title}>{entry.label}</h2>
         <div className={styles.chips}>
           {origin !== null && <Chip>{origin}</Chip>}
@@ -54,7 +54,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
           {state !== null && entry.problem === undefined && <Chip tone={state.tone}>{state.text}</Chip>}
         </div>
       </div>
-      <div className={styles.actions}>
+      <div className="button-row">
         <Button variant="primary" keys="↵" onPress={() => onOpen(entry)}>
           {isOpen ? 'Switch to context' : entry.problem === undefined ? 'Open' : 'Show error'}
         </Button>

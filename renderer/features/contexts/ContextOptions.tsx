@@ -21,7 +21,7 @@ export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
   if (settings === null) return null
   const pattern = settings.protectedContexts.find(candidate => matchesContextName(candidate, entry.name))
   return (
-    <div className={styles.options}>
+    <div className="column gap-3">
       <AliasField key={entry.id} entry={entry} alias={ownValue(settings.contextAliases, entry.id) ?? ''} />
       <ColorPicker entry={entry} selected={ownValue(settings.colours, entry.id) ?? null} />
       {entry.origin === 'kubeconfig' && <ReadOnlyOption entry={entry} pattern={pattern} />}
@@ -29,7 +29,7 @@ export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
       {settings.consents.includes(entry.id) && (
         <div className={styles.option}>
           <span className={styles.label}>Confirmation</span>
-          <p className={styles.note}>
+          <p className="note-text">
             {visibleText(entry.consentPrompt ?? '')} You have already approved this context.
           </p>
           <div>
@@ -78,7 +78,7 @@ function ColorPicker({ entry, selected }: ColorPickerProps) {
   return (
     <fieldset className={styles.option}>
       <legend className={styles.label}>Color</legend>
-      <div className={styles.swatches}>
+      <div className="button-row gap-1">
         {colors.map(color => (
           <label key={color} className={styles.swatch} data-context-color={color}>
             <input
@@ -127,10 +127,10 @@ function ReadOnlyOption({ entry, pattern }: ReadOnlyOptionProps) {
         Read-only
       </Checkbox>
       {entry.writeBlock !== undefined && (
-        <p className={styles.note}>All contexts are read-only until the settings file is repaired.</p>
+        <p className="note-text">All contexts are read-only until the settings file is repaired.</p>
       )}
       {pattern !== undefined && (
-        <p className={styles.note}>
+        <p className="note-text">
           The context name matches the read-only pattern <code>{visibleText(pattern)}</code>.{' '}
           {isMarkedIndividually && 'The context is also marked read-only individually. '}{' '}
           <a href={addressOf.settings('contexts')}>Edit patterns</a>

@@ -13,7 +13,6 @@ import type { ContextEntry, ContextList, Row } from '#shared/ipc/index.ts'
 import { ContextCell } from './ContextCell.tsx'
 import { ContextDetails } from './ContextDetails.tsx'
 import { ContextOptionsDialog } from './ContextOptions.tsx'
-import styles from './Contexts.module.css'
 import { type ContextActionOptions, contextActions } from './contextActions.ts'
 import type { ContextListProps } from './props.ts'
 import { contextColumns, contextRows, withRemovedOpenContexts } from './rows.ts'
@@ -72,7 +71,7 @@ export function ContextTable({
         label="Resize details pane"
         initialPercent={25}
         first={
-          <div className={styles.table}>
+          <div className="pane">
             <VirtualTable
               label="Contexts"
               snapshot={snapshot}

@@ -35,7 +35,7 @@ export function ContextsView() {
   }
   return (
     <FileDrop>
-      <div className={styles.view}>
+      <div className="pane surface">
         <Header {...sharedProps} />
         {list.hasShellFailed && (
           <Banner tone="warning">
@@ -84,12 +84,12 @@ function Header({ list, filter, onFilter, hasDetails, onToggleDetails, opener }:
   return (
     <header className={styles.header}>
       <div className={styles.titles}>
-        <h1 className={styles.title}>Contexts</h1>
+        <h1 className="page-title">Contexts</h1>
         <p className="hint-text">
           {`${new Intl.ListFormat('en-GB').format(counts)}. Gatehouse connects and runs credential plugins only when you open a context.`}
         </p>
       </div>
-      <div className={styles.actions}>
+      <div className="button-row">
         <Button onPress={() => showAddDialog('path')}>
           <Icon name="plus" /> Add kubeconfig
         </Button>

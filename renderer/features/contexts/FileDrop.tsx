@@ -26,7 +26,7 @@ export function FileDrop({ children }: { readonly children: ReactNode }) {
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the Open snapshot button is the accessible alternative
-    <div className={styles.dropZone} onDragOver={onDragOver} onDragLeave={onDragLeave} onDrop={onDrop}>
+    <div className="pane relative" onDragOver={onDragOver} onDragLeave={onDragLeave} onDrop={onDrop}>
       {children}
       {isOver && (
         <div className={styles.overlay}>

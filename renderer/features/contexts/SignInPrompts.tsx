@@ -48,7 +48,7 @@ function Prompt({
   }
   return (
     <section ref={panel} role="dialog" aria-label={title} tabIndex={-1} className={styles.panel}>
-      <h2 className={styles.title}>{title}</h2>
+      <h2 className="view-title">{title}</h2>
       <p className="secondary-text">
         Waiting for <code>{command}</code>
       </p>
@@ -65,7 +65,7 @@ function Prompt({
           isSecret
         />
       )}
-      <div className={styles.actions}>
+      <div className="action-row">
         <Button onPress={cancel}>Cancel</Button>
         {isInteractive && (
           <Button variant="primary" onPress={send}>

@@ -65,15 +65,15 @@ export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogP
       }}
     >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: only handles the keyboard shortcut for the Open button */}
-      <div className={styles.form} onKeyDown={onKeyDown}>
-        <p className={styles.note}>
+      <div className="stack gap-3" onKeyDown={onKeyDown}>
+        <p className="help-text">
           Open the output of <code>kubectl get -o yaml</code>, <code>-o json</code>, must-gather or{' '}
           <code>cluster-info dump</code>. You can add files, folders, and tar.gz or zip archives. A snapshot
           is read-only and stays on this computer. If you choose to apply the files, they open in the editor
           first.
         </p>
         {paths.length > 0 && (
-          <ul className={styles.paths} aria-label="Paths to open">
+          <ul className="column framed" aria-label="Paths to open">
             {paths.map(path => (
               <li key={path} className={styles.path}>
                 <code>{visibleText(path)}</code>

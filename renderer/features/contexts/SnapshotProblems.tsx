@@ -90,11 +90,11 @@ function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
       }
       primary={{ text: 'Close', onPress: onClose }}
     >
-      <div className={styles.problemTools}>
+      <div className="wrapping-row">
         <div className={styles.problemFilter}>
           <FilterField label="Filter problems" value={filter} onChange={setFilter} hasShortcut={false} />
         </div>
-        <span className={styles.note} role="status">
+        <span className="help-text" role="status">
           {formatCount(visible.length, problems.length, problemCount)}
         </span>
       </div>
@@ -103,12 +103,12 @@ function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
         {visible.map((problem, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list is static and can contain duplicates
           <li key={index} className={styles.problem}>
-            <span className={styles.location}>{visibleText(formatProblemLocation(problem))}</span>
+            <span className="secondary-text mono">{visibleText(formatProblemLocation(problem))}</span>
             <span>{visibleText(problem.message)}</span>
           </li>
         ))}
       </ul>
-      {notes.length > 0 && <p className={styles.note}>{visibleText(notes.join(' '))}</p>}
+      {notes.length > 0 && <p className="help-text">{visibleText(notes.join(' '))}</p>}
     </Dialog>
   )
 }

@@ -81,7 +81,7 @@ function LoadingProgress({ entry, status }: LoadingProgressProps) {
     <EmptyState
       title={`Loading ${entry.label}`}
       detail={
-        <div className={styles.progress}>
+        <div className="spaced-column tabular">
           <progress
             className={styles.meter}
             aria-label={`Loading ${entry.label}`}

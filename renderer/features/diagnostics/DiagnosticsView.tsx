@@ -17,7 +17,7 @@ export function DiagnosticsView({ tab }: { readonly tab: string }) {
   const selected = tabs.find(({ id }) => id === tab)?.id ?? 'log'
   const isActive = useIsViewActive()
   return (
-    <div className={styles.view}>
+    <div className="fill-column surface">
       <h1 className={styles.heading}>Diagnostics</h1>
       <Tabs
         label="Diagnostics"

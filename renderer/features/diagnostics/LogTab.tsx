@@ -30,7 +30,7 @@ export function LogTab({ isOpen }: { readonly isOpen: boolean }) {
   const newLineCount =
     paused === null ? 0 : live.lines.filter(({ id }) => id > (paused.lines.at(-1)?.id ?? 0)).length
   return (
-    <div className={styles.tab}>
+    <div className="fill-column">
       <LogToolbar
         lines={live.lines}
         filter={filter}
@@ -74,7 +74,7 @@ function LogToolbar({ lines, filter, onFilter, newLineCount, onTogglePause, onCo
   const getContextName = useContextLabels()
   const contexts = [...new Set(lines.flatMap(({ context }) => (context === '' ? [] : [context])))]
   return (
-    <div className={styles.toolbar}>
+    <div className="toolbar">
       <div className={styles.filter}>
         <FilterField
           label="Filter the log"
@@ -178,7 +178,7 @@ const Line = memo(function Line({
   const tone = tones[line.level]
   return (
     <li className={styles.line}>
-      <time className={styles.time} dateTime={new Date(line.time).toISOString()}>
+      <time className="secondary-text tabular" dateTime={new Date(line.time).toISOString()}>
         {timeFormat.format(line.time)}
       </time>
       <span className={styles.level}>

@@ -18,7 +18,7 @@ export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
   // The first response lists the contexts. Select the most recent one to load its details.
   if (selected === null && context !== null) setSelected(context)
   return (
-    <div className={styles.tab}>
+    <div className="fill-column">
       {stream.error !== null && <Banner tone="bad">{stream.error.message}</Banner>}
       <div className={styles.scroll}>
         <ProcessSummary stats={latest.process} />
@@ -78,7 +78,7 @@ function Detail({ timings, context, onSelect }: DetailProps) {
   }))
   return (
     <>
-      <div className={styles.contextPicker}>
+      <div className="wrapping-line gap-3">
         <Select label="Context" options={options} value={context} onChange={onSelect} />
         {detail !== null && <span className="hint-text">{formatTotals(detail)}</span>}
       </div>

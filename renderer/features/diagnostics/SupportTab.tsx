@@ -32,7 +32,7 @@ export function SupportTab() {
   }
   const { value } = prepared
   return (
-    <div className={styles.tab}>
+    <div className="fill-column">
       <div className={styles.intro}>
         <p>
           A support bundle is one file to attach to a bug report. Gatehouse does not upload it. It contains no

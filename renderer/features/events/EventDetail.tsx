@@ -14,9 +14,9 @@ export interface EventDetailProps {
 export function EventDetail({ context, group }: EventDetailProps) {
   const { type, reason, kind, namespace, name, subject, message, source, events, count, first, last } = group
   return (
-    <aside className={styles.detail} aria-label="Event details">
-      <div className={styles.header}>
-        <h2 className={styles.reason}>{visibleText(reason)}</h2>
+    <aside className="scroll-page surface gap-3" aria-label="Event details">
+      <div className="wrapping-row">
+        <h2 className="mono-text card-title">{visibleText(reason)}</h2>
         <Chip tone={type === 'Warning' ? 'warning' : type === 'Normal' ? undefined : 'unknown'}>{type}</Chip>
       </div>
       <p className={styles.message}>
@@ -28,9 +28,9 @@ export function EventDetail({ context, group }: EventDetailProps) {
             term: kind === '' ? 'Object' : visibleText(kind),
             description:
               subject === null ? (
-                <span className={styles.mono}>{visibleText(name)}</span>
+                <span className="mono-text small">{visibleText(name)}</span>
               ) : (
-                <a className={styles.mono} href={addressOf.object(context, subject, 'events')}>
+                <a className="mono-text small" href={addressOf.object(context, subject, 'events')}>
                   {visibleText(name)}
                 </a>
               ),

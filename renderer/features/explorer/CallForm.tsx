@@ -32,7 +32,7 @@ export function CallForm({ context, operation, draft }: CallFormProps) {
       )}
       {operation.body !== null && <Body context={context} operation={operation} draft={draft} />}
       {operation.accepts.length > 1 && (
-        <div className={styles.choices}>
+        <div className="wrapping-row">
           <Select
             label="Response format"
             options={operation.accepts.map(id => ({ id, label: getContentTypeLabel(id), detail: id }))}
@@ -55,7 +55,7 @@ function Parameters({
   readonly draft: DraftCall
 }) {
   return (
-    <div className={styles.parameters}>
+    <div className="column">
       {parameters.map(parameter => (
         <ParameterField
           key={`${parameter.in} ${parameter.name}`}
@@ -122,7 +122,7 @@ function Body({ context, operation, draft }: CallFormProps) {
         ) : undefined
       }
     >
-      <div className={styles.choices}>
+      <div className="wrapping-row">
         <Select
           label="Content type"
           options={body.contentTypes.map(id => ({ id, label: getContentTypeLabel(id), detail: id }))}

@@ -26,7 +26,7 @@ export function ChannelResponse({ frame, messages, onInput }: ChannelResponsePro
       title="Connection"
       aside={<Chip tone={isOpen ? 'good' : phase === 'failed' ? 'bad' : undefined}>{phase}</Chip>}
     >
-      <p className={styles.faint} role="note">
+      <p className="caption-text" role="note">
         {[
           protocol === '' ? '' : `protocol ${protocol}`,
           pluralize(total, 'message'),
@@ -46,10 +46,10 @@ export function ChannelResponse({ frame, messages, onInput }: ChannelResponsePro
         </div>
       )}
       {isOpen && total === 0 && <EmptyState title="No messages yet" />}
-      <ol className={styles.entries} aria-label="Messages">
+      <ol className="column" aria-label="Messages">
         {messages.map(message => (
           <li key={message.seq} className={styles.message}>
-            <span className={styles.faint}>{`${message.channel}, ${message.bytes} bytes`}</span>
+            <span className="caption-text">{`${message.channel}, ${message.bytes} bytes`}</span>
             {message.text !== '' && (
               <CodeBlock label={`Message ${message.seq + 1} on ${message.channel}`}>{message.text}</CodeBlock>
             )}

@@ -1,7 +1,6 @@
 import { Tabs } from '#renderer/components/ui/index.ts'
 import { addressOf, type ExplorerParams, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import styles from './Explorer.module.css'
 import { OperationsTab } from './OperationsTab.tsx'
 import { SchemaTab } from './SchemaTab.tsx'
 
@@ -15,7 +14,7 @@ export function ExplorerView({ context, place }: ExplorerProps) {
   const updateParams = (change: Partial<ExplorerParams>) =>
     navigate(addressOf.explorer(context, { ...place, ...change }))
   return (
-    <div className={styles.view}>
+    <div className="pane">
       <h1 className="visually-hidden">API explorer</h1>
       <Tabs
         label="API explorer sections"

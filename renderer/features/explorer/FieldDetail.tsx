@@ -33,7 +33,7 @@ export function FieldDetail({
   const { field } = value
   const title = path.length === 0 ? kind : formatSchemaPath(field.path)
   return (
-    <section className={styles.fieldDetail} aria-label={title}>
+    <section className="spaced-column" aria-label={title}>
       <div className={styles.headerRow}>
         <h2 className={styles.title}>
           <code>{title}</code>
@@ -43,7 +43,7 @@ export function FieldDetail({
         </Button>
       </div>
       {field.documentation === '' ? (
-        <p className={styles.faint}>No description available.</p>
+        <p className="caption-text">No description available.</p>
       ) : (
         <p className={styles.text}>{field.documentation}</p>
       )}
@@ -70,7 +70,7 @@ function getFieldDetails(field: SchemaField): readonly Definition[] {
 
 function Choices({ choices }: { readonly choices: readonly string[] }) {
   return (
-    <span className={styles.chips}>
+    <span className="wrapping-row">
       {choices.map(choice => (
         <Chip key={choice}>{choice === '' ? '""' : choice}</Chip>
       ))}
@@ -88,7 +88,7 @@ function describeListType({ listType, listKeys }: SchemaField): string {
 function getVersionDetails(versions: readonly FieldVersion[] | null): readonly Definition[] {
   if (versions === null || versions.length < 2) return []
   const description = (
-    <span className={styles.chips}>
+    <span className="wrapping-row">
       {versions.map(({ version, type, isServed }) => (
         <Chip key={version} tone={type === '' ? undefined : 'good'}>
           {type === '' ? `${version}: ${isServed ? 'absent' : 'no schema'}` : `${version}: ${type}`}
@@ -101,12 +101,12 @@ function getVersionDetails(versions: readonly FieldVersion[] | null): readonly D
 
 function Rules({ field }: { readonly field: SchemaField }) {
   return (
-    <div className={styles.rules}>
-      <h3 className={styles.subtitle}>Validation rules</h3>
+    <div className="spaced-column">
+      <h3 className="item-title">Validation rules</h3>
       {field.rules.map(({ rule, message }) => (
         <div key={rule}>
           <CodeBlock label="Rule">{rule}</CodeBlock>
-          {message !== '' && <p className={styles.faint}>{message}</p>}
+          {message !== '' && <p className="caption-text">{message}</p>}
         </div>
       ))}
     </div>

@@ -11,12 +11,12 @@ interface FieldSummaryProps {
 export function FieldSummary({ field, showsPath = false }: FieldSummaryProps) {
   return (
     <>
-      <code className={showsPath ? styles.pathText : styles.fieldName}>
+      <code className={showsPath ? styles.pathText : 'break-anywhere'}>
         {showsPath ? formatSchemaPath(field.path) : field.name}
       </code>
-      <span className={styles.fieldType}>{field.type}</span>
+      <span className="caption-text">{field.type}</span>
       {field.isRequired && <span className={styles.required}>required</span>}
-      {field.isRecursive && <span className={styles.faint}>recursive</span>}
+      {field.isRecursive && <span className="caption-text">recursive</span>}
     </>
   )
 }

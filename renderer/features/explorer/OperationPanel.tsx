@@ -44,7 +44,7 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
   }
   return (
     <article
-      className={`${styles.panel} ${isWide ? styles.panelWide : ''}`}
+      className={`scroll-area column ${isWide ? styles.panelWide : ''}`}
       aria-label={id}
       onKeyDownCapture={onKeyDown}
     >

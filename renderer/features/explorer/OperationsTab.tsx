@@ -85,7 +85,7 @@ function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
   )
   const toggle = (id: string) => setToggled(new Map([...toggled, [id, !expanded.has(id)]]))
   return (
-    <section className={styles.side} aria-label="Operations">
+    <section className="fill-column" aria-label="Operations">
       <div className={styles.filter}>
         <FilterField
           label="Filter operations"
@@ -127,7 +127,7 @@ function Notes({
     <div className={styles.notes}>
       <span role="status">{pending > 0 ? `${summary}, loading OpenAPI documents…` : summary}</span>
       {failures.map(({ document, error }) => (
-        <span key={document} className={styles.problem}>
+        <span key={document} className="error-text">
           {document}: {error.message}
         </span>
       ))}
@@ -146,8 +146,8 @@ function treeRows(
           ...{ id: node.id, level: node.level, isExpanded: node.isExpanded, isSelected: false },
           content: (
             <>
-              <span className={styles.branch}>{node.title}</span>
-              <span className={styles.faint}>{node.detail}</span>
+              <span className="break-anywhere">{node.title}</span>
+              <span className="caption-text">{node.detail}</span>
               <span className={styles.count}>{node.count}</span>
             </>
           ),
@@ -174,10 +174,10 @@ function toRow(operation: ApiOperationSummary, level: number, selectedId: string
     content: (
       <>
         <MethodMark method={operation.method} />
-        <span className={operation.resource === '' ? styles.pathText : styles.action}>
+        <span className={operation.resource === '' ? styles.pathText : 'no-shrink'}>
           {actionText(operation)}
         </span>
-        <span className={styles.scope}>{scopeText(operation)}</span>
+        <span className="truncated caption-text">{scopeText(operation)}</span>
       </>
     ),
   }

@@ -53,7 +53,7 @@ function Field({ parameter, values, problem, onChange }: ParameterFieldProps) {
   const [value = ''] = values
   if (choices.length > 0 && problem === undefined)
     return (
-      <label className={styles.lines}>
+      <label className="column gap-1">
         <span className="hint-text">{name}</span>
         <select
           aria-label={name}
@@ -70,7 +70,7 @@ function Field({ parameter, values, problem, onChange }: ParameterFieldProps) {
     )
   if (isRepeated)
     return (
-      <label className={styles.lines}>
+      <label className="column gap-1">
         <span className="hint-text">{name}</span>
         <textarea
           aria-label={name}

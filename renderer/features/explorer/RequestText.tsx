@@ -44,7 +44,7 @@ export function RequestHeader({ operation, preview, sender, onSend, reveal, onRe
           </Button>
         )}
       </div>
-      <p className={styles.faint}>{describeRoute(operation, route)}</p>
+      <p className="caption-text">{describeRoute(operation, route)}</p>
       {isSecret && (
         <Checkbox isChecked={reveal} onChange={onReveal}>
           Show Secret values
@@ -66,7 +66,7 @@ export function RequestText({
   return (
     <Section title="Request">
       {preview !== null && (
-        <div className={styles.request}>
+        <div className="spaced-column">
           <Line title="HTTP" text={`${preview.method} ${preview.path}`} />
           <Line
             title="kubectl"
@@ -80,9 +80,9 @@ export function RequestText({
           <Line title="curl" text={preview.curl} />
         </div>
       )}
-      {error !== null && <p className={styles.problem}>{error.message}</p>}
+      {error !== null && <p className="error-text">{error.message}</p>}
       {problems.length > 0 && (
-        <ul className={styles.missing}>
+        <ul className="small-column secondary-text gap-1">
           {problems.map(({ parameter, message }) => (
             <li key={`${parameter} ${message}`}>{message}</li>
           ))}
@@ -137,7 +137,7 @@ function Line({
     <div className={styles.line}>
       <span className={styles.lineTitle}>{title}</span>
       {text === '' ? (
-        <span className={styles.faint}>{emptyText}</span>
+        <span className="caption-text">{emptyText}</span>
       ) : (
         <>
           <div className={styles.lineText}>

@@ -152,14 +152,14 @@ function Body({ response }: { readonly response: ApiCallResponse }) {
     selected === 'table' && table !== null ? (
       <ResponseTable table={table} />
     ) : preview === '' ? (
-      <p className={styles.faint}>The body is empty.</p>
+      <p className="caption-text">The body is empty.</p>
     ) : (
       <CodeBlock label="Response body">{preview}</CodeBlock>
     )
   return (
     <>
       {notes.map(note => (
-        <p key={note} className={styles.faint} role="note">
+        <p key={note} className="caption-text" role="note">
           {note}
         </p>
       ))}
@@ -208,9 +208,7 @@ function ResponseTable({ table }: { readonly table: NonNullable<ReturnType<typeo
         </tbody>
       </table>
       {table.rows.length > maxRows && (
-        <p
-          className={styles.faint}
-        >{`${table.rows.length - maxRows} more rows. See the YAML or JSON tab.`}</p>
+        <p className="caption-text">{`${table.rows.length - maxRows} more rows. See the YAML or JSON tab.`}</p>
       )}
     </section>
   )

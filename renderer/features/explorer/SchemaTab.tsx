@@ -36,7 +36,7 @@ export function SchemaTab({ context, kind, path, onNavigate }: SchemaTabProps) {
   )
   const selectKind = (id: string) => onNavigate({ kind: id, path: '' })
   return (
-    <div className={styles.view}>
+    <div className="pane">
       <div className={styles.bar}>
         <SearchSelect
           label="Kind"
@@ -106,7 +106,7 @@ function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewP
       label="Resize field details pane"
       initialPercent={50}
       first={
-        <section className={styles.side} aria-label="Fields">
+        <section className="fill-column" aria-label="Fields">
           <div className={styles.filter}>
             <FilterField label="Search fields and descriptions" value={search} onChange={setSearch} />
           </div>

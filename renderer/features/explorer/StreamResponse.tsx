@@ -50,7 +50,7 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
           {warning}
         </Banner>
       ))}
-      <p className={styles.faint} role="note">
+      <p className="caption-text" role="note">
         {[
           `${total} received, ${formatBytes(frame.bytes)}`,
           total > maxBufferedEntries ? `showing the latest ${maxBufferedEntries}` : '',
@@ -64,7 +64,7 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
       <Headers headers={frame.headers} />
       {error !== undefined && <RequestError error={error} />}
       {total === 0 && phase === 'open' && <EmptyState title="No data yet" />}
-      <ol className={styles.entries} aria-label="Stream entries, newest first">
+      <ol className="column" aria-label="Stream entries, newest first">
         {visible
           .slice(paused === null ? -maxLiveEntries : 0)
           .toReversed()
@@ -95,10 +95,10 @@ function Entry({ entry, isExpanded, onToggle }: EntryProps) {
   return (
     <>
       <button type="button" className={styles.entry} aria-expanded={isExpanded} onClick={onToggle}>
-        <time className={styles.faint}>{new Date(entry.at).toLocaleTimeString()}</time>
+        <time className="caption-text">{new Date(entry.at).toLocaleTimeString()}</time>
         <Chip tone={tones[entry.type]}>{entry.type}</Chip>
-        <span className={styles.entryTitle}>{entry.title}</span>
-        <span className={styles.faint}>{entry.resourceVersion}</span>
+        <span className="growing-cell">{entry.title}</span>
+        <span className="caption-text">{entry.resourceVersion}</span>
       </button>
       {isExpanded && (
         <CodeBlock label={`Content of ${entry.title}`}>

@@ -34,10 +34,10 @@ export function VersionDifferences({ kindRef, versions }: VersionDifferencesProp
         />
       }
     >
-      {error !== null && <p className={styles.problem}>{error.message}</p>}
-      {isLoading && <p className={styles.faint}>Comparing…</p>}
+      {error !== null && <p className="error-text">{error.message}</p>}
+      {isLoading && <p className="caption-text">Comparing…</p>}
       {value?.length === 0 && (
-        <p className={styles.faint}>{`${version} and ${other} have the same fields.`}</p>
+        <p className="caption-text">{`${version} and ${other} have the same fields.`}</p>
       )}
       {value !== null && value.length > 0 && (
         <ul className={styles.differences} aria-label={`Differences between ${version} and ${other}`}>
@@ -45,7 +45,7 @@ export function VersionDifferences({ kindRef, versions }: VersionDifferencesProp
             <li key={`${change} ${path.join('.')}`}>
               <Chip tone={tones[change]}>{change}</Chip>
               <code>{formatSchemaPath(path)}</code>
-              {detail !== '' && <span className={styles.faint}>{detail}</span>}
+              {detail !== '' && <span className="caption-text">{detail}</span>}
             </li>
           ))}
         </ul>

@@ -121,7 +121,7 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
         </Banner>
       )}
       {failure !== null && (
-        <div className={styles.failure} role="alert">
+        <div className="error-text break-anywhere" role="alert">
           <p>{visibleText(failure.message)}</p>
           {failure.causes?.map(cause => (
             <p key={cause}>{visibleText(cause)}</p>

@@ -41,10 +41,10 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
           {visibleText(pod)}
           {podChanges > 0 && <span className="secondary-text">{pluralize(podChanges, 'failover')}</span>}
         </td>
-        <td className={styles.number}>
+        <td className="tabular">
           {connections.open} open, {connections.total} total
         </td>
-        <td className={styles.number}>
+        <td className="tabular">
           {formatBytes(bytes.sent)}, {formatBytes(bytes.received)}
         </td>
         <td className={styles.actions}>

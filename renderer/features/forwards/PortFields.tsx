@@ -32,7 +32,7 @@ export function PortFields({
     onChange({ ...draft, custom: { ...draft.custom, ...patch } })
   const firstSelected = draft.ports.findIndex(({ isSelected }) => isSelected)
   return (
-    <fieldset className={styles.ports}>
+    <fieldset className="spaced-column plain-fieldset small">
       <legend className="visually-hidden">Ports</legend>
       <div className={styles.port} aria-hidden="true">
         <span className="secondary-text">{allowsCustomPort ? 'Pod port' : 'Service port'}</span>

@@ -5,7 +5,6 @@ import { useCall } from '#renderer/platform/live/index.ts'
 import type { HelmDiff, HelmRevision } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { DiffList } from './DiffList.tsx'
-import styles from './Helm.module.css'
 import { InvalidDocuments, type RevisionProps, RevisionSelect, statusText } from './parts.tsx'
 
 interface ChangesTabProps extends RevisionProps {
@@ -28,7 +27,7 @@ export function ChangesTab({ context, revision, reveal, revisions }: ChangesTabP
   })
   return (
     <>
-      <div className={styles.toolbar}>
+      <div className="toolbar">
         <RevisionSelect
           label="Compare with"
           revisions={others}
@@ -37,7 +36,7 @@ export function ChangesTab({ context, revision, reveal, revisions }: ChangesTabP
           isOptional
         />
         {value !== null && (
-          <span className={styles.note}>
+          <span className="note-text">
             {`${pluralize(value.changes.length, 'change')}, ${pluralize(value.unchangedObjects, 'unchanged object')}`}
           </span>
         )}

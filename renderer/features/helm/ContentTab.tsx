@@ -35,7 +35,7 @@ export function ContentTab({ context, revision, reveal, tab, onReveal }: Content
   const contentName = tab === 'values' && !withDefaults ? 'user-supplied values' : tab
   return (
     <>
-      <div className={styles.toolbar}>
+      <div className="toolbar">
         {tab === 'values' && (
           <Checkbox isChecked={withDefaults} onChange={setWithDefaults}>
             Include chart defaults

@@ -31,7 +31,7 @@ export function DiffList({ entries, ...labels }: DiffListProps): ReactNode {
           <div className={styles.diffHead}>
             <h2>{title}</h2>
             {chip}
-            <span className={styles.note}>{note}</span>
+            <span className="note-text">{note}</span>
           </div>
           {rows !== null && (
             <DiffView rows={rows} {...labels} emptyDetail="Reveal values to see the difference." />

@@ -67,14 +67,14 @@ export function ReleaseList({ context }: { readonly context: ContextId }): React
     return <Pending subject="Helm releases" error={error} />
   const total = pluralize(allRows.length, 'release')
   return (
-    <div className={styles.page}>
-      <div className={styles.toolbar}>
-        <h1 className={styles.listTitle}>Helm releases</h1>
+    <div className="pane surface">
+      <div className="toolbar">
+        <h1 className="card-title">Helm releases</h1>
         <div className={styles.filter}>
           <FilterField label="Filter releases" value={filter} onChange={setFilter} onSubmit={focusRows} />
         </div>
         {allRows.length > 0 && (
-          <span className={styles.note}>
+          <span className="note-text">
             {rows.length === allRows.length ? total : `${rows.length} of ${total}`}
           </span>
         )}

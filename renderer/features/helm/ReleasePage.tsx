@@ -44,7 +44,7 @@ export function ReleasePage(props: ReleasePageProps): ReactNode {
       />
     )
   return (
-    <div className={styles.page}>
+    <div className="pane surface">
       <StaleBanner value={value} error={error} />
       <Release {...props} latest={latest} revisions={value.revisions} />
     </div>
@@ -152,8 +152,8 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
           </span>
         )}
       </p>
-      <div className={styles.line}>
-        <h1 className={styles.title}>{name}</h1>
+      <div className="wrapping-row">
+        <h1 className="mono-text view-title">{name}</h1>
         <StatusChip status={status} isFailing={latest.failure !== null} />
         <span className={styles.description}>{status !== 'failed' && message}</span>
         <a href={addressOf.map(context, namespace, group)}>Show in map</a>

@@ -69,7 +69,7 @@ export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => v
             // biome-ignore lint/suspicious/noArrayIndexKey: a manifest can repeat an object
             <tr key={index}>
               <td>{resource.kind}</td>
-              <td className={styles.name}>{link(context, resource, resource.name)}</td>
+              <td className="mono-text">{link(context, resource, resource.name)}</td>
               <td>{resource.namespace}</td>
               <td>
                 <HealthChip health={resource.health} />
@@ -120,8 +120,8 @@ export function DriftTab({ context, revision, value, ...stream }: ResourcesProps
   return (
     <>
       <InvalidDocuments count={invalidDocuments} />
-      <div className={styles.toolbar}>
-        <span className={styles.note}>
+      <div className="toolbar">
+        <span className="note-text">
           {`${resources.length - others.length} of ${total} in sync. Only fields that the manifest sets are compared.`}
         </span>
       </div>

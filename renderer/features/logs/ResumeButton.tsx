@@ -15,7 +15,7 @@ export function ResumeButton({ mode, newLineCount, onPress }: ResumeButtonProps)
   if (mode === 'following') return null
   return (
     <button type="button" className={styles.resume} onClick={onPress}>
-      <span className={styles.resumeState}>{mode === 'paused' ? 'Paused' : 'Not following'}</span>
+      <span className="strong">{mode === 'paused' ? 'Paused' : 'Not following'}</span>
       {newLineCount > 0 ? pluralize(newLineCount, 'new line') : 'no new lines'}
       <KeyHint keys={mode === 'paused' ? 'Space' : 'G'} />
     </button>

@@ -37,7 +37,7 @@ export function StatusStrip(props: LogViewerProps) {
       </span>
       {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} lines left`}</span>}
       {dropped > 0 && (
-        <span className={styles.statusItem}>
+        <span className="icon-label">
           <StatusIcon tone="warning" />
           {`${dropped.toLocaleString('en')} dropped (buffer full)`}
         </span>
@@ -52,7 +52,7 @@ export function StatusStrip(props: LogViewerProps) {
 
 function Stopped() {
   return (
-    <span className={styles.statusItem}>
+    <span className="icon-label">
       <StatusIcon tone="warning" /> disconnected
     </span>
   )
@@ -73,7 +73,7 @@ function Sources({ stats, logs, hidden, actions }: LogViewerProps & { readonly s
         label={`Sources: ${counts.map(({ count, label }) => `${count} ${label}`).join(', ')}`}
       >
         {counts.map(({ count, label, tone }) => (
-          <span key={label} className={styles.statusItem}>
+          <span key={label} className="icon-label">
             {tone !== null && <StatusIcon tone={tone} />}
             {`${count} ${label}`}
           </span>
@@ -110,8 +110,8 @@ function SourceLine({ source, tag, isHidden, actions }: SourceLineProps) {
   const display = phases.find(entry => entry.phase === phase)
   return (
     <li className={styles.sourceLine}>
-      <span className={styles.sourceName}>{tag?.title ?? ''}</span>
-      <span className={styles.statusItem}>
+      <span className="mono-text">{tag?.title ?? ''}</span>
+      <span className="icon-label">
         {display?.tone != null && <StatusIcon tone={display.tone} />}
         {display?.label}
       </span>

@@ -8,12 +8,11 @@ import {
 } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Button, EmptyState } from '#renderer/components/ui/index.ts'
-import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import type { NetworkResult } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import type { Reach } from '#shared/network/connections.ts'
 import { pluralize } from '#shared/text/index.ts'
-import styles from './Network.module.css'
 import type { NetworkTabProps } from './QueryBar.tsx'
 
 interface NetworkMatrixProps extends NetworkTabProps {
@@ -116,7 +115,7 @@ export function NetworkMatrix({
   }
   const { reach, detail } = grid.at(active)
   return (
-    <div className={styles.matrix}>
+    <div className="fill-column">
       {result.policies.length === 0 && !isIncomplete && (
         <p className={viewStyles.notice}>
           The cluster has no network policies, so all connections are allowed.

@@ -2,7 +2,7 @@ import { type ReactNode, useRef } from 'react'
 import { Banner, Chip, Tabs } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
-import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, type NetworkParams, navigate } from '#renderer/routing/index.ts'
 import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
@@ -100,7 +100,7 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
           />
         )}
       </Tabs>
-      <p className={viewStyles.footnote}>
+      <p className="footnote-line">
         Policies take effect only if the cluster’s network plugin enforces them.
       </p>
     </div>

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { createObject } from '#renderer/components/panels/create.ts'
 import { Button, type SearchOption, SearchSelect, TextField } from '#renderer/components/ui/index.ts'
-import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { NetworkParams } from '#renderer/routing/index.ts'
 import type { NetworkResult } from '#shared/ipc/index.ts'

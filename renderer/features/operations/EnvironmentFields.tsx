@@ -72,14 +72,14 @@ function Variable({ name, variable, newValue, onSet, onRemove, onRevert }: Varia
   return (
     <div className={styles.row}>
       {newValue === null ? (
-        <span className={`${styles.name} ${styles.removed}`}>{visibleText(name)}</span>
+        <span className={`growing-cell mono ${styles.removed}`}>{visibleText(name)}</span>
       ) : isSource ? (
-        <span className={styles.name}>
+        <span className="growing-cell mono">
           {visibleText(name)} <span className="hint-text">{visibleText(source)}</span>
         </span>
       ) : original !== null && /[\r\n]/.test(original) ? (
         // A single-line input would drop the line breaks.
-        <label className={styles.name}>
+        <label className="growing-cell mono">
           {name}
           <textarea
             className={styles.text}

@@ -104,7 +104,7 @@ export function KeyPanel({
         )}
       </div>
       {failure !== null && (
-        <p className={styles.failure} role="alert">
+        <p className="error-text break-anywhere" role="alert">
           {visibleText(failure)}
         </p>
       )}

@@ -140,7 +140,7 @@ function AddKey({ validate, onAdd }: AddKeyProps) {
         </FileButton>
       </div>
       {failure !== null && (
-        <p className={styles.failure} role="alert">
+        <p className="error-text break-anywhere" role="alert">
           {failure}
         </p>
       )}

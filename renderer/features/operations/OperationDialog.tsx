@@ -237,7 +237,7 @@ function TargetSummary({
 
 function Failure({ failure }: { readonly failure: AppErrorBody }) {
   return (
-    <div className={styles.failure} role="alert">
+    <div className="error-text break-anywhere" role="alert">
       <p>{visibleText(failure.message)}</p>
       {failure.causes?.map(cause => (
         <p key={cause}>{visibleText(cause)}</p>

@@ -43,7 +43,7 @@ export function PairsForm({
             const value = isChanged ? changes[key] : current[key]
             return (
               <li key={key} className={styles.entry}>
-                <span className={`${styles.name} ${value === null ? styles.removed : ''}`}>
+                <span className={`growing-cell mono ${value === null ? styles.removed : ''}`}>
                   {visibleText(value === null ? key : `${key}=${value}`)}
                 </span>
                 {isChanged ? (

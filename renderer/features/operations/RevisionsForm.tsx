@@ -42,7 +42,7 @@ export function RevisionsForm({ request, object, operation, onChange }: FormProp
               onChange={() => onChange({ ...operation, revision })}
             />
             <span>{revision}</span>
-            <span className={styles.name}>{visibleText(images.join(', '))}</span>
+            <span className="growing-cell mono">{visibleText(images.join(', '))}</span>
             <span className="hint-text">
               {isCurrent ? 'current,' : visibleText(cause)} <Age since={at} />
             </span>

@@ -47,7 +47,7 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
           const others = remove.filter(candidate => !matchesTaint(key, effect)(candidate))
           return (
             <li key={`${key} ${effect}`} className={styles.entry}>
-              <span className={`${styles.name} ${isRemoved ? styles.removed : ''}`}>
+              <span className={`growing-cell mono ${isRemoved ? styles.removed : ''}`}>
                 {visibleText(`${key}=${textAt(taint, 'value')}:${effect}`)}
               </span>
               <Button
@@ -64,7 +64,9 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
         })}
         {set.map(taint => (
           <li key={`set ${taint.key} ${taint.effect}`} className={styles.entry}>
-            <span className={styles.name}>{visibleText(`${taint.key}=${taint.value}:${taint.effect}`)}</span>
+            <span className="growing-cell mono">
+              {visibleText(`${taint.key}=${taint.value}:${taint.effect}`)}
+            </span>
             <Button
               variant="quiet"
               label={`Revert ${taint.key}`}

@@ -75,7 +75,7 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
         </Button>
       </div>
       {isExpanded && !checksSecrets && (
-        <p className={styles.hint}>
+        <p className="faint-text">
           TLS Secrets are not loaded automatically. “Check TLS Secrets” uses only the <code>tls.crt</code> key
           of each Secret.
         </p>
@@ -111,7 +111,7 @@ function CertificateLine({
         ) : (
           <AppLink to={addressOf.object(context, ref)}>{visibleText(qualifiedName)}</AppLink>
         )}
-        <div className={styles.muted}>{getCertificateLabel(certificate)}</div>
+        <div className="secondary-text">{getCertificateLabel(certificate)}</div>
       </td>
     </tr>
   )

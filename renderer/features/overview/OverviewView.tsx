@@ -44,10 +44,10 @@ export function OverviewView({ context }: { readonly context: ContextId }): Reac
         {usage !== null && <CapacityTotals usage={usage} />}
         {overview !== null && (
           <div className={styles.columns}>
-            <div className={styles.column}>
+            <div className="stack gap-3">
               <WorkloadsCard context={context} workloads={[...overview.workloads, overview.claims]} />
             </div>
-            <div className={styles.column}>
+            <div className="stack gap-3">
               <NodesCard context={context} overview={overview} />
               {controlPlane && (
                 <>

@@ -41,8 +41,8 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
         <span className="visually-hidden">{`${stateLabels[state]}: `}</span>
         <strong>{title}</strong>
       </button>
-      <span className={styles.age}>{since > 0 && <Age since={since} />}</span>
-      <span className={styles.links}>
+      <span className="secondary-text tabular">{since > 0 && <Age since={since} />}</span>
+      <span className="action-row">
         {finding !== '' && <AppLink to={addressOf.findings(context, finding)}>Finding</AppLink>}
         {mapRef && <AppLink to={addressOf.object(context, mapRef, 'tree')}>Map</AppLink>}
       </span>
@@ -79,7 +79,7 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
             <p key={text}>
               {text}{' '}
               {at > 0 && (
-                <span className={styles.age}>
+                <span className="secondary-text tabular">
                   <Age since={at} /> ago
                 </span>
               )}

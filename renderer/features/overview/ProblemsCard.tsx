@@ -37,7 +37,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
         <NoProblems report={report} />
       ) : (
         <ol
-          className={styles.list}
+          className="small"
           aria-label="Problems"
           tabIndex={-1}
           onKeyDown={moveFocus}
@@ -49,7 +49,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
         </ol>
       )}
       {problems.length > initialRows && (
-        <div className={styles.footer}>
+        <div className="wrapping-row hint-text">
           <Button onPress={() => setShowsAll(!showsAll)}>{showsAll ? 'Show fewer' : 'Show all'}</Button>
           {`Showing ${formatNumber(visible.length)} of ${formatNumber(count)}.`}
           {showsAll && count > visible.length && (
@@ -58,7 +58,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
         </div>
       )}
       {risks > 0 && (
-        <p className={styles.footer}>
+        <p className="wrapping-row hint-text">
           <AppLink
             to={addressOf.findings(context)}
           >{`${pluralize(risks, 'risk')} in the admission configuration`}</AppLink>

@@ -37,7 +37,7 @@ function SnapshotCard({
           ) : (
             <>
               {formatTimestamp(takenAt)}
-              <span className={styles.muted}>
+              <span className="secondary-text">
                 <Age since={takenAt} /> ago
               </span>
             </>
@@ -61,7 +61,7 @@ function HealthLine({ report }: { readonly report: HealthReport }) {
   return (
     <>
       <dt>
-        {name} <code className={styles.muted}>{report.path}</code>
+        {name} <code className="secondary-text">{report.path}</code>
       </dt>
       <dd>
         <HealthStatus report={report} />
@@ -74,13 +74,13 @@ function HealthStatus({ report }: { readonly report: HealthReport }) {
   const { state, checks, checkedAt } = report
   switch (state) {
     case 'loading':
-      return <span className={styles.muted}>Checking…</span>
+      return <span className="secondary-text">Checking…</span>
     case 'good':
       return (
         <span className={styles.line}>
           <StatusIcon tone="good" />
           {checks.length === 0 ? 'ok' : `all ${formatNumber(checks.length)} checks pass`}
-          <span className={styles.muted}>
+          <span className="secondary-text">
             <Age since={checkedAt} /> ago
           </span>
         </span>

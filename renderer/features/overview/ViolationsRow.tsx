@@ -3,7 +3,6 @@ import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.t
 import { addressOf } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import styles from './Problems.module.css'
 import { AppLink } from './parts.tsx'
 
 /** The violations from reports, constraint status and the last audit. Renders nothing without any. */
@@ -18,7 +17,7 @@ export function ViolationsRow({ context }: { readonly context: ContextId }): Rea
   const policies = new Set(counts.map(({ kind, namespace, policy }) => `${kind}/${namespace}/${policy}`)).size
   const text = `${violations} of ${pluralize(policies, 'policy', 'policies')}`
   return (
-    <p className={styles.footer}>
+    <p className="wrapping-row hint-text">
       <AppLink to={addressOf.audit(context)}>
         {summary.isLoading || summary.gaps.length + summary.caps.length > 0 ? `At least ${text}` : text}
       </AppLink>

@@ -62,11 +62,11 @@ const KindLine = memo(function KindLine({
         {tallies.length > 0 ? (
           <Tallies context={context} source={source} tallies={tallies} label={`${plural} by health`} />
         ) : isNotInSnapshot(source.error) ? (
-          <span className={styles.muted}>not in snapshot</span>
+          <span className="secondary-text">not in snapshot</span>
         ) : isUnavailable(source) || source.state === 'loading' ? (
           <UnavailableNotice source={source} plural={plural} />
         ) : (
-          <span className={styles.muted}>none</span>
+          <span className="secondary-text">none</span>
         )}
       </td>
     </tr>

@@ -27,13 +27,13 @@ export interface CardProps {
 export function Card({ title, aside, sources = [], status, children }: CardProps) {
   const id = useId()
   return (
-    <section className={styles.card} aria-labelledby={id}>
+    <section className="dashboard-card" aria-labelledby={id}>
       <div className={styles.header}>
-        <h2 id={id} className={styles.title}>
+        <h2 id={id} className="card-title">
           {title}
         </h2>
-        {aside !== undefined && <span className={styles.aside}>{aside}</span>}
-        <span className={styles.gap} />
+        {aside !== undefined && <span className="hint-text tabular">{aside}</span>}
+        <span className="spacer" />
         <SourceState sources={sources} />
         {status}
       </div>
@@ -141,8 +141,8 @@ export function TallyTag({
   const content = (
     <>
       {tally.tone !== null && <StatusIcon tone={tally.tone} />}
-      <strong className={styles.count}>{formatNumber(tally.count)}</strong>{' '}
-      <span className={styles.state}>{tally.state === '' ? 'no status' : visibleText(tally.state)}</span>
+      <strong className="strong tabular">{formatNumber(tally.count)}</strong>{' '}
+      <span className="ellipsis">{tally.state === '' ? 'no status' : visibleText(tally.state)}</span>
     </>
   )
   if (to === null) return <span className={className}>{content}</span>

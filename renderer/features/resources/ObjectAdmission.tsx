@@ -7,7 +7,6 @@ import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
 import type { Violation, ViolationsView } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type AdmissionProps, AdmissionSlot } from './admissionSlot.ts'
-import styles from './object/Object.module.css'
 
 const query = { start: 0, count: 200 }
 const maxVisibleRows = 2
@@ -48,7 +47,7 @@ export function ObjectAdmission({ context, objectRef }: AdmissionProps): ReactNo
   const renderCollapsed = (title: string, rows: readonly Violation[]): ReactNode =>
     rows.length > 0 && (
       <details>
-        <summary className={styles.hint}>{title}</summary>
+        <summary className="help-text">{title}</summary>
         {rows.map(renderRow)}
       </details>
     )
@@ -61,7 +60,7 @@ export function ObjectAdmission({ context, objectRef }: AdmissionProps): ReactNo
       {renderCollapsed(`${pluralize(unknown.length, 'rule')} not evaluated`, unknown)}
       {view &&
         getNotes(view).map(note => (
-          <p key={note} className={styles.hint}>
+          <p key={note} className="help-text">
             {note}
           </p>
         ))}

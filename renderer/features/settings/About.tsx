@@ -22,7 +22,7 @@ export function About() {
   return (
     <Section title="About Gatehouse">
       <DefinitionList items={details} />
-      <div className={styles.buttons}>
+      <div className="button-row">
         <Button onPress={() => void copyText(`${text}\n`, 'version details')}>Copy</Button>
         <Button onPress={() => navigate(addressOf.diagnostics())}>Open diagnostics</Button>
       </div>
@@ -41,7 +41,7 @@ function Licenses() {
   const { value, error, isLoading } = useCall('settings.licenses', isShown ? {} : null)
   return (
     <>
-      <div className={styles.buttons}>
+      <div className="button-row">
         <Button isPressed={isShown} onPress={() => setIsShown(!isShown)}>
           Third-party licenses
         </Button>

@@ -5,7 +5,6 @@ import { type ContextEntry, getContextIds, type Settings, withReadOnly } from '#
 import { type ContextId, ownValue, visibleText } from '#shared/kube/index.ts'
 import { Patterns } from './Patterns.tsx'
 import { Note, SettingsList, SettingsRow } from './parts.tsx'
-import styles from './SettingsView.module.css'
 import { omitKeys, save } from './save.ts'
 
 /** Read-only patterns, typed-confirmation patterns and per-context settings. */
@@ -108,11 +107,11 @@ function ContextRow({ id, entry, settings }: ContextRowProps) {
         </>
       }
     >
-      <span className={styles.dot} data-context-color={color ?? entry?.color ?? 11} />
-      <span className={styles.name} title={entry?.source}>
+      <span className="context-dot" data-context-color={color ?? entry?.color ?? 11} />
+      <span className="medium" title={entry?.source}>
         {visibleText(name)}
       </span>
-      {entry === undefined && <span className={styles.note}>context not found</span>}
+      {entry === undefined && <span className="help-text">context not found</span>}
       {Object.hasOwn(settings.contextAliases, id) && <Chip title={entry?.name ?? id}>alias</Chip>}
       {color !== undefined && <Chip>{`color ${color + 1}`}</Chip>}
       {getContextIds(entry ?? { id }).some(contextId => protectedIds.includes(contextId)) && (

@@ -3,7 +3,6 @@ import { useSettings } from '#renderer/platform/live/index.ts'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import { EditorPreview } from './EditorPreview.tsx'
 import { Note } from './parts.tsx'
-import styles from './SettingsView.module.css'
 import { save } from './save.ts'
 
 const fontSizes = [10, 11, 12, 13, 14, 16, 18, 20, 24]
@@ -15,7 +14,7 @@ export function EditorSection() {
   return (
     <Section title="YAML editor">
       <Note>These settings apply to all YAML views, including open ones.</Note>
-      <div className={styles.line}>
+      <div className="button-row">
         <Select
           label="Font size"
           value={String(editor.fontSize)}

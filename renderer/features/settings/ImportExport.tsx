@@ -4,7 +4,6 @@ import { changeSettings } from '#renderer/platform/live/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { Note } from './parts.tsx'
-import styles from './SettingsView.module.css'
 import { exportSettings, parseImport } from './settingsExport.ts'
 
 /** Exports and imports settings as JSON. */
@@ -16,7 +15,7 @@ export function ImportExport({ settings }: { readonly settings: Settings }) {
         The exported JSON contains only preferences. It has no credentials, confirmations, open tabs or
         recently used items.
       </Note>
-      <div className={styles.buttons}>
+      <div className="button-row">
         <Button onPress={() => void copyText(exportSettings(settings), 'settings')}>Copy as JSON</Button>
         <Button onPress={() => setIsImporting(true)}>Import settings…</Button>
       </div>
@@ -47,12 +46,12 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
       onClose={onClose}
       primary={{ text: 'Import', onPress: () => void importSettings() }}
     >
-      <label htmlFor={id} className={styles.note}>
+      <label htmlFor={id} className="help-text">
         Paste the settings as JSON. Settings that are not included keep their current values.
       </label>
       <textarea
         id={id}
-        className={styles.text}
+        className="paste-area"
         rows={12}
         spellCheck={false}
         // biome-ignore lint/a11y/noAutofocus: the field is in a modal dialog
@@ -66,7 +65,7 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         }}
       />
       {error !== undefined && (
-        <p id={`${id}e`} role="alert" className={styles.error}>
+        <p id={`${id}e`} role="alert" className="error-text">
           {error}
         </p>
       )}

@@ -25,7 +25,7 @@ export function KubeconfigFiles({
   const addedPaths = useSettings()?.kubeconfigPaths ?? []
   return (
     <>
-      <div className={styles.buttons}>
+      <div className="button-row">
         <Button onPress={() => onOpenDialog('path')}>
           <Icon name="plus" /> Add kubeconfig
         </Button>
@@ -100,10 +100,9 @@ function FileRow({ file }: { readonly file: KubeconfigFile }) {
 function FileState({ file }: { readonly file: KubeconfigFile }) {
   const { contexts, problem } = file
   if (problem === undefined)
-    return <span className={styles.note}>{contexts === 1 ? '1 context' : `${contexts} contexts`}</span>
+    return <span className="help-text">{contexts === 1 ? '1 context' : `${contexts} contexts`}</span>
   // A missing default kubeconfig is normal on a machine without clusters.
-  if (file.from === 'default' && problem.kind === 'gone')
-    return <span className={styles.note}>not found</span>
+  if (file.from === 'default' && problem.kind === 'gone') return <span className="help-text">not found</span>
   return (
     <span className={styles.problem}>
       <Chip tone="bad">unreadable</Chip> {visibleText(problem.message)}

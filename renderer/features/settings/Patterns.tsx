@@ -49,9 +49,7 @@ export function Patterns({ title, children, labels, patterns, contexts, onChange
             }
           >
             <code>{visibleText(item)}</code>
-            <span className={styles.note}>
-              {visibleText(formatMatches(findMatchingNames(item, contexts)))}
-            </span>
+            <span className="help-text">{visibleText(formatMatches(findMatchingNames(item, contexts)))}</span>
           </SettingsRow>
         ))}
       </SettingsList>

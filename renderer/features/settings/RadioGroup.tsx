@@ -11,7 +11,7 @@ export interface RadioGroupProps {
 export function RadioGroup({ label, options, value, onChange }: RadioGroupProps) {
   const name = useId()
   return (
-    <div role="radiogroup" aria-label={label} className={styles.radioGroup}>
+    <div role="radiogroup" aria-label={label} className="small-column gap-1">
       {options.map(option => (
         <label key={option.id} className={styles.radio}>
           <input
@@ -22,7 +22,7 @@ export function RadioGroup({ label, options, value, onChange }: RadioGroupProps)
             onChange={() => onChange(option.id)}
           />
           <span>
-            {option.label} {option.detail !== '' && <span className={styles.note}>{option.detail}</span>}
+            {option.label} {option.detail !== '' && <span className="help-text">{option.detail}</span>}
           </span>
         </label>
       ))}

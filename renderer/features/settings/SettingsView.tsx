@@ -58,7 +58,7 @@ export function SettingsView({ section, onOpenDialog }: SettingsViewProps) {
       </nav>
       <div className={styles.scroller} key={current.id}>
         <div className={styles.page}>
-          <h2 className={styles.title}>{current.title}</h2>
+          <h2 className="page-title">{current.title}</h2>
           <Content id={current.id} onOpenDialog={onOpenDialog} />
         </div>
       </div>

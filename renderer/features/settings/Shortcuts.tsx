@@ -31,7 +31,7 @@ export function Shortcuts() {
       </div>
       {shortcutGroups.map(({ title, shortcuts }) => (
         <Section key={title} title={title}>
-          <ul className={styles.list} aria-label={title}>
+          <ul className="framed" aria-label={title}>
             {shortcuts.map(shortcut => (
               <ShortcutRow
                 key={shortcut.description}

@@ -5,7 +5,6 @@ import type { Settings } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { ImportExport } from './ImportExport.tsx'
 import { Note, SettingsList, SettingsRow } from './parts.tsx'
-import styles from './SettingsView.module.css'
 import { StoredFiles } from './StoredFiles.tsx'
 import { save } from './save.ts'
 
@@ -57,7 +56,7 @@ function Snapshots() {
               </Button>
             }
           >
-            <strong className={styles.term}>{visibleText(name)}</strong>
+            <strong className="medium no-shrink">{visibleText(name)}</strong>
             <code>{visibleText(paths.join(', '))}</code>
           </SettingsRow>
         ))}
@@ -103,7 +102,7 @@ function SavedData({ settings }: { readonly settings: Settings }) {
             }
           >
             {title}
-            <span className={styles.note}>{itemCount}</span>
+            <span className="help-text">{itemCount}</span>
           </SettingsRow>
         ))}
       </SettingsList>

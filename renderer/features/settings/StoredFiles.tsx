@@ -4,7 +4,6 @@ import { useCall, useContextList, useSettingsProblem, useStream } from '#rendere
 import type { StorageCategory, StoredItem } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { SettingsList, SettingsRow } from './parts.tsx'
-import styles from './SettingsView.module.css'
 import { clear } from './save.ts'
 import { formatStorageUsage, type StorageCounts } from './storageUsage.ts'
 
@@ -110,12 +109,12 @@ function StoredFileRow({ item, counts, onCleared }: StoredFileRowProps) {
         </Button>
       }
     >
-      <strong className={styles.term}>{title}</strong>
+      <strong className="medium no-shrink">{title}</strong>
       <code>{visibleText(path)}</code>
       <Button variant="quiet" label={`Copy path: ${title}`} onPress={() => void copyText(path, 'path')}>
         <Icon name="copy" />
       </Button>
-      <span className={styles.note}>{formatStorageUsage(item, counts)}</span>
+      <span className="help-text">{formatStorageUsage(item, counts)}</span>
       {isConfirming && confirmTitle !== null && (
         <ConfirmDialog
           title={confirmTitle}

@@ -26,5 +26,5 @@ export function SettingsList({ label, children }: { readonly label: string; read
 }
 
 export function Note({ children }: { readonly children: ReactNode }) {
-  return <p className={styles.note}>{children}</p>
+  return <p className="help-text">{children}</p>
 }

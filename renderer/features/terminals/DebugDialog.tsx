@@ -16,7 +16,6 @@ import { DebugFields, type DebugOptions } from './DebugFields.tsx'
 import { DebugPlanView } from './DebugPlanView.tsx'
 import { LeftoverPods } from './LeftoverPods.tsx'
 import { openDebugTerminal } from './openTerminal.ts'
-import styles from './Terminal.module.css'
 
 export interface DebugDialogProps {
   readonly context: ContextId
@@ -104,7 +103,7 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
         </>
       }
     >
-      <div className={styles.body} data-context-color={entry?.color ?? 0}>
+      <div className="stack gap-3" data-context-color={entry?.color ?? 0}>
         {blockedReason !== null && <Banner tone="warning">{blockedReason}</Banner>}
         {errorText !== null && (
           <div role="alert">

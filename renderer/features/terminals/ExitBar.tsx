@@ -23,7 +23,7 @@ export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
   return (
     <div className={`${styles.exitBar} ${styles[status.tone]}`} role="status">
       <StatusIcon tone={status.tone} />
-      <div className={styles.exitText}>
+      <div className="growing-cell">
         <strong>{visibleText(status.title)}</strong> {visibleText(status.detail)}
         {(terminal.reason?.causes ?? []).map(cause => (
           <span key={cause} className={styles.cause}>

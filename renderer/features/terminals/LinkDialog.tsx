@@ -1,5 +1,4 @@
 import { Button, CodeBlock, ConfirmDialog, copyText } from '#renderer/components/ui/index.ts'
-import styles from './Terminal.module.css'
 
 export interface LinkDialogProps {
   readonly url: string
@@ -24,7 +23,7 @@ export function LinkDialog({ url, onClose }: LinkDialogProps) {
       actions={<Button onPress={copy}>Copy link</Button>}
       primary={{ text: 'Open link', onPress: open }}
     >
-      <div className={styles.body}>
+      <div className="stack gap-3">
         <p>
           This link comes from a process in the cluster. The URL may differ from the link text in the
           terminal. Check the URL before you open it.

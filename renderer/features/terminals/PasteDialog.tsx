@@ -28,7 +28,7 @@ export function PasteDialog({ warning, terminal, onPaste, onClose }: PasteDialog
       actions={hasNewline && <Button onPress={() => onPaste(true)}>Paste as one line</Button>}
       primary={{ text: 'Paste', autoFocus: true, onPress: () => onPaste(false) }}
     >
-      <div className={styles.body}>
+      <div className="stack gap-3">
         <p>
           {visibleText(
             `The text will be sent to ${terminal.pod}/${terminal.container} in ${entry?.label ?? terminal.context}.`,

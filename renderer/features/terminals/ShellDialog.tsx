@@ -131,7 +131,7 @@ function ContainerPicker({
       onClose={onClose}
       primary={{ text: actionLabels[kind], autoFocus: true, onPress: () => open(option) }}
     >
-      <div className={styles.body}>
+      <div className="stack gap-3">
         <p className={styles.location} data-context-color={entry?.color ?? 0}>
           {visibleText(`In ${entry?.label ?? context}, namespace ${namespace}.`)}
         </p>

@@ -38,7 +38,7 @@ export function TerminalPanel({ terminal, isActive, onClose }: TerminalPanelProp
   }
   useFocusReconnect(panelRef, hasEnded)
   return (
-    <div className={styles.panel} ref={panelRef}>
+    <div className="pane" ref={panelRef}>
       <TerminalTitle
         terminal={terminal}
         size={state.size}

@@ -36,7 +36,7 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
           </span>
         )}
       </span>
-      <span className={styles.kind}>{kindLabels[kind]}</span>
+      <span className="no-shrink">{kindLabels[kind]}</span>
       <strong className={styles.target}>{visibleText(kind === 'node' ? node : `${namespace}/${pod}`)}</strong>
       {kind !== 'node' && <span className={styles.container}>{visibleText(container)}</span>}
       {command.length > 0 && (

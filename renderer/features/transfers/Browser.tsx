@@ -20,7 +20,7 @@ export function Browser({ browser, onDebug }: BrowserProps) {
     goUp()
   }
   return (
-    <div className={styles.browser}>
+    <div className="column framed">
       <PathBar key={folder} browser={browser} />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: handles keys bubbling from the list or its placeholder */}
       <div className={styles.listing} onKeyDown={onKeyDown}>

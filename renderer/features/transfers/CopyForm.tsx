@@ -74,7 +74,7 @@ function Failure({ failure, onOverwrite, onDebug }: FailureProps) {
   return (
     <div className={styles.failure} role="alert">
       <StatusIcon tone={alreadyExists ? 'warning' : 'bad'} />
-      <div className={styles.failureText}>
+      <div className="growing-cell">
         <p>{visibleText(message)}</p>
         {alreadyExists && (
           <p className={styles.muted}>

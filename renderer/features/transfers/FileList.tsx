@@ -106,7 +106,7 @@ function Row({ id, file, isActive, onPress, onOpen }: RowProps) {
       onDoubleClick={onOpen}
     >
       <span className={styles.name}>
-        <span className={isOpenable ? styles.folder : undefined}>
+        <span className={isOpenable ? 'strong' : undefined}>
           {visibleText(escapeWhitespace(name))}
           {isOpenable && '/'}
         </span>

@@ -52,7 +52,7 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: only handles the Copy button's shortcut
-    <div className={styles.files} onKeyDown={onKeyDown}>
+    <div className="stack gap-3" onKeyDown={onKeyDown}>
       <Browser browser={browser} onDebug={debug} />
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as a row */}
       <div className={styles.directions} role="group" aria-label="Direction">
@@ -84,7 +84,7 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
         onStart={start}
         onDebug={debug}
       />
-      <div className={styles.actions}>
+      <div className="action-row">
         <Button onPress={onClose}>Close</Button>
         <Button
           variant="primary"

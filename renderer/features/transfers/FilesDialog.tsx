@@ -95,7 +95,7 @@ function PodFiles({ context, objectRef, container, containers, isDeleted, onClos
   const { namespace, name: pod } = objectRef
   return (
     <>
-      <div className={styles.header}>
+      <div className="row shrinkable small">
         <ContextName entry={entry} />
         <span className={styles.muted}>namespace {visibleText(namespace)}</span>
         <span className="spacer" />

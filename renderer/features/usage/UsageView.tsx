@@ -95,7 +95,7 @@ function UsageTable({ context, usage, tab }: PageProps & { readonly tab: Tab }) 
     navigate(addressOf.object(context, { resource: resourcesByTab[tab], namespace, name }))
   const table = tables[tab]
   return (
-    <div className={styles.section}>
+    <div className="pane">
       <div className={styles.toolbar}>
         <div className={styles.filter}>
           <FilterField label={`Filter ${table.label}`} value={filter} onChange={setFilter} />

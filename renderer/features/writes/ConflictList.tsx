@@ -36,13 +36,13 @@ export function ConflictList({ conflicts, showObjectNames, onDecide, ref }: Conf
       hidden={rows.length === 0}
     >
       <div className={styles.conflict}>
-        <span className={styles.text} role="status">
+        <span className="growing-cell" role="status">
           <strong>
             {unresolved.length > 0
               ? `${pluralize(unresolved.length, 'unresolved conflict')}. `
               : 'All conflicts resolved. '}
           </strong>
-          <span className={styles.muted}>
+          <span className="hint-text">
             If you take ownership of a field, the other field manager may overwrite it later.
           </span>
         </span>
@@ -57,7 +57,7 @@ export function ConflictList({ conflicts, showObjectNames, onDecide, ref }: Conf
           </>
         )}
       </div>
-      <ul className={styles.conflictList}>
+      <ul>
         {rows.map(conflict => {
           const { key, field, managers, mine, theirs, decision } = conflict
           const objectSuffix = showObjectNames
@@ -72,7 +72,7 @@ export function ConflictList({ conflicts, showObjectNames, onDecide, ref }: Conf
                   <Chip>{decisionLabels[decision].state}</Chip>
                 )}
               </span>
-              <span className={styles.text}>
+              <span className="growing-cell">
                 <code>{field}</code>
                 {objectSuffix} is managed by <strong>{managers.join(', ')}</strong>.
                 {` Live: ${formatConflictValue(theirs)}. Draft: ${formatConflictValue(mine)}.`}

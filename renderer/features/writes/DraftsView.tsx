@@ -21,7 +21,7 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
     <div className={styles.view}>
       <h1 className="visually-hidden">Drafts</h1>
       <div className={styles.bar}>
-        <span className={styles.muted}>{`Unapplied edits for ${name}`}</span>
+        <span className="hint-text">{`Unapplied edits for ${name}`}</span>
         <span className="spacer" />
         <Button onPress={createDraft}>Apply YAML…</Button>
       </div>

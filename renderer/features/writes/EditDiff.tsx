@@ -35,7 +35,7 @@ export function EditDiff({
   onUpdateStatus,
 }: EditDiffProps) {
   return (
-    <section className={styles.side} aria-label="Preview">
+    <section className="pane" aria-label="Preview">
       {plan !== null && (
         <DryRunResult
           key={plan.id}
@@ -84,7 +84,7 @@ function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunR
           <Button onPress={onRecreate}>Delete and recreate…</Button>
         )}
       </div>
-      <div className={styles.sideBody}>
+      <div className="scroll-page gap-2">
         {!isReviewing && <ImpactSection plan={plan} steps={getSendableSteps(plan.steps)} />}
         {plan.canSend && <Consequences consequences={plan.consequences} />}
         <Steps steps={plan.steps} links={{ context: plan.context }} selection={null} />

@@ -16,7 +16,7 @@ export function EditHeader({ draftState, planner }: EditHeaderProps) {
   const { choices, updateChoices } = planner
   return (
     <div className={styles.bar}>
-      <h1 className={styles.title}>{visibleText(draft?.title ?? 'Draft')}</h1>
+      <h1 className="mono-text card-title">{visibleText(draft?.title ?? 'Draft')}</h1>
       <SaveStatus draftState={draftState} />
       <span className="spacer" />
       <Select

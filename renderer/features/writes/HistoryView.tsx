@@ -79,14 +79,14 @@ function Pagination({
   readonly onChange: (from: number) => void
 }) {
   if (total <= pageSize)
-    return <span className={styles.muted}>{`${total} ${total === 1 ? 'entry' : 'entries'}`}</span>
+    return <span className="hint-text">{`${total} ${total === 1 ? 'entry' : 'entries'}`}</span>
   const end = Math.min(total, from + pageSize)
   return (
     <>
       <Button isDisabled={from === 0} onPress={() => onChange(Math.max(0, from - pageSize))}>
         Newer
       </Button>
-      <span className={styles.muted}>{`${from + 1} to ${end} of ${total}`}</span>
+      <span className="hint-text">{`${from + 1} to ${end} of ${total}`}</span>
       <Button isDisabled={end >= total} onPress={() => onChange(from + pageSize)}>
         Older
       </Button>
@@ -110,7 +110,7 @@ function HistoryRow({ entry }: { readonly entry: WriteHistoryEntry }) {
         <td>
           <Chip tone={outcomes[entry.outcome]}>{entry.outcome}</Chip>
         </td>
-        <td className={styles.text}>
+        <td className="growing-cell">
           {fields.slice(0, 3).join(', ')}
           {fields.length > 3 && ` and ${fields.length - 3} more`}
         </td>

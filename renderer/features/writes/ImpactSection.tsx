@@ -83,7 +83,7 @@ function Progress({ impact: { checked, total } }: { readonly impact: Impact }): 
   return (
     <Row tone="unknown" headline="Checking impact…">
       {total > 0 && (
-        <div className={styles.progress} aria-live="off">
+        <div className="row" aria-live="off">
           <progress aria-label="Objects checked" value={checked} max={total} />
           {`${checked.toLocaleString('en-US')} of ${pluralize(total, 'object')}`}
         </div>

@@ -64,7 +64,7 @@ export function RecreateDialog({ context, plan, draftState, onCreate, onClose }:
         },
       }}
     >
-      <div className={styles.detail}>
+      <div className="stack gap-3">
         {warning !== null && <Banner tone="bad">{warning}</Banner>}
         {error !== null && <Banner tone="bad">{error}</Banner>}
         <p>

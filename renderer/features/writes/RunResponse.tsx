@@ -16,7 +16,7 @@ export function RunResponse({ run, step }: { readonly run: string; readonly step
     return step.hasResponse ? (
       <p className={styles.bar}>
         <Button onPress={show}>Show response</Button>
-        <span className={styles.muted}>The response can be viewed only once.</span>
+        <span className="hint-text">The response can be viewed only once.</span>
       </p>
     ) : null
   return (

@@ -15,16 +15,16 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
   return (
     <li className={styles.result}>
       <Chip tone={tone}>{text}</Chip>
-      <div className={styles.resultText}>
+      <div className="growing-cell">
         {ref === null ? (
           visibleText(step.title)
         ) : (
           <a href={addressOf.object(run.context, ref)}>{visibleText(step.title)}</a>
         )}
-        {step.note !== undefined && <p className={styles.muted}>{visibleText(step.note)}</p>}
-        {step.error !== undefined && <p className={styles.bad}>{visibleText(formatProblem(step.error))}</p>}
+        {step.note !== undefined && <p className="hint-text">{visibleText(step.note)}</p>}
+        {step.error !== undefined && <p className="error-text">{visibleText(formatProblem(step.error))}</p>}
         {step.warnings.map(warning => (
-          <p key={warning} className={styles.muted}>{`Warning: ${visibleText(warning)}`}</p>
+          <p key={warning} className="hint-text">{`Warning: ${visibleText(warning)}`}</p>
         ))}
         <RunResponse run={run.id} step={step} />
       </div>

@@ -21,7 +21,7 @@ export function RunsPanel() {
       />
     )
   return (
-    <section className={styles.runs} aria-label="Change results">
+    <section className="pane" aria-label="Change results">
       <RunDetail key={current.id} summary={current} runs={runs} />
     </section>
   )
@@ -57,7 +57,7 @@ function RunDetail({
       <div className={styles.bar}>
         <strong>{visibleText(run.title)}</strong>
         <ContextName entry={entry} />
-        <span role="status" className={styles.muted}>
+        <span role="status" className="hint-text">
           {`${runPhaseLabels[run.phase]}: ${run.counts.done + run.counts.unchanged} of ${run.steps.length}`}
           {run.counts.failed > 0 && `, ${run.counts.failed} failed`}
         </span>
@@ -88,7 +88,7 @@ function RunDetail({
         {steps.slice(0, maxSteps).map(step => (
           <RunResult key={step.index} run={run} step={step} />
         ))}
-        {steps.length > maxSteps && <li className={styles.muted}>{`${steps.length - maxSteps} more`}</li>}
+        {steps.length > maxSteps && <li className="hint-text">{`${steps.length - maxSteps} more`}</li>}
       </ul>
     </>
   )

@@ -37,7 +37,7 @@ export interface StepDetailProps {
 /** Previews one request: changed fields and their causes, server messages, the diff and the body. */
 export function StepDetail({ step, links, requests = [step], isSidePane = false }: StepDetailProps) {
   return (
-    <div className={styles.detail}>
+    <div className="stack gap-3">
       <StepNotes step={step} links={links} isSidePane={isSidePane} />
       <ChangeList changes={step.changes} />
       <StepDiff step={step} isSidePane={isSidePane} />
@@ -119,7 +119,7 @@ function ChangeList({ changes }: { readonly changes: readonly AttributedChange[]
   if (changes.length === 0) return null
   return (
     <Section title="Changes" aside={pluralize(changes.length, 'field')}>
-      <ul className={styles.changes}>
+      <ul>
         {changes.slice(0, maxChanges).map(change => (
           <li key={`${change.kind} ${change.field}`} className={styles.change}>
             <Values {...change} />
@@ -129,9 +129,7 @@ function ChangeList({ changes }: { readonly changes: readonly AttributedChange[]
           </li>
         ))}
         {changes.length > maxChanges && (
-          <li
-            className={styles.muted}
-          >{`${pluralize(changes.length - maxChanges, 'more field')} in the diff`}</li>
+          <li className="hint-text">{`${pluralize(changes.length - maxChanges, 'more field')} in the diff`}</li>
         )}
       </ul>
     </Section>

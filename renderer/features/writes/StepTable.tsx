@@ -45,7 +45,7 @@ function StepTable({ steps, links, selection }: StepsProps) {
   if (detail !== undefined)
     return (
       <>
-        <p className={styles.tools}>
+        <p className="row small">
           <Button autoFocus onPress={() => setDetailIndex(null)}>
             All requests
           </Button>
@@ -61,16 +61,14 @@ function StepTable({ steps, links, selection }: StepsProps) {
     )
   return (
     <>
-      <div className={styles.tools}>
+      <div className="row small">
         <div className={styles.search}>
           <FilterField label="Filter requests" value={filter} onChange={setFilter} hasShortcut={false} />
         </div>
         <span className="spacer" />
         {selection !== null && (
           <>
-            <span
-              className={styles.muted}
-            >{`${selection.selected.size} of ${pluralize(listed.length, 'request')} selected`}</span>
+            <span className="hint-text">{`${selection.selected.size} of ${pluralize(listed.length, 'request')} selected`}</span>
             <Button
               onPress={() =>
                 selection.onChange(
@@ -118,7 +116,7 @@ function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps
     <div ref={scroller} className={styles.steps}>
       <ul
         aria-label={selection === null ? 'Documents' : 'Requests'}
-        className={styles.stepList}
+        className="relative"
         style={{ height: virtualizer.getTotalSize() }}
       >
         {virtualizer.getVirtualItems().map(({ index, start }) => {
@@ -142,7 +140,7 @@ function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps
                 )}
               </span>
               {step.changes.length > 0 && (
-                <span className={styles.muted}>{pluralize(step.changes.length, 'change')}</span>
+                <span className="hint-text">{pluralize(step.changes.length, 'change')}</span>
               )}
               {removals > 0 && <Chip tone="warning">{pluralize(removals, 'removal')}</Chip>}
               <Chip

@@ -57,7 +57,7 @@ export function Outline(props: GraphProps): ReactNode {
       onKeyDown={onKeyDown}
       onContextMenu={event => event.preventDefault()}
     >
-      <div className={styles.body} role="presentation" style={{ height: virtualizer.getTotalSize() }}>
+      <div className="relative" role="presentation" style={{ height: virtualizer.getTotalSize() }}>
         {items.map(({ index, start }) => {
           const row = rows[index]
           const rowProps = { top: start, height, activeId: index === active ? id : undefined }
@@ -116,7 +116,7 @@ function Row({ row, top, height, activeId, actions }: RowProps): ReactNode {
           {relation !== '' && <span className={styles.relation}>{relation}</span>}
           <content.icon className={styles.icon} aria-hidden="true" />
           <span className="secondary-text">{content.caption}</span>
-          <span className={content.isHighlighted ? styles.highlighted : styles.title}>{content.title}</span>
+          <span className={content.isHighlighted ? styles.highlighted : 'medium'}>{content.title}</span>
           <Status status={content.status} />
           {content.secondaryStatus !== undefined && <Status status={content.secondaryStatus} />}
           <span className="secondary-text">{content.summary}</span>

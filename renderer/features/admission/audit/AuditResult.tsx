@@ -31,7 +31,7 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
     )
   if (run !== null && view === null && isDraft && error === null) return <EmptyState title="Starting…" />
   return (
-    <section className={styles.result} aria-label="Result">
+    <section className="pane" aria-label="Result">
       {run !== null && view !== null && (
         <Progress view={view} isDraft={isDraft} hasEnded={error !== null} endedAt={run.endedAt} />
       )}
@@ -103,7 +103,7 @@ function Progress({ view, isDraft, hasEnded, endedAt }: ProgressProps) {
   const isRunning = !hasEnded && (view.state === 'reading' || view.state === 'running')
   return (
     <div className={styles.progress}>
-      <span className={styles.state} role="status">
+      <span className="strong" role="status">
         {stateLabels[view.state]}
       </span>
       {isRunning && (
@@ -115,7 +115,7 @@ function Progress({ view, isDraft, hasEnded, endedAt }: ProgressProps) {
         />
       )}
       {view.state !== 'reading' && (
-        <span className={styles.stats}>
+        <span className="secondary-text tabular">
           {progressText(view)}
           {endedAt !== null && ` · finished at ${timeFormat.format(endedAt)}`}
         </span>

@@ -1,11 +1,10 @@
 import { lazy, Suspense, useMemo } from 'react'
 import { Button, EmptyState, MultiSelect, SplitPane } from '#renderer/components/ui/index.ts'
-import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { type AuditParams, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AuditRequest } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import styles from './Audit.module.css'
 import { AuditResult } from './AuditResult.tsx'
 import { isAuditRunning } from './auditSummary.ts'
 import { DraftTools } from './DraftTools.tsx'
@@ -82,7 +81,7 @@ export function AuditView({ context, params }: AuditViewProps) {
           label="Resize results pane"
           initialPercent={56}
           first={
-            <section className={styles.draft} aria-label="Draft">
+            <section className="pane" aria-label="Draft">
               <DraftTools context={context} text={draft} onChange={text => updateParams({ draft: text })} />
               <Suspense fallback={null}>
                 <YamlEditor

@@ -25,7 +25,7 @@ export function DraftTools({ context, text, onChange }: DraftToolsProps) {
   }
   return (
     <div className={styles.draftHeader}>
-      <span className={styles.draftTitle}>Draft</span>
+      <span className="section-title">Draft</span>
       <ImportFromCluster context={context} onImport={onChange} />
       <Button onPress={() => fileInput.current?.click()}>Open file…</Button>
       <input

@@ -30,9 +30,9 @@ export function CellDetail({ row, context, getContextName, onClose }: CellDetail
         cells.find(cell => cell !== reference && cell.ref !== null) ??
         cells.find(cell => cell !== reference))
   return (
-    <section className={styles.detail} aria-label="Comparison">
+    <section className="fill-column surface" aria-label="Comparison">
       <div className={styles.detailHeader}>
-        <span className={styles.detailName}>
+        <span className="mono-text strong">
           <BreakableName name={row.configuration === '' ? row.name : row.configuration} />
         </span>
         <SideLink cell={reference} getContextName={getContextName} />
@@ -62,7 +62,7 @@ function SideLink({
 }) {
   if (cell === undefined || cell.ref === null) return null
   return (
-    <a className={styles.link} href={addressOf.object(cell.context, cell.ref)}>
+    <a href={addressOf.object(cell.context, cell.ref)}>
       {`Open in ${visibleText(getContextName(cell.context))}`}
     </a>
   )

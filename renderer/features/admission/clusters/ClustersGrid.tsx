@@ -76,7 +76,7 @@ export function ClustersGrid({ rows, members, getContextName, selected, onSelect
     event.stopPropagation()
   }
   return (
-    <div className={styles.scroller}>
+    <div className="scroll-area">
       <table
         ref={tableRef}
         className={styles.grid}
@@ -91,7 +91,7 @@ export function ClustersGrid({ rows, members, getContextName, selected, onSelect
             {members.map(({ context }, index) => (
               <th key={context} scope="col">
                 <span
-                  className={styles.context}
+                  className="break-anywhere"
                   title={currentContexts().find(({ id }) => id === context)?.name}
                 >
                   {visibleText(getContextName(context))}

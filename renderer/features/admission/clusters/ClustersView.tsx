@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { Banner, Button, EmptyState, SplitPane } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
-import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'

@@ -31,13 +31,13 @@ export function CoverageList({ context, rows, namespace, limit = Infinity }: Cov
   const visibleEntries = showsOthers ? entries : isExpanded ? applicable : applicable.slice(0, limit)
   return (
     <>
-      <ul className={styles.list} aria-label={`Policies in ${namespace.name}`}>
+      <ul className="small" aria-label={`Policies in ${namespace.name}`}>
         {visibleEntries.map(({ row, state, results }) => (
           <li key={row.id} className={styles.item}>
             <StateLabel state={state} />
             <div className={styles.text}>
               <a href={row.href}>{visibleText(row.name)}</a>{' '}
-              <span className={styles.note}>
+              <span className="note-text">
                 {visibleText(
                   [row.engine, row.resources].filter(item => item !== '' && item !== row.name).join(' · '),
                 )}

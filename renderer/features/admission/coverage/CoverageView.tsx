@@ -7,7 +7,7 @@ import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
-import { default as view } from '#renderer/components/view/View.module.css'
+import view from '#renderer/components/view/View.module.css'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { coverageStates } from '#shared/policy/catalog/coverage.ts'
@@ -71,7 +71,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
       ) : namespace !== '' ? (
         <div className={styles.page}>
           {namespaces !== null && selectedNamespace.labels === null && (
-            <p className={styles.note}>
+            <p className="note-text">
               {visibleText(`Namespace ${namespace} was not found, so its labels are unknown.`)}
             </p>
           )}
@@ -148,7 +148,7 @@ function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPanePr
         <div>
           <StateLabel state={state} /> <a href={row.href}>{visibleText(row.name)}</a> in{' '}
           <ObjectLink context={context} target={namespaceRef(namespace.name)} />{' '}
-          <span className={styles.note}>{visibleText(row.resources && `· ${row.resources}`)}</span>
+          <span className="note-text">{visibleText(row.resources && `· ${row.resources}`)}</span>
         </div>
         <Reasons policy={row.name} context={context} results={results} />
       </MatrixFooter>

@@ -5,7 +5,6 @@ import { formatAddress } from '#renderer/routing/index.ts'
 import { notInSnapshot } from '#shared/errors/index.ts'
 import { type ContextId, type KubeObject, textAt } from '#shared/kube/index.ts'
 import { catalogNamespace } from '#shared/policy/catalog/catalog.ts'
-import styles from './Coverage.module.css'
 import { CoverageList } from './CoverageList.tsx'
 import { useCoverage } from './useCoverage.ts'
 
@@ -30,7 +29,7 @@ export function NamespaceCoverage({ context, object }: NamespaceCoverageProps): 
   return (
     <Section title="Policies and webhooks" actions={link}>
       {rows === null ? (
-        <p className={styles.note}>{error?.message ?? 'Loading policies…'}</p>
+        <p className="note-text">{error?.message ?? 'Loading policies…'}</p>
       ) : (
         <>
           <SourceBanners

@@ -36,7 +36,7 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
           <StatusIcon tone="warning" />
           <span className={styles.warningText}>
             {visibleText(issue.message)}
-            <span className={styles.location}>{formatLocation(issue)}</span>
+            <span className="secondary-text">{formatLocation(issue)}</span>
           </span>
         </div>
       ))}

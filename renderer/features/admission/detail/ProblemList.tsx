@@ -8,7 +8,7 @@ export function ProblemList({ problems }: { readonly problems: readonly EntryFin
   if (problems.length === 0) return null
   return (
     <Section title="Problems" aside={problems.length}>
-      <ul className={styles.list}>
+      <ul className="spaced-column">
         {problems.map(problem => (
           <li key={problem.label}>
             <Panel tone={toneOfFinding(problem)}>

@@ -11,7 +11,7 @@ export interface RuleMatrixProps {
 
 /** A table of resources by operation, with an explanation below each wildcard pattern. */
 export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
-  if (rows.length === 0) return <p className={styles.empty}>No rules are defined, so no requests match.</p>
+  if (rows.length === 0) return <p className="hint-text">No rules are defined, so no requests match.</p>
   return (
     <table className={styles.matrix} aria-label={label}>
       <thead>

@@ -16,14 +16,14 @@ export function SettingValue({
   return (
     <>
       {setting.value === '' ? 'not set' : `${setting.value}${unit}`}
-      {!setting.isExplicit && setting.value !== '' && <span className={styles.faint}> (default)</span>}
+      {!setting.isExplicit && setting.value !== '' && <span className="secondary-text"> (default)</span>}
     </>
   )
 }
 
 /** Lists an object's field managers, most recent first. */
 export function Writers({ writers }: { readonly writers: readonly Writer[] }) {
-  if (writers.length === 0) return <span className={styles.faint}>not recorded</span>
+  if (writers.length === 0) return <span className="secondary-text">not recorded</span>
   return (
     <>
       {writers.slice(0, 3).map((writer, index) => (
@@ -31,7 +31,7 @@ export function Writers({ writers }: { readonly writers: readonly Writer[] }) {
           {index > 0 && ', '}
           <span className={styles.mono}>{visibleText(writer.manager)}</span>
           {writer.at > 0 && (
-            <span className={styles.faint}>
+            <span className="secondary-text">
               {' '}
               <Age since={writer.at} /> ago
             </span>
@@ -44,10 +44,10 @@ export function Writers({ writers }: { readonly writers: readonly Writer[] }) {
 
 export function MatchConditions({ conditions }: { readonly conditions: readonly MatchCondition[] }) {
   return (
-    <ul className={styles.expressions}>
+    <ul className="column gap-3">
       {conditions.map(condition => (
-        <li key={condition.name} className={styles.expression}>
-          <span className={styles.caption}>
+        <li key={condition.name} className="stack gap-1">
+          <span className="hint-text">
             Match condition <span className={styles.mono}>{visibleText(condition.name)}</span>
           </span>
           <CelExpression label={`Match condition ${condition.name}`} expression={condition.expression} />
@@ -68,7 +68,7 @@ export function NameList({
   return (
     <span className={styles.mono}>
       {visibleText(names.slice(0, limit).join(', '))}
-      {names.length > limit && <span className={styles.faint}> and {names.length - limit} more</span>}
+      {names.length > limit && <span className="secondary-text"> and {names.length - limit} more</span>}
     </span>
   )
 }

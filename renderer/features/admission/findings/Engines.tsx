@@ -67,12 +67,12 @@ function InstalledObjects({
       <div className={styles.caption}>{pluralize(objects.length, 'admission object')}</div>
       <ul className={styles.objects}>
         {objects.slice(0, maxVisibleObjects).map(({ kind, ref, generatedFrom }) => (
-          <li key={`${kind} ${ref.namespace}/${ref.name}`} className={styles.objectLine}>
-            <span className={styles.muted}>{visibleText(kind)}</span>
+          <li key={`${kind} ${ref.namespace}/${ref.name}`} className="text-line small">
+            <span className="secondary-text">{visibleText(kind)}</span>
             <ObjectLink context={context} target={ref} />
             {generatedFrom !== undefined && (
               <>
-                <span className={styles.muted}>generated from {visibleText(generatedFrom.kind)}</span>
+                <span className="secondary-text">generated from {visibleText(generatedFrom.kind)}</span>
                 <ObjectLink context={context} target={generatedFrom.ref} />
               </>
             )}
@@ -98,7 +98,7 @@ function Sources({
       </div>
       <ul className={styles.objects}>
         {objects.slice(0, maxVisibleObjects).map(({ ref }) => (
-          <li key={`${ref.namespace}/${ref.name}`} className={styles.objectLine}>
+          <li key={`${ref.namespace}/${ref.name}`} className="text-line small">
             <ObjectLink context={context} target={ref} />
           </li>
         ))}

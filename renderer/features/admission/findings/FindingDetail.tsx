@@ -24,7 +24,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <article className={styles.detail} aria-label={`Finding: ${title}`} tabIndex={0}>
-      <header className={styles.header}>
+      <header className="baseline-row">
         <Chip tone={getSeverityTone(severity)}>{severityLabels[severity].toLowerCase()}</Chip>
         <h2 className={styles.title}>{visibleText(title)}</h2>
       </header>
@@ -80,7 +80,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
         }
       >
         <p className={styles.paragraph}>
-          <code className={styles.mono}>{id}</code>
+          <code className="break-anywhere">{id}</code>
           {text !== null && <CodeText>{` · ${text.title}. ${text.description}`}</CodeText>}
         </p>
       </Section>
@@ -98,13 +98,12 @@ function ObjectLine({
   readonly object: FindingObject
 }) {
   return (
-    <li className={styles.objectLine}>
-      <span className={styles.muted}>{visibleText(kind)}</span>
+    <li className="text-line small">
+      <span className="secondary-text">{visibleText(kind)}</span>
       <ObjectLink context={context} target={ref} />
       {field !== undefined && <code className={styles.field}>{visibleText(field)}</code>}
       {policyKinds.has(kind) && (
         <a
-          className={styles.aside}
           href={addressOf.playground(context, {
             type: 'policy',
             from: `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${ref.name}`,

@@ -58,9 +58,9 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
           >
             <div className={styles.groupHeader} role="presentation">
               <SeverityMark severity={severity} />
-              <span className={styles.groupTitle}>{severityLabels[severity]}</span>
-              <span className={styles.groupCount}>{group.flatMap(({ members }) => members).length}</span>
-              <span className={styles.groupDescription}>{severityDescriptions[severity]}</span>
+              <span className="strong">{severityLabels[severity]}</span>
+              <span className="secondary-text tabular">{group.flatMap(({ members }) => members).length}</span>
+              <span className="truncated secondary-text">{severityDescriptions[severity]}</span>
             </div>
             {group.map(finding => (
               <Row
@@ -115,7 +115,7 @@ function Row({ finding, isSelected, onSelect }: RowProps) {
       <span className={styles.rowTitle}>
         {visibleText(title)} {members.length > 1 && <Chip>{`${members.length} findings`}</Chip>}
       </span>
-      <span className={styles.rowObject}>
+      <span className="mono-text caption-text">
         <BreakableName name={name} />
       </span>
       {members.length === 1 && (

@@ -21,8 +21,8 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
   const isNew = before === ''
   const copyDiff = () => void copyText(formatTextDiff(name, lines), 'the diff')
   return (
-    <div className={styles.fix}>
-      <div className={styles.header}>
+    <div className="stack gap-2">
+      <div className="wrapping-row">
         <span className={styles.name}>
           {visibleText(name)}
           {isNew && ' · new object'}

@@ -68,8 +68,8 @@ export function CelField(props: CelFieldProps) {
   const overlay = useMemo(() => buildOverlay(type, text, expressions), [type, text, expressions])
   useEffect(() => editor.current?.setOverlay(overlay), [overlay])
   return (
-    <div className={styles.field}>
-      <div ref={container} className={styles.editor} />
+    <div className="pane">
+      <div ref={container} className="editor-area" />
       <p className={styles.cursorValue} aria-label="Value at the cursor" role="note">
         {value === null ? (
           <span className="secondary-text">

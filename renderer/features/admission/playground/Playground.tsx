@@ -1,6 +1,6 @@
 import { lazy, type ReactNode, Suspense, useMemo } from 'react'
 import { SplitPane } from '#renderer/components/ui/index.ts'
-import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { useCall, useContextEntry, useDiscovery, useSession } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
 import type { Discovery, KindSchema } from '#shared/ipc/index.ts'
@@ -8,7 +8,6 @@ import { apiVersionOf, type ContextId, minorOf, visibleText } from '#shared/kube
 import { RequestBar } from '../trace/RequestBar.tsx'
 import { findResourceInfo, type ResolvedRequest, resolveRequest } from '../trace/resolveRequest.ts'
 import { InputControls } from './InputControls.tsx'
-import styles from './Playground.module.css'
 import { parseParamKind } from './paramKind.ts'
 import { Results } from './Results.tsx'
 import { useEvaluation } from './useEvaluation.ts'
@@ -60,7 +59,7 @@ export function Playground(props: PlaygroundProps) {
   const { result } = evaluation
   const expressions = result?.state === 'evaluated' ? result.expressions : noExpressions
   const field = (
-    <section className={styles.editorPane} aria-label="Playground">
+    <section className="pane" aria-label="Playground">
       <Suspense fallback={null}>
         <CelField
           key={input.type}
@@ -158,7 +157,7 @@ function ObjectEditor({
 }) {
   const hasSyntaxError = result?.state === 'invalid' && result.part === 'request' && result.line !== undefined
   return (
-    <section className={styles.editorPane} aria-label="Object">
+    <section className="pane" aria-label="Object">
       <Suspense fallback={null}>
         <YamlEditor
           label="Object YAML"

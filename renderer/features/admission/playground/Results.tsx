@@ -81,12 +81,14 @@ function ResultBody({
     )
   return (
     <>
-      {result.expressions.length === 0 && <p className={styles.note}>The policy has no expressions.</p>}
+      {result.expressions.length === 0 && (
+        <p className="help-text break-anywhere">The policy has no expressions.</p>
+      )}
       {result.expressions.map(expression => (
         <Expression key={expression.field} expression={expression} schema={schema} />
       ))}
       {result.assumptions.map(assumption => (
-        <p key={assumption} className={styles.note}>
+        <p key={assumption} className="help-text break-anywhere">
           <CodeText>{assumption}</CodeText>
         </p>
       ))}
@@ -108,10 +110,10 @@ function Expression({ expression, schema }: ExpressionProps) {
   return (
     <article className={styles.expression} aria-label={title}>
       <header className={styles.expressionHeader}>
-        <h2 className={styles.expressionTitle}>{title}</h2>
+        <h2 className="item-title">{title}</h2>
         <ResultChip expression={expression} />
         <span className="spacer" />
-        {type !== '' && <code className={styles.type}>{type}</code>}
+        {type !== '' && <code className="mono-text caption-text">{type}</code>}
       </header>
       <ResultText expression={expression} schema={schema} />
       {isCompiled && explanation !== source && (
@@ -127,7 +129,7 @@ function Expression({ expression, schema }: ExpressionProps) {
         </p>
       ))}
       {isCompiled && (
-        <div className={styles.cost}>
+        <div className="row caption-text tabular">
           <meter
             className={styles.meter}
             min={0}
@@ -173,7 +175,8 @@ function ResultText({ expression, schema }: ExpressionProps) {
         {visibleText(formatEvaluationError(result.message, expression, schema))}
       </p>
     )
-  if (result.type === 'unknown') return <p className={styles.note}>{visibleText(result.reason)}</p>
+  if (result.type === 'unknown')
+    return <p className="help-text break-anywhere">{visibleText(result.reason)}</p>
   if (type === 'bool') return null
   const text = result.text.length > maxValueLength ? `${result.text.slice(0, maxValueLength)}…` : result.text
   return <pre className={styles.value}>{visibleText(text)}</pre>

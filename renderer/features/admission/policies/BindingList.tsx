@@ -26,11 +26,11 @@ export function BindingList({ context, bindings, namespaces, selected }: Binding
   const select = createNamespaceResolver(namespaces)
   return (
     <Section title={titles[bindings[0]?.role ?? ''] ?? 'Bindings'} aside={bindings.length}>
-      <ul className={styles.list}>
+      <ul className="spaced-column">
         {bindings.map(binding => (
           <li
             key={binding.id}
-            className={`${styles.expression} ${binding.id === selected ? styles.marked : ''}`}
+            className={`stack gap-1 ${binding.id === selected ? styles.marked : ''}`}
             aria-current={binding.id === selected || undefined}
           >
             <div className={styles.row}>
@@ -119,7 +119,7 @@ export function ResourceRules({ name, source }: ResourceRulesProps): ReactNode {
       )}
       {source.excludedRules.length > 0 && (
         <>
-          <p className={styles.caption}>Excluded</p>
+          <p className="note-text">Excluded</p>
           <RuleMatrix
             label={`Resources excluded by ${name}`}
             rows={ruleMatrix(source.excludedRules)}

@@ -3,7 +3,7 @@ import { LocalTable, type LocalTableProps } from '#renderer/components/table/ind
 import { Button, EmptyState, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
-import { default as styles } from '#renderer/components/view/View.module.css'
+import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, formatAddress, navigate } from '#renderer/routing/index.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'

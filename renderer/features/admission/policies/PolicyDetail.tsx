@@ -79,7 +79,7 @@ export function PolicyDetail({
           />
         )}
         <div className={styles.columns}>
-          <div className={detail.part}>
+          <div className="stack gap-4">
             <PolicyRules policy={policy} marked={selection?.rules ?? []} />
             {policy.resourceRules.length > 0 && (
               <Section title="Match">
@@ -96,7 +96,7 @@ export function PolicyDetail({
               </Section>
             )}
           </div>
-          <div className={detail.part}>
+          <div className="stack gap-4">
             <PolicyViolations {...{ context, policy, run }} constraint={constraint?.name} />
             <PolicyCounts context={context} id={policy.id} />
             <RelatedObjects context={context} policy={policy} />
@@ -115,11 +115,11 @@ export function PolicyDetail({
 function RelatedObjects({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
   return [...Map.groupBy(policy.related ?? [], ({ role }) => role)].map(([role, objects]) => (
     <Section key={role} title={role === 'Exception' ? 'Exceptions' : role}>
-      <ul className={detail.list}>
+      <ul className="spaced-column">
         {objects.map(({ ref, note }) => (
           <li key={`${ref.namespace}/${ref.name}`} className={detail.row}>
             <ObjectLink context={context} target={ref} />
-            <span className={detail.caption}>{visibleText(note)}</span>
+            <span className="note-text">{visibleText(note)}</span>
           </li>
         ))}
       </ul>

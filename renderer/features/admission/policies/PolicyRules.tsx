@@ -20,7 +20,7 @@ export function PolicyRules({ policy: { rules, check }, marked }: PolicyRulesPro
       {rules.map(rule => (
         <Rule key={rule.path} rule={rule} mark={marked.includes(rule.path) ? mark : undefined} />
       ))}
-      {check?.detail && <p className={styles.caption}>{visibleText(check.detail)}</p>}
+      {check?.detail && <p className="note-text">{visibleText(check.detail)}</p>}
     </Section>
   )
 }
@@ -29,23 +29,23 @@ function Rule({ rule, mark }: { readonly rule: CatalogRule; readonly mark: strin
   const { title, code, message, messageCode, note } = rule
   return (
     <div
-      className={`${styles.expression} ${mark ? styles.marked : ''}`}
+      className={`stack gap-1 ${mark ? styles.marked : ''}`}
       aria-current={mark ? true : undefined}
       data-marked-rule={mark}
     >
-      <div className={styles.caption}>
+      <div className="note-text">
         {visibleText(title)}
         {mark && <strong className={styles.strong}>{` · ${mark}`}</strong>}
       </div>
       {code !== null && <Code label={title} code={code} />}
       {message !== '' && (
-        <div className={styles.caption}>
+        <div className="note-text">
           Message: <strong className={styles.strong}>{visibleText(message)}</strong>
         </div>
       )}
       {messageCode && (
         <>
-          <div className={styles.caption}>
+          <div className="note-text">
             {message === '' ? 'Message expression' : 'Message expression (overrides the message)'}
           </div>
           <Code label={`Message expression of ${title}`} code={messageCode} />

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
-import { default as styles } from '#renderer/components/view/View.module.css'
+import styles from '#renderer/components/view/View.module.css'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'

@@ -65,9 +65,7 @@ export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
           omit="policy"
         />
       ))}
-      <p className={styles.caption}>
-        {isRunning ? 'Auditing…' : <Caption run={run} violations={violations} />}
-      </p>
+      <p className="note-text">{isRunning ? 'Auditing…' : <Caption run={run} violations={violations} />}</p>
       <a className={styles.text} href={addressOf.audit(context, { policies, namespaces })}>
         Open in Violations
       </a>

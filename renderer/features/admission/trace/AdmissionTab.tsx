@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Select } from '#renderer/components/ui/index.ts'
-import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { type AdmissionQuery, addressOf, defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'

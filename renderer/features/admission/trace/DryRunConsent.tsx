@@ -26,7 +26,7 @@ export function DryRunConsent({ context, request, kind, hasPods, onConfirm, onCl
     >
       <p className={styles.context}>
         <span className={styles.dot} data-context-color={entry?.color ?? 0} />
-        <span className={styles.name} title={entry?.name}>
+        <span className="strong break-anywhere" title={entry?.name}>
           {visibleText(entry?.label ?? '')}
         </span>
         <Icon name="lock" />

@@ -17,7 +17,7 @@ export function Expression({ expression, operands }: ExpressionProps) {
   const values = new Set(operands?.map(({ start, end, value }) => `${source.slice(start, end)} = ${value}`))
   return (
     <div className={styles.expression}>
-      <p className={styles.caption}>
+      <p className="caption-text">
         {visibleText(`${field}: ${resultText(result)}`)}
         {cost !== undefined && ` · cost ${cost.toLocaleString('en')}`}
       </p>

@@ -3,7 +3,6 @@ import { useEffect, useMemo, useRef } from 'react'
 import { YamlEditor } from '#renderer/components/yaml/index.ts'
 import { findPathPosition } from '#shared/manifest/pathRange.ts'
 import type { FieldMark } from './fields.ts'
-import styles from './ObjectPane.module.css'
 
 export interface Manifest {
   readonly text: string
@@ -44,7 +43,7 @@ export function ManifestInput({
       editor.dispatch({ selection: { anchor: doc.line(marked.line).to }, scrollIntoView: true })
   }, [focusCount])
   return (
-    <div ref={container} className={styles.editor}>
+    <div ref={container} className="pane">
       <YamlEditor
         label="Object YAML"
         text={text}

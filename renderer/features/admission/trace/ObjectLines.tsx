@@ -50,7 +50,7 @@ export function ObjectLines({ lines, object, steps, marks, showsDefaults }: Obje
     if (table && row >= 0) table.scrollTop = (row + 1) * lineHeight - table.clientHeight / 2
   }, [firstMark])
   return (
-    <div ref={container} className={styles.lines}>
+    <div ref={container} className="pane">
       <LineTable label="Object changes" count={rows.length}>
         {row => {
           const { index = 0, folded = 0 } = rows[row] ?? {}

@@ -39,7 +39,7 @@ export function ObjectPane(props: ObjectPaneProps) {
       ? `${kind} after mutation`
       : 'Object'
   return (
-    <section className={styles.pane} aria-label="Object">
+    <section className="pane" aria-label="Object">
       <div className={styles.header}>
         <h3 className={styles.title}>{showsEditor ? 'Manifest' : visibleText(resultTitle)}</h3>
         {manifest !== null && !(isEditing && trace === null) && (

@@ -27,7 +27,7 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
   const [isExpanded, setIsExpanded] = useState(false)
   const failure = value?.state === 'invalid' ? value.error : error
   if (failure || value?.state !== 'traced')
-    return <p className={styles.caption}>{visibleText(failure?.message ?? 'Loading policies…')}</p>
+    return <p className="note-text">{visibleText(failure?.message ?? 'Loading policies…')}</p>
   const { steps, gaps } = workloadTrace?.pods ?? value.trace
   const workloadSteps = matchingSteps(workloadTrace?.steps ?? [])
   const workloadPolicies = [...workloadSteps.policies, ...workloadSteps.rules]
@@ -39,7 +39,7 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
   const links = { context, discovery: null, namespace: objectRef.namespace }
   const renderList = (label: string, items: readonly TraceStep[]): ReactNode => (
     <div className={styles.links}>
-      <span className={styles.caption}>{label}</span>
+      <span className="note-text">{label}</span>
       {items.length === 0 && (isComplete ? 'None' : 'Unknown')}
       {items
         .toSorted((a, b) => severityOf(b) - severityOf(a))
@@ -65,11 +65,11 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
       {renderList('Pod policies', [...podSecurity, ...policies, ...rules])}
       {renderList('Pod webhooks', webhooks)}
       {[...webhooks, ...workloadSteps.webhooks].some(step => stepState(step) === 'notReached') && (
-        <p className={styles.caption}>
+        <p className="note-text">
           A denial comes first, so the policies behind later webhooks are not listed.
         </p>
       )}
-      {gaps[0] && <p className={styles.caption}>{visibleText(`Incomplete: ${gaps[0].message}`)}</p>}
+      {gaps[0] && <p className="note-text">{visibleText(`Incomplete: ${gaps[0].message}`)}</p>}
     </div>
   )
 }

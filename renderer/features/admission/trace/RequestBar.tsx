@@ -62,7 +62,7 @@ export function RequestBar(props: RequestBarProps) {
   } = props
   const operation = query.isPatch === true ? 'PATCH' : query.operation
   return (
-    <div className={styles.bar}>
+    <div className="toolbar tight-row">
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot use `display: contents` */}
       <div className={styles.controls} role="group" aria-label="Request">
         <Select

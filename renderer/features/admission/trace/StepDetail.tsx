@@ -106,7 +106,7 @@ function WebhookHealth({ context, step }: { readonly context: ContextId; readonl
   if (health === undefined) return null
   const { tone, label } = getStatusDisplay(health)
   return (
-    <p className={styles.line}>
+    <p className="wrapping-row">
       <Chip tone={tone}>{label}</Chip> {visibleText(health.reason)}
     </p>
   )

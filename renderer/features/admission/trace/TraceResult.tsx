@@ -155,7 +155,7 @@ function FieldList({
 }) {
   if (marks.length === 0) return null
   return (
-    <p className={styles.fields}>
+    <p className="wrapping-row">
       <code>{visibleText([...new Set(marks.map(({ path }) => formatPath(path)))].join(', '))}</code>
       {onEdit !== undefined && <Button onPress={onEdit}>Edit field</Button>}
     </p>

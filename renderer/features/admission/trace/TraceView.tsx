@@ -1,5 +1,5 @@
 import { Banner } from '#renderer/components/ui/index.ts'
-import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'

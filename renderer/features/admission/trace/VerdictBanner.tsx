@@ -39,14 +39,14 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
   const rest = dependencies.length > maxNames ? ` and ${dependencies.length - maxNames} more` : ''
   return (
     <div className={styles.verdict} data-tone={isNeutral ? null : tone} role="status" aria-label="Verdict">
-      <h2 className={styles.headline}>
+      <h2 className="row view-title">
         {!isNeutral && <StatusIcon tone={tone} />}
         {visibleText(verdict.headline)}
       </h2>
       {cause !== undefined && <Cause step={cause} links={links} />}
       {cause === undefined && message !== undefined && <p className={styles.cause}>{visibleText(message)}</p>}
       {names.length > 0 && (
-        <p className={styles.note}>
+        <p className="note-text">
           {cause?.outcome === 'denied' ? 'The object may first be changed by ' : 'Depends on '}
           {names}
           {rest}.
@@ -54,11 +54,9 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
       )}
       {verdict.podCause !== undefined && <Cause step={verdict.podCause} links={links} isPodCause />}
       {result === null && assumed !== 'unknown' && (
-        <p className={styles.note}>{`Assumes that webhooks ${assumed} the request.`}</p>
+        <p className="note-text">{`Assumes that webhooks ${assumed} the request.`}</p>
       )}
-      {result !== null && (
-        <p className={styles.note}>{formatDryRunResult(result, predicted?.trace.verdict)}</p>
-      )}
+      {result !== null && <p className="note-text">{formatDryRunResult(result, predicted?.trace.verdict)}</p>}
       {error !== null && <p>Could not run the dry run: {visibleText(error.message)}</p>}
       {caveats.map(caveat => (
         <p key={caveat} className={styles.cause}>

@@ -5,7 +5,7 @@ import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
-import { default as styles } from '#renderer/components/view/View.module.css'
+import styles from '#renderer/components/view/View.module.css'
 import { useFindings, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { type Finding, toneOfFinding } from '#shared/admission/findings/types.ts'
@@ -132,7 +132,7 @@ function BackendDetail({
             ...(unavailable === null ? [] : [{ term: 'Unavailable', description: unavailable }]),
           ]}
         />
-        <p className={detail.caption}>Gatehouse checks the configuration and does not call the backend.</p>
+        <p className="note-text">Gatehouse checks the configuration and does not call the backend.</p>
       </Section>
       <ProblemList problems={problems} />
     </div>

@@ -19,9 +19,9 @@ export function ConnectionPath({ context, entry }: ConnectionPathProps) {
   const { path, webhook } = entry
   const { service } = path
   if (path.address === '')
-    return <p className={styles.note}>Neither clientConfig.service nor clientConfig.url is set.</p>
+    return <p className="hint-text">Neither clientConfig.service nor clientConfig.url is set.</p>
   return (
-    <ol className={styles.hops}>
+    <ol className="stack">
       <Hop>
         <span className={styles.address}>{path.address}</span>
       </Hop>
@@ -48,7 +48,7 @@ function Hop({
 }) {
   return (
     <li className={styles.hop}>
-      <span className={styles.label}>{children}</span>
+      <span className="growing-cell">{children}</span>
       {state !== undefined && <Chip tone={tone}>{state}</Chip>}
     </li>
   )
@@ -60,7 +60,7 @@ function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
     return (
       <Hop state={certificate.label} tone={certificate.tone}>
         CA bundle{' '}
-        <span className={styles.aside}>
+        <span className="secondary-text">
           {' '}
           {webhook.client.type === 'url' ? 'none (uses the API server’s system roots)' : 'none'}{' '}
         </span>
@@ -71,11 +71,11 @@ function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
   const { certificates } = bundle
   return (
     <li className={styles.hop}>
-      <div className={styles.bundle}>
-        <div className={styles.header}>
-          <span className={styles.label}>
+      <div className="pane gap-1">
+        <div className="row">
+          <span className="growing-cell">
             CA bundle{' '}
-            <span className={styles.aside}>
+            <span className="secondary-text">
               {' '}
               {certificates.length === 0
                 ? 'cannot be decoded'
@@ -88,7 +88,9 @@ function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
         {certificates.slice(0, 5).map(cert => (
           <CertificateLine key={cert.fingerprint} certificate={cert} now={now} />
         ))}
-        {certificates.length > 5 && <span className={styles.aside}>and {certificates.length - 5} more</span>}
+        {certificates.length > 5 && (
+          <span className="secondary-text">and {certificates.length - 5} more</span>
+        )}
       </div>
     </li>
   )
@@ -109,7 +111,7 @@ function CertificateLine({ certificate, now }: { readonly certificate: Certifica
       title={`serial ${certificate.serial}\nSHA-256 ${certificate.fingerprint}`}
     >
       <span className={styles.name}>{certificate.subject}</span>
-      <span className={styles.aside}>
+      <span className="secondary-text">
         {issuer}
         {certificate.isCertificateAuthority ? '' : ' · not a CA'} · {dateFormat.format(certificate.notBefore)}{' '}
         – {dateFormat.format(certificate.notAfter)} · {expiryText}
@@ -141,7 +143,7 @@ function ServiceHops({ context, service }: { readonly context: ContextId; readon
     <>
       <Hop state={getStateLabel(service.state, service.error)} tone={stateTones[service.state]}>
         Service <ServiceName context={context} service={service} />{' '}
-        <span className={styles.aside}>
+        <span className="secondary-text">
           port {service.port}
           {service.isPortExplicit ? '' : ' (default)'}
           {servicePort !== null && ` → ${servicePort.target}`}
@@ -173,7 +175,7 @@ function EndpointHops({ context, service }: { readonly context: ContextId; reado
   if (service.slices.length === 0) {
     return (
       <Hop state={stateLabels[service.slicesState]} tone={stateTones[service.slicesState]}>
-        EndpointSlice <span className={styles.aside}>for this Service</span>
+        EndpointSlice <span className="secondary-text">for this Service</span>
       </Hop>
     )
   }

@@ -27,18 +27,18 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
   const { webhook } = entry
   return (
     <div className={styles.detail}>
-      <div className={styles.part}>
+      <div className="stack gap-4">
         <WebhookStatus key={entry.id} context={context} entry={entry} />
         <ProblemList problems={entry.problems} />
       </div>
-      <div className={styles.part}>
+      <div className="stack gap-4">
         <Section title={`${webhook.name} · rules`}>
           <RuleMatrix label={`Rules of ${webhook.name}`} rows={ruleMatrix(webhook.rules)} />
           <DefinitionList items={getDetails(context, entry)} />
           <MatchConditions conditions={webhook.matchConditions} />
         </Section>
       </div>
-      <div className={styles.part}>
+      <div className="stack gap-4">
         <Section title="Connection path">
           <ConnectionPath context={context} entry={entry} />
         </Section>

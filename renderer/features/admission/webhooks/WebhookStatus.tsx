@@ -46,7 +46,7 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
       <p className={styles.text}>
         <Chip tone={tone}>{label}</Chip> {visibleText(health.reason)}
         {health.observedAt > 0 && (
-          <span className={styles.caption}>
+          <span className="note-text">
             {' '}
             · <Age since={health.observedAt} /> ago
           </span>

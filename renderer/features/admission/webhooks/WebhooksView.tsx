@@ -4,7 +4,7 @@ import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '#renderer/com
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
-import { default as styles } from '#renderer/components/view/View.module.css'
+import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'

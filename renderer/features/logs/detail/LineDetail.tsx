@@ -24,14 +24,14 @@ export function LineDetail(props: LogViewerProps) {
   const { cursor, actions } = props
   const { entry } = cursor
   return (
-    <section className={styles.detail} aria-label="Line details">
+    <section className="pane surface" aria-label="Line details">
       <div className={styles.header}>
-        <h2 className={styles.title}>Line details</h2>
+        <h2 className="item-title">Line details</h2>
         <Button variant="quiet" label="Close details" onPress={actions.closeDetail}>
           <Icon name="close" />
         </Button>
       </div>
-      <div className={styles.content}>
+      <div className="scroll-page">
         {entry === undefined ? (
           <EmptyState title="No line selected" detail="Click a line, or use the arrow keys." />
         ) : entry.type === 'mark' ? (
@@ -66,7 +66,7 @@ function Line({ line, logs, params, actions }: LogViewerProps & { readonly line:
             {levelLabels[line.level]}
           </Chip>
         )}
-        <span className={styles.source}>{tag?.title ?? ''}</span>
+        <span className="mono-text">{tag?.title ?? ''}</span>
         {line.time !== '' && (
           <time className={styles.time} dateTime={line.time}>
             {line.time} <Ago time={line.time} />
@@ -118,11 +118,11 @@ interface FieldsProps {
 function Fields({ fields, columns, actions }: FieldsProps) {
   return (
     <Section title="Fields">
-      <dl className={styles.fields}>
+      <dl className="column">
         {Object.entries(fields).map(([key, value]) => (
           <div key={key} className={styles.field}>
-            <dt className={styles.key}>{key}</dt>
-            <dd className={styles.entry}>
+            <dt className="secondary-text break-anywhere">{key}</dt>
+            <dd className="baseline-row">
               <span className={styles.value}>{value}</span>
               <Menu
                 label={`Menu for ${key}`}

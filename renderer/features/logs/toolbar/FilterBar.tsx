@@ -86,7 +86,7 @@ function LevelChips({ params, stats, onChange }: LevelChipsProps) {
           <Button key={level} isPressed={filter.levels.includes(level)} onPress={() => toggle(level)}>
             {tone !== undefined && <StatusIcon tone={tone} />}
             {levelLabels[level]}
-            <span className={styles.count}>{shortCount(count)}</span>
+            <span className="secondary-text tabular">{shortCount(count)}</span>
           </Button>
         )
       })}

@@ -143,7 +143,7 @@ function Search({ params, logs, onChange, actions }: LogViewerProps) {
             {search.text === '' ? (
               <KeyHint keys="/" />
             ) : (
-              <span className={styles.hits} role="status">
+              <span className="figure-text caption-text" role="status">
                 {formatMatchCount(logs.stats?.hits ?? null)}
               </span>
             )}

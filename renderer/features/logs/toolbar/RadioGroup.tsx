@@ -13,7 +13,7 @@ export function RadioGroup<Id extends string>({ label, options, value, onChange 
   const name = useId()
   return (
     <fieldset className={styles.radios}>
-      <legend className={styles.choicesTitle}>{label}</legend>
+      <legend className="caption-text">{label}</legend>
       {options.map(option => (
         <label key={option.id} className={styles.radio}>
           <input

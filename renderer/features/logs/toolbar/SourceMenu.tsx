@@ -69,14 +69,14 @@ function SourceOptions({ options, stats, onChange }: SourceMenuProps) {
         >
           All
         </Checkbox>
-        {names.length > 0 && <p className={styles.choicesTitle}>Select containers</p>}
+        {names.length > 0 && <p className="caption-text">Select containers</p>}
         {names.map(name => (
           <Checkbox
             key={name}
             isChecked={options.containers?.includes(name) ?? false}
             onChange={isChecked => toggle(name, isChecked)}
           >
-            <span className={styles.mono}>{name}</span>
+            <span className="mono">{name}</span>
           </Checkbox>
         ))}
       </Section>

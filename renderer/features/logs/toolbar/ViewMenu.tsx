@@ -104,7 +104,7 @@ function Columns({ selected, keys, onChange }: ColumnsProps) {
   }
   return (
     <>
-      <p className={styles.choicesTitle}>Show JSON keys as columns. Lines that are not JSON are unchanged.</p>
+      <p className="caption-text">Show JSON keys as columns. Lines that are not JSON are unchanged.</p>
       <div className={styles.keys}>
         {allKeys.map(key => (
           <Checkbox
@@ -112,7 +112,7 @@ function Columns({ selected, keys, onChange }: ColumnsProps) {
             isChecked={selected.includes(key)}
             onChange={isChecked => toggle(key, isChecked)}
           >
-            <span className={styles.mono}>{key}</span>
+            <span className="mono">{key}</span>
           </Checkbox>
         ))}
       </div>

@@ -36,7 +36,7 @@ export function ContextsSelect(props: ContextsSelectProps) {
     <DialogTrigger>
       <Button label={`Contexts: ${[primary, ...merged].map(getContextName).join(', ')}`}>
         Contexts
-        <span className={styles.value}>{text}</span>
+        <span className="strong">{text}</span>
         <Icon name="chevronDown" />
       </Button>
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
@@ -148,8 +148,8 @@ function OpenItem({ entry, isPrimary, isOpen }: OpenItemProps) {
       <span className={styles.name}>
         <ContextName entry={entry} />
       </span>
-      {isPrimary && <span className={styles.note}>current context</span>}
-      {!isOpen && <span className={styles.note}>not open</span>}
+      {isPrimary && <span className="caption-text">current context</span>}
+      {!isOpen && <span className="caption-text">not open</span>}
     </ListBoxItem>
   )
 }

@@ -50,15 +50,15 @@ export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, r
     )
     .filter(({ cell }) => !['', '<none>', '<unset>'].includes(String(cell ?? '')))
   return (
-    <aside className={styles.inspector} aria-label="Row details">
-      <div className={styles.inspectorHeader}>
+    <aside className="scroll-page surface" aria-label="Row details">
+      <div className="column gap-1">
         {contextDisplay !== null && (
           <p className={styles.inspectorContext} data-context-color={contextDisplay.colorOf(row)}>
             {visibleText(contextDisplay.nameOf(row))}
           </p>
         )}
         <p className="hint-text">{[kind?.kind, row.namespace].filter(Boolean).join(' · ')}</p>
-        <h2 className={styles.inspectorTitle}>{visibleText(row.name)}</h2>
+        <h2 className="mono-text card-title">{visibleText(row.name)}</h2>
         <div className={styles.chips}>
           {health !== undefined && healthLabel(health) !== '' ? (
             <Chip tone={healthTone(health.state) ?? undefined}>{healthLabel(health)}</Chip>
@@ -76,7 +76,7 @@ export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, r
           ...fields.map(({ column, cell }) => ({
             term: column.name,
             description: (
-              <span className={styles.fieldValue}>
+              <span className="mono-text">
                 <CellContent column="" cell={cell} isDate={column.type === 'date'} />
               </span>
             ),
@@ -119,7 +119,7 @@ function PodFailures({ row, refOf }: Pick<InspectorProps, 'row' | 'refOf'>) {
 
 function Created({ at }: { readonly at: number }) {
   return (
-    <span className={styles.fieldValue}>
+    <span className="mono-text">
       <Age since={at} /> ago
     </span>
   )

@@ -204,7 +204,7 @@ function ListRows({
   return (
     <div
       ref={container}
-      className={styles.rows}
+      className="pane"
       aria-busy={snapshot.error === null && !(snapshot.isLoaded && isLoaded)}
     >
       {!isMerged && <ListNotices {...state} isBlocking={!hasRows} />}

@@ -178,7 +178,7 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
             onClick={() => suggestions !== null && accept(suggestions, index)}
           >
             <span className={styles.text}>{option.text}</span>
-            <span className={styles.detail}>{option.detail}</span>
+            <span className="caption-text">{option.detail}</span>
           </div>
         ))}
         {options.length > 0 && <div className={styles.hint}>Tab to complete, Enter to apply</div>}

@@ -89,7 +89,7 @@ function InlineContexts({ statuses }: { readonly statuses: readonly ContextListS
     <>
       {statuses.slice(0, maxInlineContexts).map(status => (
         <span key={status.context} className={styles.inlineContext} title={status.detail}>
-          <span className={styles.dot} data-context-color={status.color} />
+          <span className="context-dot" data-context-color={status.color} />
           <span className={styles.name}>{visibleText(status.name)}</span>
           <StatusLabel status={status} />
         </span>
@@ -103,7 +103,9 @@ function InlineContexts({ statuses }: { readonly statuses: readonly ContextListS
 
 function StatusLabel({ status }: { readonly status: ContextListStatus }) {
   return (
-    <span className={`${styles.state} ${status.tone === undefined ? '' : statusColorClass[status.tone]}`}>
+    <span
+      className={`icon-label secondary-text no-shrink ${status.tone === undefined ? '' : statusColorClass[status.tone]}`}
+    >
       {status.tone !== undefined && <StatusIcon tone={status.tone} />}
       {status.state}
     </span>
@@ -131,7 +133,7 @@ function ContextRow({ status, query, onChange }: ContextRowProps) {
         {visibleText(name)}
       </span>
       <StatusLabel status={status} />
-      <span className={styles.detail}>{visibleText(status.detail)}</span>
+      <span className="secondary-text break-anywhere">{visibleText(status.detail)}</span>
       <span className={styles.actions}>
         {action !== null && (
           <Button label={action === 'open' ? `Open ${name}` : `Retry ${name}`} onPress={runAction}>

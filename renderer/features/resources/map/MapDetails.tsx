@@ -44,9 +44,9 @@ export function MapDetails({
   return (
     <section className={styles.details} aria-label="Details">
       <div className={styles.header}>
-        <h2 className={styles.name}>{node?.title ?? group.title}</h2>
+        <h2 className="truncated view-title">{node?.title ?? group.title}</h2>
         <span className={styles.caption}>{caption}</span>
-        <span className={styles.actions}>
+        <span className="row">
           {actions.map(({ id, label, run }) => (
             <Button key={id} onPress={run}>
               {label}

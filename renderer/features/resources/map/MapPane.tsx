@@ -13,7 +13,6 @@ import { pluralize } from '#shared/text/index.ts'
 import { findKind, operationActions } from '../operationActions.ts'
 import { itemActions, type MapActionContext, runObjectCommand } from './actions.ts'
 import { CoverageBanners } from './CoverageBanners.tsx'
-import styles from './Map.module.css'
 import { MapDetails } from './MapDetails.tsx'
 import { NodeMenu } from './NodeMenu.tsx'
 import { indexItems, type MapItem, toGraph } from './toGraph.ts'
@@ -101,7 +100,7 @@ export function MapPane({
           <>
             {toolbar}
             {map !== null && (
-              <span className={styles.count}>
+              <span className="hint-text no-wrap">
                 {map.complete ? pluralize(map.objects, 'object') : 'Loading…'}
               </span>
             )}

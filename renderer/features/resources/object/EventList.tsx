@@ -3,7 +3,6 @@ import { Age, Banner, useDelay } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ObjectEvents } from '#shared/ipc/index.ts'
-import styles from './Object.module.css'
 import { useSubject } from './subject.ts'
 import { EntryTable } from './timeline/EntryTable.tsx'
 import { eventEntry } from './timeline/entries.ts'
@@ -16,7 +15,7 @@ export function EventList({ limit }: { readonly limit: number }) {
   if (!hasUid) return <NoUid />
   if (value === null) {
     if (error !== null) return <Banner tone="bad">{error.message}</Banner>
-    return isSlow ? <p className={styles.hint}>Loading events…</p> : null
+    return isSlow ? <p className="help-text">Loading events…</p> : null
   }
   const { events, omitted } = value
   const hidden = events.length - limit + omitted
@@ -25,15 +24,13 @@ export function EventList({ limit }: { readonly limit: number }) {
     <>
       <EventsNote events={value} />
       <EntryTable entries={events.slice(0, limit).map(eventEntry)} caption="Events, newest first" />
-      {hidden > 0 && (
-        <p className={styles.hint}>{`${hidden.toLocaleString()} older events are not shown.`}</p>
-      )}
+      {hidden > 0 && <p className="help-text">{`${hidden.toLocaleString()} older events are not shown.`}</p>}
     </>
   )
 }
 
 export function NoUid(): ReactNode {
-  return <p className={styles.hint}>Cannot look up events, because this object has no UID.</p>
+  return <p className="help-text">Cannot look up events, because this object has no UID.</p>
 }
 
 /** Warns if the events are stale. */
@@ -51,7 +48,7 @@ export function EventsNote({ events: { source } }: { readonly events: ObjectEven
 export function NoEvents({ events: { source } }: { readonly events: ObjectEvents }) {
   switch (source.state) {
     case 'loading':
-      return <p className={styles.hint}>Loading events…</p>
+      return <p className="help-text">Loading events…</p>
     case 'unreadable':
       return (
         <Banner tone="unknown">
@@ -65,9 +62,9 @@ export function NoEvents({ events: { source } }: { readonly events: ObjectEvents
         </Banner>
       )
     case 'notServed':
-      return <p className={styles.hint}>This cluster does not serve events.</p>
+      return <p className="help-text">This cluster does not serve events.</p>
     case 'live':
     case 'stale':
-      return <p className={styles.hint}>No events. By default, Kubernetes keeps events for one hour.</p>
+      return <p className="help-text">No events. By default, Kubernetes keeps events for one hour.</p>
   }
 }

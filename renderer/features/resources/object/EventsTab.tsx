@@ -25,7 +25,7 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
     // biome-ignore lint/a11y/useSemanticElements: this is a scrollable group, not a fieldset
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <div className={styles.scrollArea} role="group" aria-label="Events" tabIndex={0}>
-      <div className={styles.main}>
+      <div className="stack gap-5">
         <Timeline entries={entries} />
         {!hasUid && <NoUid />}
         {value !== null && <EventsNote events={value} />}
@@ -40,7 +40,7 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
         </div>
         <EntryTable entries={visibleEntries} caption="Activity, newest first" />
         {value !== null && value.omitted > 0 && (
-          <p className={styles.hint}>{`${value.omitted.toLocaleString()} older events are not shown.`}</p>
+          <p className="help-text">{`${value.omitted.toLocaleString()} older events are not shown.`}</p>
         )}
       </div>
     </div>

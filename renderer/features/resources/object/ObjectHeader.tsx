@@ -29,7 +29,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
   const health = healthOf(object)
   const created = Date.parse(String(object.metadata.creationTimestamp))
   return (
-    <header className={styles.header} data-context-color={entry?.color ?? 0}>
+    <header className="page-header" data-context-color={entry?.color ?? 0}>
       <p className={styles.breadcrumbs}>
         <a
           href={addressOf.list(
@@ -49,7 +49,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
         <Owner />
         <ApplicationLink />
       </p>
-      <div className={styles.titleLine}>
+      <div className="wrapping-row shrinkable">
         <h1 className={styles.title}>{visibleText(ref.name)}</h1>
         {healthLabel(health) !== '' && (
           <Chip tone={healthTone(health.state) ?? undefined}>{healthLabel(health)}</Chip>

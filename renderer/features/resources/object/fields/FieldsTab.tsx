@@ -21,7 +21,7 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
       />
     )
   return (
-    <div className={styles.filled}>
+    <div className="pane">
       <div className={styles.toolbar}>
         <div className={styles.filter}>
           <FilterField label="Filter paths and managers" value={filter} onChange={setFilter} />
@@ -50,7 +50,7 @@ function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
   if (shared.length === 0) return null
   return (
     <Section title="Shared fields" aside={shared.length}>
-      <p className={styles.hint}>
+      <p className="help-text">
         Each of these fields has several field managers. A manager that changes a shared field either gets a
         conflict or takes ownership of the field.
       </p>

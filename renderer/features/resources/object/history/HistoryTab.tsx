@@ -23,7 +23,7 @@ export function HistoryTab({ state }: { readonly state: ObjectState }) {
   })
   const pair = resolveRevisionPair(revisions, selection)
   const list = (
-    <div className={styles.filled}>
+    <div className="pane">
       {storedRevisionsError !== undefined && (
         <Banner tone="unknown">
           <strong>Could not load rollout revisions.</strong> {storedRevisionsError.message}
@@ -91,7 +91,7 @@ function Comparison({ before, after, newestId }: ComparisonProps) {
     return <EmptyState tone="bad" title="Could not load this version" detail={error.message} />
   const isTemplate = before.part === 'template' || after.part === 'template'
   return (
-    <div className={styles.filled}>
+    <div className="pane">
       <div className={styles.toolbar}>
         <span className="hint-text">{result === null ? '' : changeText(result.changes)}</span>
         {isTemplate && <span className="hint-text">Pod template only</span>}

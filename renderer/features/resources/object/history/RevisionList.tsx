@@ -18,7 +18,7 @@ export function RevisionList({ revisions, before, after, onSelect }: RevisionLis
     if (items.length === 0) return null
     return (
       <Section title={title} aside={items.length}>
-        <ul className={styles.revisions}>
+        <ul className="column">
           {items.map(revision => (
             <li key={revision.id} className={styles.revision}>
               <RevisionRadio
@@ -33,9 +33,9 @@ export function RevisionList({ revisions, before, after, onSelect }: RevisionLis
                 isSelected={revision.id === after}
                 onSelect={() => onSelect({ ...current, after: revision.id })}
               />
-              <span className={styles.revisionText}>
-                <span className={styles.revisionName}>{visibleText(revision.label)}</span>
-                <span className={styles.revisionBy}>
+              <span className="stack">
+                <span className="mono-text small">{visibleText(revision.label)}</span>
+                <span className="caption-text break-anywhere">
                   <Age since={revision.at} /> ago
                   {revision.managers.length > 0 && visibleText(` by ${revision.managers.join(', ')}`)}
                   {revision.isStatusOnly && ', status only'}

@@ -26,7 +26,7 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
   if (value === null)
     return (
       <Section title={title}>
-        <p className={styles.hint}>{error?.message ?? 'Checking…'}</p>
+        <p className="help-text">{error?.message ?? 'Checking…'}</p>
       </Section>
     )
   const { address, endpoint, certificate, certificates, problems } = value

@@ -10,7 +10,7 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
   if (conditions.length === 0) return null
   return (
     <Section title="Conditions">
-      <ol className={styles.timeline}>
+      <ol className="small-column">
         {conditions.map((condition, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a type can occur more than once
           <li key={index} className={styles.timelineItem}>
@@ -22,7 +22,7 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
               aria-hidden="true"
             />
             <div className={styles.timelineContent}>
-              <span className={styles.timelineHeader}>
+              <span className="wrapping-row">
                 <Chip tone={condition.tone ?? undefined}>
                   {condition.status === '' ? condition.type : `${condition.type}: ${condition.status}`}
                 </Chip>

@@ -1,6 +1,5 @@
 import { Age, Panel } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import styles from '../../list/ResourceList.module.css'
 import type { ContainerFailure } from './containerFailures.ts'
 
 /** Shows a panel for each failing container. */
@@ -22,7 +21,7 @@ export function ContainerFailureList({ failures }: { readonly failures: readonly
         </p>
       )}
       {failure.restarts > 0 && <p>{`Restarts: ${failure.restarts.toLocaleString()}`}</p>}
-      {failure.message !== '' && <p className={styles.fieldValue}>{visibleText(failure.message)}</p>}
+      {failure.message !== '' && <p className="mono-text">{visibleText(failure.message)}</p>}
     </Panel>
   ))
 }

@@ -21,7 +21,7 @@ export function DataSection({ entries }: { readonly entries: readonly DataEntry[
       {entries.length >= filterThreshold && (
         <FilterField label="Filter keys" value={filter} onChange={setFilter} />
       )}
-      {entries.length === 0 && <p className={styles.hint}>No keys.</p>}
+      {entries.length === 0 && <p className="help-text">No keys.</p>}
       {entry !== undefined && (
         <div className={styles.data}>
           <KeyList

@@ -40,14 +40,14 @@ function MaskedValue({ entry }: { readonly entry: DataEntry }) {
     )
   return (
     <div className={styles.value}>
-      <div className={styles.valueHeader}>
+      <div className="wrapping-row">
         <Chip>hidden</Chip>
         <span className="hint-text">{maskedSize(entry.text)}</span>
         <span className="spacer" />
         <Button onPress={reveal}>{`Reveal ${entry.key}`}</Button>
       </div>
       {error !== null && <Banner tone="bad">{error.message}</Banner>}
-      <p className={styles.hint}>
+      <p className="help-text">
         Secret values are loaded only when you reveal them, one key at a time. They are never logged.
       </p>
     </div>
@@ -97,7 +97,7 @@ interface ValueProps {
 function Value({ name, text, copyValue, children }: ValueProps) {
   return (
     <div className={styles.value}>
-      <div className={styles.valueHeader}>
+      <div className="wrapping-row">
         {children}
         <span className="spacer" />
         <Button onPress={() => void copyText(copyValue ?? text, name)}>
@@ -105,7 +105,7 @@ function Value({ name, text, copyValue, children }: ValueProps) {
         </Button>
       </div>
       {text === '' ? (
-        <p className={styles.hint}>The value is empty.</p>
+        <p className="help-text">The value is empty.</p>
       ) : (
         <CodeBlock label={`Value of ${name}`}>{text}</CodeBlock>
       )}

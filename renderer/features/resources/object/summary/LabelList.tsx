@@ -19,7 +19,7 @@ export function LabelList({ title, values }: LabelListProps) {
   if (entries.length === 0) return null
   return (
     <Section title={title} aside={entries.length}>
-      <ul className={styles.labels}>
+      <ul className="column">
         {entries.map(([key, value]) => (
           <Label key={key} name={key} value={value === null ? '' : String(value)} />
         ))}
@@ -35,7 +35,7 @@ function Label({ name, value }: { readonly name: string; readonly value: string 
   const displayValue = isLong && !isOpen ? `${value.slice(0, maxCollapsedLength)}…` : value
   return (
     <li className={styles.label}>
-      <span className={styles.labelKey}>{visibleText(name)}</span>
+      <span className="secondary-text break-anywhere">{visibleText(name)}</span>
       {(isOpen || !isFolded) && (
         <span className={styles.labelValue} data-long={isLong || undefined}>
           {displayValue === '' ? <i className="hint-text">empty</i> : visibleText(displayValue)}

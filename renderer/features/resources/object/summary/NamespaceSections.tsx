@@ -69,7 +69,7 @@ function KindSection({ title, resource, empty, summarize }: KindSectionProps): R
       aside={total > 0 ? total : undefined}
       actions={total > maxObjects ? allLink : undefined}
     >
-      {(gap !== null || total === 0) && <p className={styles.hint}>{gap ?? empty}</p>}
+      {(gap !== null || total === 0) && <p className="help-text">{gap ?? empty}</p>}
       {rows.slice(0, maxObjects).map(({ key, namespace, name }) => (
         <ObjectSummary key={key} target={{ resource, namespace, name }} summarize={summarize} />
       ))}
@@ -89,7 +89,7 @@ function ObjectSummary({
       <a className={styles.mono} href={addressOf.object(context, target)}>
         {target.name}
       </a>
-      {value?.status.phase === 'failed' && <p className={styles.hint}>{value.status.error.message}</p>}
+      {value?.status.phase === 'failed' && <p className="help-text">{value.status.error.message}</p>}
       {summary !== null && summary.facts.length > 0 && <FactList facts={summary.facts} />}
       {summary?.tables.map(table => (
         <FactGrid key={table.title} table={{ ...table, title: `${table.title}: ${target.name}` }} />

@@ -24,14 +24,14 @@ export function RelatedList(): ReactNode {
   const subject = group?.nodes.find(node => node.isSubject)
   const relations = group && subject ? relationsOf(group, subject) : []
   if (map === null || (!map.complete && relations.length === 0))
-    return isSlow ? <p className={styles.hint}>Loading related objects…</p> : null
+    return isSlow ? <p className="help-text">Loading related objects…</p> : null
   if (relations.length === 0 && map.unreadable.length === 0) return null
   return (
     <Section title="Related" actions={<a href={addressOf.object(context, ref, 'tree')}>Map</a>}>
-      <ul className={styles.related}>
+      <ul className="spaced-column small">
         {relations.map(([relation, nodes]) => (
           <li key={relation}>
-            <span className={styles.relationName}>{relation}</span>
+            <span className="caption-text">{relation}</span>
             <ul>
               {nodes.slice(0, maxLines).map(node => (
                 <li key={node.id} className={styles.relatedLine}>
@@ -39,7 +39,7 @@ export function RelatedList(): ReactNode {
                 </li>
               ))}
               {nodes.length > maxLines && (
-                <li className={styles.hint}>{`${(nodes.length - maxLines).toLocaleString()} more`}</li>
+                <li className="help-text">{`${(nodes.length - maxLines).toLocaleString()} more`}</li>
               )}
             </ul>
           </li>

@@ -39,7 +39,7 @@ export function SummaryTab() {
   return (
     <div className={styles.scrollArea}>
       <div className={styles.summary}>
-        <div className={styles.main}>
+        <div className="stack gap-5">
           {cause !== null && <CauseNotice context={context} cause={cause} />}
           <CausedProblems shownId={cause?.id} />
           <ContainerFailureList failures={withoutRepeats(getContainerFailures(object), cause)} />
@@ -64,7 +64,7 @@ export function SummaryTab() {
             <EventList limit={maxEvents} />
           </Section>
         </div>
-        <div className={styles.side}>
+        <div className="stack gap-5">
           {usageTarget?.type === 'node' && <NodeHeartbeat />}
           <RelatedList />
           <LabelList title="Labels" values={object.metadata.labels} />

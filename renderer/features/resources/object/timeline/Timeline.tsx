@@ -67,7 +67,7 @@ function Legend() {
           ['plain', 'normal'],
         ] as const
       ).map(([variant, label]) => (
-        <span key={variant} className={styles.legendItem}>
+        <span key={variant} className="icon-label">
           <span className={`${styles.point} ${styles[variant]} ${styles.static}`} />
           {label}
         </span>

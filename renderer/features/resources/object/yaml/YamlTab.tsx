@@ -36,7 +36,7 @@ export function YamlTab() {
     setShowBlame(!showBlame)
   }
   return (
-    <div className={styles.filled}>
+    <div className="pane">
       <div className={styles.toolbar}>
         <Button onPress={() => viewer.current?.find()} keys="Mod F">
           Find
@@ -53,7 +53,7 @@ export function YamlTab() {
         <span className="hint-text">{`${document.text.length.toLocaleString()} characters`}</span>
         <Button onPress={() => void copyText(document.text, 'the YAML')}>Copy</Button>
       </div>
-      <div ref={viewer.containerRef} className={yamlStyles.editor} />
+      <div ref={viewer.containerRef} className="editor-area" />
       <Note note={noteAt(line)} />
     </div>
   )
@@ -121,7 +121,7 @@ function Note({ note }: { readonly note: FieldNote | null }) {
   if (note === null) return null
   return (
     <section className={yamlStyles.note} aria-label="Field under the cursor">
-      <p className={yamlStyles.noteHeader}>
+      <p className="small-line wrap gap-3">
         <span className={styles.mono}>{visibleText(note.path)}</span>
         {note.type !== '' && <span className="hint-text">{note.type}</span>}
         <span className="spacer" />

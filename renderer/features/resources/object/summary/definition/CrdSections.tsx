@@ -5,7 +5,6 @@ import { addressOf } from '#renderer/routing/index.ts'
 import { compare, diffLines } from '#shared/diff/index.ts'
 import { at, fieldsOf, listAt, type Resource, stringsOf, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
 import { BackendSection } from '../BackendSection.tsx'
 import { FactTableView } from '../FactView.tsx'
@@ -103,7 +102,7 @@ function Schema(): ReactNode {
   const options = [...schemas.keys()].map(id => ({ id, label: id }))
   const baseOptions = [{ id: '', label: 'none' }, ...options.filter(({ id }) => id !== version)]
   const controls = options.length > 1 && (
-    <div className={styles.controls}>
+    <div className="wrapping-row">
       <Select label="Version" options={options} value={version} onChange={setSelectedVersion} />
       <Select label="Compare with" options={baseOptions} value={base} onChange={setSelectedBase} />
     </div>
@@ -122,7 +121,7 @@ function Schema(): ReactNode {
             />
           </div>
         ) : getSchemaFields(schema).length === 0 ? (
-          <p className={objectStyles.hint}>This version declares no fields.</p>
+          <p className="help-text">This version declares no fields.</p>
         ) : (
           <SchemaFields key={version} schema={schema} isRoot />
         )}

@@ -16,7 +16,7 @@ export function SchemaFields({
     ({ name }) => !isRoot || (name !== 'apiVersion' && name !== 'kind'),
   )
   return (
-    <ul className={styles.fields}>
+    <ul className="small">
       {fields.map(field => (
         <Field key={field.name} field={field} defaultOpen={isRoot && field.name === 'spec'} />
       ))}
@@ -36,11 +36,11 @@ function Field({
   const description = textAt(schema, 'description')
   const line = (
     <span className={styles.line}>
-      <span className={styles.name}>{name}</span>
-      <span className={styles.type}>{formatSchemaType(schema)}</span>
+      <span className="mono-text item-title">{name}</span>
+      <span className="note-text code-text">{formatSchemaType(schema)}</span>
       {isRequired && <Chip>required</Chip>}
       {formatConstraints(schema).map(constraint => (
-        <span key={constraint} className={styles.type}>
+        <span key={constraint} className="note-text code-text">
           {constraint}
         </span>
       ))}

@@ -1,7 +1,6 @@
 import { Age, Chip, Section, useAge } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
 
 const leases = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' }
@@ -26,7 +25,7 @@ export function NodeHeartbeat() {
   const failure = lease.value?.status.phase === 'failed' ? lease.value.status.error : lease.error
   return (
     <Section title="Heartbeat">
-      <p className={objectStyles.hint}>
+      <p className="help-text">
         {Number.isNaN(renewTime) ? (
           (failure?.message ?? 'The node has no Lease.')
         ) : (
@@ -37,7 +36,7 @@ export function NodeHeartbeat() {
         )}
       </p>
       {!Number.isNaN(heartbeatTime) && (
-        <p className={objectStyles.hint}>
+        <p className="help-text">
           Node status was last reported <Age since={heartbeatTime} /> ago.
         </p>
       )}

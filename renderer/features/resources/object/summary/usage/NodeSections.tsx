@@ -8,7 +8,6 @@ import { Section } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { NodeUsage, ObjectUsage, PodUsage } from '#shared/ipc/index.ts'
-import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
 import { podColumns, podUsageColumns } from './podColumns.ts'
 import styles from './Usage.module.css'
@@ -114,10 +113,10 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const rows = useMemo(() => usage.podList.map(toRow), [usage.podList])
   if (usage.pods.state === 'unreadable')
-    return <p className={objectStyles.hint}>{usage.pods.error?.message ?? 'Could not list Pods.'}</p>
+    return <p className="help-text">{usage.pods.error?.message ?? 'Could not list Pods.'}</p>
   if (rows.length === 0)
     return (
-      <p className={objectStyles.hint}>
+      <p className="help-text">
         {usage.pods.state === 'loading' ? 'Loading Pods…' : 'No Pods on this node.'}
       </p>
     )
@@ -139,7 +138,7 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
         />
       </div>
       {hiddenCount > 0 && (
-        <p className={objectStyles.hint}>{`${hiddenCount.toLocaleString()} more Pods are not shown.`}</p>
+        <p className="help-text">{`${hiddenCount.toLocaleString()} more Pods are not shown.`}</p>
       )}
     </>
   )

@@ -8,7 +8,6 @@ import {
   type PrometheusState,
 } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
 import { setPrometheusService } from './setPrometheusService.ts'
 import styles from './Usage.module.css'
@@ -53,14 +52,14 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
       return null
     case 'none':
       return (
-        <p className={objectStyles.hint}>
+        <p className="help-text">
           Gatehouse collects up to one hour of metrics while you view them. Longer time ranges require
           Prometheus, but no Prometheus Service was found.
         </p>
       )
     case 'unreadable':
       return (
-        <p className={objectStyles.hint}>
+        <p className="help-text">
           {`Could not search for Prometheus: ${visibleText(prometheus.error.message)}`}
         </p>
       )
@@ -82,13 +81,13 @@ function ConnectionBar({
   const activeService = services.find(({ id }) => id === approvedId)
   if (isReadOnly)
     return (
-      <p className={objectStyles.hint}>
+      <p className="help-text">
         {`Prometheus (${formatService(services[0])}) is not queried because this context is read-only.`}
       </p>
     )
   if (activeService === undefined) return <ConnectPrompt services={services} onConnect={selectService} />
   return (
-    <p className={`${objectStyles.hint} ${styles.source}`}>
+    <p className={`help-text ${styles.source}`}>
       <span>{`Metrics for longer time ranges come from ${formatService(activeService)} through the API server proxy.`}</span>
       <Button variant="quiet" onPress={() => void selectService(null)}>
         Disconnect Prometheus
@@ -110,10 +109,10 @@ function ConnectPrompt({ services, onConnect }: ConnectPromptProps) {
   if (service === undefined) return null
   return (
     <Panel>
-      <p className={objectStyles.hint}>
+      <p className="help-text">
         {`Prometheus (${formatService(service)}) may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${visibleText(name)}. Your choice is saved for this context.`}
       </p>
-      <div className={styles.prompt}>
+      <div className="button-row">
         {services.length > 1 && (
           <Select
             label="Service"

@@ -6,7 +6,6 @@ import { TimeChart } from '#renderer/components/charts/TimeChart.tsx'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { Banner, Section, Select, useDelay } from '#renderer/components/ui/index.ts'
 import type { HistoryRange, ObjectUsage, ResourceUsage, UsageSeries } from '#shared/ipc/index.ts'
-import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
 import { ContainerUsageTable } from './ContainerUsageTable.tsx'
 import { PrometheusBar, RangeSelect } from './PrometheusBar.tsx'
@@ -22,7 +21,7 @@ export function UsageSection({ subject }: { readonly subject: UsageSubject }) {
   const showLoading = useDelay(200)
   if (value === null) {
     if (error !== null) return <Banner tone="bad">{error.message}</Banner>
-    return showLoading ? <p className={objectStyles.hint}>Loading metrics…</p> : null
+    return showLoading ? <p className="help-text">Loading metrics…</p> : null
   }
   return <UsageCharts usage={value} subject={subject} />
 }
@@ -150,17 +149,17 @@ interface EmptyChartProps {
 function EmptyChart({ usage: { metrics, series, pods, totalPods }, isLive, isLoading }: EmptyChartProps) {
   if (!isLive)
     return (
-      <p className={objectStyles.hint}>
+      <p className="help-text">
         {isLoading ? 'Querying Prometheus…' : 'Prometheus has no metrics for this object in this time range.'}
       </p>
     )
   if (metrics.state !== 'live') return null
   if (series.length > 0)
-    return <p className={objectStyles.hint}>Charts appear after the second sample, in about 15 seconds.</p>
+    return <p className="help-text">Charts appear after the second sample, in about 15 seconds.</p>
   // The count is also zero while Pods are loading or cannot be read.
   if (totalPods === 0 && pods.state !== 'live') return null
   return (
-    <p className={objectStyles.hint}>
+    <p className="help-text">
       {totalPods === 0
         ? 'No metrics because no Pods are running.'
         : 'No metrics yet. They appear about a minute after a container starts.'}
