@@ -12,48 +12,38 @@ import { defaultExplorerParams, type ExplorerParams } from './explorerParams.ts'
 import { defaultListQuery, type ListQuery } from './listQuery.ts'
 import { defaultLogDisplay, defaultLogFilter, defaultLogOptions, type LogParams } from './logParams.ts'
 import { contextPath, type Route } from './route.ts'
-import { type AccessParams, defaultDiagnosticsTab, defaultObjectTab, routes } from './routes.ts'
+import { type AccessParams, accessFields, defaultDiagnosticsTab, defaultObjectTab, routes } from './routes.ts'
 
-/**
- * A parsed URL fragment. Routes added with `registerRoute` produce further values of `view`, so do
- * not switch on it exhaustively.
- */
+/** A parsed URL fragment. */
 export type Address = NonNullable<ReturnType<(typeof routes)[keyof typeof routes]['parse']>>
 
 const routesByView = new Map<string, Route<{ readonly view: string }>>(Object.entries(routes))
 
-/** Called by the view registry for every view. */
-export function registerRoute(route: Route<{ readonly view: string }>): void {
-  routesByView.set(route.view, route)
+function withoutParams(view: Address['view']): (context: ContextId) => string {
+  return context => contextPath(context, routes[view].path)
 }
-
-const pathOnly =
-  (path: string) =>
-  (context: ContextId): string =>
-    contextPath(context, path)
 
 /** Builds addresses. Each segment is encoded once, so any Kubernetes name is safe. */
 export const addressOf = {
-  /** Any view of a context by its path, such as one that is declared only in the view registry. */
-  view: (context: ContextId, path: string, query?: Readonly<Record<string, string>>): string =>
-    contextPath(context, path) + (query === undefined ? '' : `?${new URLSearchParams(query)}`),
+  /** A view of a context with its default parameters. */
+  view: (context: ContextId, view: Address['view']): string => contextPath(context, routes[view].path),
   contexts: (): string => formatAddress({ view: 'contexts' }),
   settings: (section?: string): string => formatAddress({ view: 'settings', section }),
   diagnostics: (tab = defaultDiagnosticsTab): string => formatAddress({ view: 'diagnostics', tab }),
   /** The context's active tab, or Overview if it has none. */
-  context: pathOnly(''),
-  overview: pathOnly('overview'),
+  context: withoutParams('start'),
+  overview: withoutParams('overview'),
   map: (context: ContextId, namespace: string | null = null, group = ''): string =>
     formatAddress({ view: 'map', context, namespace, group }),
   helm: (context: ContextId, namespace = '', name = '', tab = ''): string =>
     formatAddress({ view: 'helm', context, namespace, name, tab }),
-  policies: pathOnly('policies'),
-  webhooks: pathOnly('webhooks'),
-  events: pathOnly('events'),
-  usage: pathOnly('usage'),
-  drafts: pathOnly('drafts'),
-  history: pathOnly('journal'),
-  clusters: pathOnly('fleet'),
+  policies: withoutParams('policies'),
+  webhooks: withoutParams('webhooks'),
+  events: withoutParams('events'),
+  usage: withoutParams('usage'),
+  drafts: withoutParams('drafts'),
+  history: withoutParams('journal'),
+  clusters: withoutParams('fleet'),
   explorer: (context: ContextId, params: Partial<ExplorerParams> = {}): string =>
     formatAddress({ view: 'explorer', context, place: { ...defaultExplorerParams, ...params } }),
   edit: (context: ContextId, draft: string): string => formatAddress({ view: 'edit', context, draft }),
@@ -102,17 +92,7 @@ export const addressOf = {
 }
 
 function accessAddress(context: ContextId, params: Partial<AccessParams>): string {
-  const defaults = {
-    tab: '',
-    verb: '',
-    resource: '',
-    name: '',
-    namespace: '',
-    subject: '',
-    other: '',
-    cluster: '',
-    schema: '',
-  }
+  const defaults = Object.fromEntries(accessFields.map(field => [field, ''])) as AccessParams
   return formatAddress({ view: 'access', context, place: { ...defaults, ...params } })
 }
 

@@ -5,7 +5,6 @@ export {
   formatAddress,
   getTabIdentity,
   parseAddress,
-  registerRoute,
   withoutSecrets,
 } from './address.ts'
 export type { AuditParams, PlaygroundParams } from './admissionParams.ts'
@@ -34,5 +33,5 @@ export {
   useAddress,
 } from './navigation.ts'
 export { ContextOpener, useContextOpener } from './opener.ts'
-export { contextRoute, type Route } from './route.ts'
+
 export { type AccessParams, type NetworkParams, routes } from './routes.ts'

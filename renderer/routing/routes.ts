@@ -70,7 +70,7 @@ function textParams<Field extends string>(fields: readonly Field[]) {
   }
 }
 
-const accessFields = [
+export const accessFields = [
   'tab',
   'verb',
   'resource',
@@ -86,7 +86,7 @@ export type AccessParams = Readonly<Record<(typeof accessFields)[number], string
 const networkFields = ['from', 'to', 'port', 'tab', 'cell', 'focus'] as const
 export type NetworkParams = Readonly<Record<(typeof networkFields)[number], string>>
 
-/** The routes of all views. The view registry maps each one to its component. */
+/** The route of every view. IDs and field names are part of the released format (see test/compat). */
 export const routes = {
   contexts,
   settings,
@@ -119,8 +119,10 @@ export const routes = {
   access: contextRoute('access', textParams(accessFields)),
   /** `cell` is two namespaces, as `FROM/TO`. `focus` is the workload or policy whose peers are shown. */
   network: contextRoute('network', textParams(networkFields)),
+  /** The Clusters view. */
   fleet: contextRoute('fleet'),
   drafts: contextRoute('drafts'),
+  /** The History view. */
   journal: contextRoute('journal'),
   /** The Trace view. */
   whatif: contextRoute('whatif', admissionParams),
@@ -133,6 +135,7 @@ export const routes = {
     parse: query => ({ audit: parseAuditParams(query) }),
     format: ({ audit }) => formatAuditParams(audit),
   }),
+  /** The Playground view. */
   scratchpad: contextRoute('scratchpad', {
     parse: parsePlaygroundParams,
     format: ({ scratch, question }) => formatPlaygroundParams(scratch, question),

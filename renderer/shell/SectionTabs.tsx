@@ -19,7 +19,7 @@ export function SectionTabs({
     <nav className={styles.section} aria-label="Section">
       {views.map(view => (
         <ViewLink
-          key={view.route.view}
+          key={view.id}
           context={context}
           href={defaultAddress(view, context)}
           isCurrent={view === current}

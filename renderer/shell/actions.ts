@@ -85,10 +85,9 @@ export function actionItems(context: ContextId | null, showShortcuts: () => void
 }
 
 export function viewItem(view: View, context: ContextId): PaletteItem {
-  const { title, nav, route, keywords = [] } = view
+  const { id, title, nav, keywords = [] } = view
   const getUrl = () =>
-    (route.view === 'compare' ? getCompareUrl(context) : null) ??
-    getLastUrl(context, defaultAddress(view, context))
+    (id === 'compare' ? getCompareUrl(context) : null) ?? getLastUrl(context, defaultAddress(view, context))
   return {
     ...action(title, keywords, () => navigate(getUrl())),
     group: 'Views',

@@ -1,6 +1,6 @@
 import type { LucideIcon } from 'lucide-react'
 import type { FunctionComponent } from 'react'
-import { addressOf, type Route, registerRoute } from '#renderer/routing/index.ts'
+import { type Address, addressOf } from '#renderer/routing/index.ts'
 import type { ContextId, ResourceInfo } from '#shared/kube/index.ts'
 
 export interface TabTitle {
@@ -46,15 +46,17 @@ interface ViewOptions<A> {
   tabTitle?(address: A, data: TitleData): Partial<TabTitle>
 }
 
-export type View = ViewOptions<AnyAddress> & { readonly route: Route<AnyAddress> }
+export type View = ViewOptions<AnyAddress> & { readonly id: Address['view'] }
 
 const views = new Map<string, View>()
 
-/** Adds a view with its route, tab title, sidebar entry and palette entry. See `views.tsx`. */
-export function registerView<A extends AnyAddress>(route: Route<A>, options: ViewOptions<NoInfer<A>>): void {
-  registerRoute(route)
+/** Gives a route its component, tab title, sidebar entry and palette entry. See `views.tsx`. */
+export function registerView<Id extends Address['view']>(
+  id: Id,
+  options: ViewOptions<Extract<Address, { readonly view: Id }>>,
+): void {
   // `viewOf` pairs a view only with addresses of its own route.
-  views.set(route.view, { ...options, route } as unknown as View)
+  views.set(id, { ...options, id } as unknown as View)
 }
 
 export function viewOf(address: AnyAddress): View | undefined {
@@ -69,6 +71,6 @@ export function navViews(entry?: NavEntry): readonly View[] {
 }
 
 /** The address of a view without parameters. */
-export function defaultAddress({ route }: View, context: ContextId): string {
-  return addressOf.view(context, route.path)
+export function defaultAddress({ id }: View, context: ContextId): string {
+  return addressOf.view(context, id)
 }

@@ -15,7 +15,7 @@ import {
   Webhook,
 } from 'lucide-react'
 import { ContextsView, showAddDialog } from '#renderer/features/contexts/index.ts'
-import { type AdmissionQuery, routes } from '#renderer/routing/index.ts'
+import type { AdmissionQuery } from '#renderer/routing/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { lazyView } from './lazyView.tsx'
 import { DraftsBadge, FindingsBadge, ProblemsBadge } from './NavItem.tsx'
@@ -35,33 +35,33 @@ import {
 import { type NavEntry, registerView } from './viewRegistry.ts'
 
 const overview: NavEntry = { group: 'top', title: 'Overview', icon: Gauge, badge: ProblemsBadge }
-registerView(routes.overview, {
+registerView('overview', {
   title: 'Overview',
   nav: overview,
   keywords: ['dashboard', 'health', 'summary', 'problems'],
   component: lazyView(async () => (await import('#renderer/features/overview/index.ts')).OverviewView),
 })
-registerView(routes.events, {
+registerView('events', {
   title: 'Events',
   nav: overview,
   keywords: ['warnings', 'ev'],
   component: lazyView(async () => (await import('#renderer/features/events/EventsView.tsx')).EventsView),
 })
-registerView(routes.usage, {
+registerView('usage', {
   title: 'Usage',
   nav: overview,
   keywords: ['top', 'metrics', 'cpu', 'memory', 'requests'],
   component: lazyView(async () => (await import('#renderer/features/usage/UsageView.tsx')).UsageView),
 })
 
-registerView(routes.map, {
+registerView('map', {
   title: 'Map',
   nav: { group: 'top', title: 'Map', icon: Network },
   keywords: ['graph', 'topology', 'applications', 'tree'],
   tabTitle: ({ namespace }) => ({ detail: namespace ?? '' }),
   component: lazyView(async () => (await import('#renderer/features/resources/map/index.ts')).MapView),
 })
-registerView(routes.helm, {
+registerView('helm', {
   title: 'Helm releases',
   nav: { group: 'Resources', title: 'Helm releases', icon: Package },
   keywords: ['chart', 'upgrade'],
@@ -70,41 +70,41 @@ registerView(routes.helm, {
 })
 
 const policies: NavEntry = { group: 'Policy', title: 'Policies', icon: ScrollText }
-registerView(routes.policies, {
+registerView('policies', {
   title: 'Policies',
   nav: policies,
   keywords: ['policy', 'bindings'],
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PoliciesView),
 })
-registerView(routes.coverage, {
+registerView('coverage', {
   title: 'Coverage',
   nav: policies,
   keywords: ['namespaces', 'exempt', 'enforced', 'matrix'],
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).CoverageView),
 })
 const AuditView = lazyView(async () => (await import('#renderer/features/admission/index.ts')).AuditView)
-registerView(routes.audit, {
+registerView('audit', {
   title: 'Violations',
   nav: policies,
   keywords: ['audit', 'audit policies'],
   tabTitle: ({ audit }) => ({ detail: audit.draft === null ? '' : 'draft' }),
   component: ({ context, audit }) => <AuditView context={context} params={audit} />,
 })
-registerView(routes.scratchpad, {
+registerView('scratchpad', {
   title: 'Playground',
   nav: policies,
   keywords: ['cel', 'expression', 'evaluate', 'scratchpad'],
   tabTitle: ({ scratch }) => ({ detail: scratch.from.replace(/^\w+\//, '') }),
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PlaygroundView),
 })
-registerView(routes.fleet, {
+registerView('fleet', {
   title: 'Clusters',
   nav: policies,
   keywords: ['fleet', 'compare policies', 'drift'],
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).ClustersView),
 })
 
-registerView(routes.webhooks, {
+registerView('webhooks', {
   title: 'Webhooks',
   nav: { group: 'Policy', title: 'Webhooks', icon: Webhook },
   keywords: ['webhook'],
@@ -118,30 +118,30 @@ const trace = {
   tabTitle: ({ question }: { readonly question: AdmissionQuery }) => ({ detail: tracedName(question) }),
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).TraceView),
 }
-registerView(routes.whatif, trace)
-registerView(routes.pipeline, { ...trace, isAlias: true })
+registerView('whatif', trace)
+registerView('pipeline', { ...trace, isAlias: true })
 
-registerView(routes.findings, {
+registerView('findings', {
   title: 'Findings',
   nav: { group: 'Policy', title: 'Findings', icon: TriangleAlert, badge: FindingsBadge },
   keywords: ['problems', 'risks', 'lint'],
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).FindingsView),
 })
 
-registerView(routes.access, {
+registerView('access', {
   title: 'Access',
   nav: { group: 'Policy', title: 'Access', icon: KeyRound },
   keywords: ['rbac', 'who can', 'can-i', 'permissions', 'escalation', 'flow control'],
   component: lazyView(async () => (await import('#renderer/features/access/index.ts')).AccessView),
 })
-registerView(routes.network, {
+registerView('network', {
   title: 'Network',
   nav: { group: 'Policy', title: 'Network', icon: Waypoints },
   keywords: ['reachability', 'connections', 'can reach', 'firewall'],
   component: lazyView(async () => (await import('#renderer/features/network/index.ts')).NetworkView),
 })
 
-registerView(routes.explorer, {
+registerView('explorer', {
   title: 'API explorer',
   nav: { group: 'Tools', title: 'API explorer', icon: Braces },
   keywords: ['operations', 'openapi', 'curl', 'request'],
@@ -150,7 +150,7 @@ registerView(routes.explorer, {
 })
 
 const CompareView = lazyView(async () => (await import('#renderer/features/compare/index.ts')).CompareView)
-registerView(routes.compare, {
+registerView('compare', {
   title: 'Compare',
   nav: { group: 'Tools', title: 'Compare', icon: GitCompare },
   keywords: ['diff', 'drift'],
@@ -159,20 +159,20 @@ registerView(routes.compare, {
 })
 
 const changes: NavEntry = { group: 'Tools', title: 'Changes', icon: FileClock, badge: DraftsBadge }
-registerView(routes.drafts, {
+registerView('drafts', {
   title: 'Drafts',
   nav: changes,
   keywords: ['changes', 'edit', 'unsaved'],
   component: lazyView(async () => (await import('#renderer/features/writes/index.ts')).DraftsView),
 })
-registerView(routes.journal, {
+registerView('journal', {
   title: 'History',
   nav: changes,
   keywords: ['changes', 'change history', 'undo', 'journal'],
   component: lazyView(async () => (await import('#renderer/features/writes/index.ts')).HistoryView),
 })
 
-registerView(routes.list, {
+registerView('list', {
   title: 'List',
   tabTitle: ({ resource, query }, { kinds }) => {
     const kind = findKind(kinds, resource)
@@ -183,7 +183,7 @@ registerView(routes.list, {
   },
   component: ListPage,
 })
-registerView(routes.object, {
+registerView('object', {
   title: 'Object',
   tabTitle: ({ ref }, { kinds }) => {
     const kind = findKind(kinds, ref.resource)
@@ -194,13 +194,13 @@ registerView(routes.object, {
   },
   component: ObjectPage,
 })
-registerView(routes.logs, {
+registerView('logs', {
   title: 'Logs',
   tabTitle: ({ place }) => ({ title: logTitle(place.target), detail: 'logs' }),
   component: lazyView(async () => (await import('#renderer/features/logs/index.ts')).LogsView),
 })
 const EditView = lazyView(async () => (await import('#renderer/features/writes/index.ts')).EditView)
-registerView(routes.edit, {
+registerView('edit', {
   title: 'Draft',
   keepsTab: true,
   tabTitle: ({ draft }, { drafts }) => ({
@@ -210,13 +210,13 @@ registerView(routes.edit, {
   component: address => <EditView {...address} onDone={() => closeTabAndReturn(address.context, address)} />,
 })
 
-registerView(routes.contexts, { title: 'Contexts', component: ContextsView })
+registerView('contexts', { title: 'Contexts', component: ContextsView })
 const SettingsView = lazyView(async () => (await import('#renderer/features/settings/index.ts')).SettingsView)
-registerView(routes.settings, {
+registerView('settings', {
   title: 'Settings',
   component: ({ section }) => <SettingsView section={section} onOpenDialog={showAddDialog} />,
 })
-registerView(routes.diagnostics, {
+registerView('diagnostics', {
   title: 'Diagnostics',
   component: lazyView(async () => (await import('#renderer/features/diagnostics/index.ts')).DiagnosticsView),
 })
