@@ -38,6 +38,7 @@ const retiredWords: ReadonlyMap<string, string> = new Map(
 /** Keys of released formats, and names from other projects. */
 const fixedNames: ReadonlySet<string> = new Set([
   'NotInDump',
+  'ProtectedContext',
   'exposeInMainWorld',
   'placeItems',
   'protectedContexts',

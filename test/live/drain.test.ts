@@ -1,8 +1,7 @@
 /** Node drains: previewing blocked Pods, respecting PDBs and reporting progress. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Operation, Plan, Run } from '#shared/ipc/index.ts'
-import type { ObjectRef } from '#shared/kube/index.ts'
-import { at, listAt, textAt } from '#shared/kube/index.ts'
+import { at, listAt, type ObjectRef, textAt } from '#shared/kube/index.ts'
 import { reportFigure } from './figures.ts'
 import { type EngineUnderTest, eventually, startEngine } from './operationsEngine.ts'
 
@@ -214,7 +213,7 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
   expect(note).toContain(
     'PodDisruptionBudget tight (minAvailable: 1) requires 1 healthy Pod. Currently healthy: 1 of 2.',
   )
-  reportFigure('operations.drainLeastReady', minReady, 'pods', '>= 2')
+  reportFigure('operations.drainMinReady', minReady, 'pods', '>= 2')
   expect(minReady).toBeGreaterThanOrEqual(2)
   expect((await listPods('web')).some(({ metadata }) => before.has(metadata.uid))).toBe(false)
   await eventually('the last evicted Pod is replaced', async () => (await listPods('web')).length === 3)

@@ -137,3 +137,8 @@ function withoutCredentials(address: string): string {
   const url = new URL(address)
   return `${url.protocol}//${url.host}`
 }
+
+export function toErrorBody(error: unknown): AppErrorBody {
+  if (error instanceof AppError) return error.body
+  return { kind: 'serverFault', message: errorMessage(error) }
+}

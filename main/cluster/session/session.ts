@@ -1,10 +1,10 @@
 import type { RequestRecording } from '#main/platform/diagnostics/recorder.ts'
 import { type Backoff, backoffDelays, Observable, type Timer, type Unsubscribe } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ConnectionStats, SessionDegradation, SessionPhase, SessionState } from '#shared/ipc/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import { Channels } from './channels.ts'
-import { isConnectionLost, networkFailure } from './failure.ts'
+import { isConnectionLost, networkFailure, toErrorBody } from './failure.ts'
 import type { Grant } from './grant.ts'
 import { Link, type Route } from './link.ts'
 import { createPluginPath } from './loginShell.ts'
@@ -494,9 +494,4 @@ class Session implements OpenedSession {
     const message = 'The request was canceled.'
     return new AppError({ kind: 'cancelled', context: this.context, resource: request.purpose, message })
   }
-}
-
-function toErrorBody(error: unknown): AppErrorBody {
-  if (error instanceof AppError) return error.body
-  return { kind: 'serverFault', message: errorMessage(error) }
 }

@@ -6,7 +6,7 @@ import type { WatchFallback } from '#shared/ipc/index.ts'
 import { deliversEvents, detectMissedEvents } from './checks.ts'
 import { Connection, connectionError, headerTimeout } from './connection.ts'
 import type { Outcome, Step } from './decisions.ts'
-import { Decoder, type ListPage, type WatchEvent } from './decode.ts'
+import { Decoder, totalOf, type WatchEvent } from './decode.ts'
 import type { ProbeSource } from './delivery.ts'
 import type { WatchEnvironment } from './environment.ts'
 import type { MonitoredStream } from './heartbeat.ts'
@@ -494,9 +494,4 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   #withContext(error: AppErrorBody): AppErrorBody {
     return { context: this.#api.context, resource: this.#purpose(), ...error }
   }
-}
-
-function totalOf(page: ListPage, received: number): number | null {
-  if (page.continue === '') return received
-  return page.remaining === null ? null : received + page.remaining
 }

@@ -249,3 +249,8 @@ function parseTime(text: unknown): number {
   const time = typeof text === 'string' ? Date.parse(text) : Number.NaN
   return Number.isNaN(time) ? 0 : time
 }
+
+export function totalOf(page: ListPage, received: number): number | null {
+  if (page.continue === '') return received
+  return page.remaining === null ? null : received + page.remaining
+}

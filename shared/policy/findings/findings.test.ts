@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest'
 import { readEngines } from '#shared/admission/engines/engine.ts'
 import { findingIds } from '#shared/admission/findings/ids.ts'
 import { createSources, getFindings, mutatingPolicyYaml } from '#test/support/findings/builders.ts'
+import { cases } from '#test/support/findings/examples.ts'
 import {
   apiService,
   boundPolicy,
-  cases,
   crd,
   excludeNamespaces,
   podRules,
   serviceRef,
-} from '#test/support/findings/examples.ts'
+} from '#test/support/findings/snippets.ts'
 import { runChecks } from './runChecks.ts'
 
 const examples = Object.entries(cases).flatMap(([id, value]) =>

@@ -23,9 +23,12 @@ test.describe('Electron mock', () => {
     })
     const windowState = await desktop.evaluate(({ BrowserWindow }) => {
       const [window] = BrowserWindow.getAllWindows()
-      return { bounds: window?.getBounds(), ground: window?.getBackgroundColor() }
+      return { bounds: window?.getBounds(), background: window?.getBackgroundColor() }
     }, null)
-    expect(windowState).toEqual({ bounds: { x: 150, y: 80, width: 1300, height: 800 }, ground: '#0e1115' })
+    expect(windowState).toEqual({
+      bounds: { x: 150, y: 80, width: 1300, height: 800 },
+      background: '#0e1115',
+    })
     await test.step('throws on APIs that the mock does not implement', async () => {
       await expect(desktop.evaluate(({ app }) => String(app.getGPUInfo), null)).rejects.toThrow(
         /has no app\.getGPUInfo/,

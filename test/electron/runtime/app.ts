@@ -181,7 +181,7 @@ class App extends StrictEmitter {
       // The timer above counts as open until its turn of the event loop has ended.
       await new Promise(resolve => setImmediate(resolve))
     }
-    if (process.connected) process.send?.({ type: 'quit', left: getOpenResources(), faults: this.#errors })
+    if (process.connected) process.send?.({ type: 'quit', leaks: getOpenResources(), errors: this.#errors })
     // Give the message time to be sent before exiting.
     setTimeout(() => process.exit(code), 20)
   }

@@ -21,7 +21,7 @@ import { text } from '../../tables/index.ts'
 import { parseJson, unsupportedMediaType } from '../body.ts'
 import { formatListItem } from '../format.ts'
 import { atVersion } from '../list.ts'
-import { objectNotFound, StatusError } from '../status.ts'
+import { objectNotFound } from '../status.ts'
 import { bindPod, createSimulatedToken, serializeScale } from './actions.ts'
 import { toStatusError } from './admissionStatus.ts'
 import { ClusterStateProvider } from './clusterStateProvider.ts'
@@ -54,6 +54,14 @@ import {
   type Write,
   type WriteVerb,
 } from './write.ts'
+import {
+  createdStatus,
+  emptyTrace,
+  isDeniedDuringMutation,
+  success,
+  versionOnCreateError,
+  type WriteResponse,
+} from './writeResponse.ts'
 
 export interface WriteHandlerOptions {
   readonly store: SnapshotStore
@@ -65,14 +73,6 @@ export interface WriteHandlerOptions {
   readonly webhooks: ReadonlyMap<string, WebhookScript>
   /** Called for each stored write, but not for dry runs. */
   readonly onWrite?: WriteListener
-}
-
-export interface WriteResponse {
-  readonly code: number
-  readonly body: object
-  /** Whether `body` is an object of the resource, and so can be converted to other response formats. */
-  readonly isObject: boolean
-  readonly warnings: readonly string[]
 }
 
 /** Matches the API server's timeout for writes. */
@@ -473,35 +473,9 @@ export class WriteHandler {
   }
 }
 
-const emptyTrace: Trace = {
-  ...{ verdict: 'denied', status: null, steps: [], warnings: [], auditAnnotations: {} },
-  ...{ objects: [], assumptions: [], gaps: [], dependencies: [] },
-}
-
-function success(trace: Trace, code: number, body: object): WriteResponse {
-  return { code, body, isObject: true, warnings: trace.warnings }
-}
-
 const nameOf = (object: JsonObject): string => text(fieldsOf(object.metadata).name)
-
-/** Conflicts are detected after mutation but before validation, so only these denials take precedence. */
-function isDeniedDuringMutation({ status, steps }: Trace): boolean {
-  const deniedStep = steps.find(step => step.outcome === 'denied' && step.isNotReached !== true)
-  return (
-    status !== null &&
-    deniedStep !== undefined &&
-    ['mutatingPolicy', 'mutatingWebhook'].includes(deniedStep.phase)
-  )
-}
 
 const withName = (object: JsonObject, name: string): JsonObject => ({
   ...object,
   metadata: { ...fieldsOf(object.metadata), name } as JsonObject,
 })
-
-/** Evictions and bindings are not stored, so the response is a success Status. */
-const createdStatus = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
-
-/** The real API server also returns 500, because the error comes from the storage layer. */
-const versionOnCreateError = (): StatusError =>
-  new StatusError(500, '', 'resourceVersion should not be set on objects to be created')

@@ -1,0 +1,41 @@
+export const day = 86_400_000
+export const measures = { calls: 100, 'le2.5': 100, 'le+Inf': 100 }
+export const trial = {
+  expression: {
+    kind: 'ValidatingAdmissionPolicy',
+    ref: {
+      resource: {
+        group: 'admissionregistration.k8s.io',
+        version: 'v1',
+        resource: 'validatingadmissionpolicies',
+      },
+      namespace: '',
+      name: 'p',
+    },
+    field: 'spec.validations[0].expression',
+  },
+  evaluated: 3,
+  failed: 0,
+  example: null,
+  highestCost: 10,
+  costliest: null,
+  operation: 'UPDATE',
+}
+export const pod = {
+  kind: 'Pod',
+  ref: { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'shop', name: 'web' },
+}
+
+export const podRules =
+  "rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]"
+export const excludeNamespaces = (...names: string[]) =>
+  `namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [${names.join(', ')}]}]}`
+export const boundPolicy = (spec: string) => `policy: ${spec}\n---\nbinding: {}`
+export const boundMutation = (spec: string) => `mutatingPolicy: ${spec}\n---\nmutatingBinding: {}`
+export const condition = (text: string) => `hook: {matchConditions: [{name: c, expression: '${text}'}]}`
+export const webhookWithClient = (client: string) => `hook: {clientConfig: ${client}}`
+export const crd = (client: string, versions = '[{name: v1, storage: true}, {name: v2}]') =>
+  `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: things.example.com, creationTimestamp: '2026'}, spec: {group: example.com, versions: ${versions}, conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: ${client}}}}}`
+export const apiService = (spec: string, status = '{}') =>
+  `{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.metrics.example.com, creationTimestamp: '2026'}, spec: ${spec}, status: ${status}}`
+export const serviceRef = 'service: {namespace: acme, name: hook, port: 443, path: /check}'
