@@ -1,6 +1,8 @@
 /** Keyboard navigation for the graph and the outline. */
+
 import type { KeyboardEvent } from 'react'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { stepIndex } from '../matrix/rowKeys.ts'
 import { type Box, headerHeight, type Layout, nodeBox } from './layout/geometry.ts'
 import type { GraphProps } from './model.ts'
 
@@ -29,14 +31,6 @@ export function moveTarget(
     return origin === undefined ? (ids[0] ?? null) : (nearest(boxes, origin, command) ?? from)
   const index = stepIndex(command, from === null ? -1 : ids.indexOf(from), ids.length)
   return index === null ? null : (ids[index] ?? null)
-}
-
-/** The index that a command moves to in a list. Null if the command is not such a move. */
-export function stepIndex(command: string, index: number, length: number): number | null {
-  if (command === 'nextRow' || command === 'ArrowDown') return Math.min(length - 1, index + 1)
-  if (command === 'previousRow' || command === 'ArrowUp') return Math.max(0, index - 1)
-  if (command === 'firstRow' || command === 'Home') return 0
-  return command === 'lastRow' || command === 'End' ? length - 1 : null
 }
 
 function nearest(boxes: ReadonlyMap<string, Box>, origin: Box, arrow: string): string | null {

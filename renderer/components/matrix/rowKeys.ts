@@ -1,25 +1,12 @@
+import { getTargetIndex } from '../table/cursor.ts'
+
 /** Returns the row index that a navigation key moves to, or null for other keys. */
 export function getRowForKey(key: string, index: number, count: number): number | null {
-  if (count === 0) return null
-  const last = count - 1
-  switch (key) {
-    case 'ArrowDown':
-    case 'nextRow':
-      return Math.min(last, index + 1)
-    case 'ArrowUp':
-    case 'previousRow':
-      return Math.max(0, index - 1)
-    case 'PageDown':
-      return Math.min(last, index + 10)
-    case 'PageUp':
-      return Math.max(0, index - 10)
-    case 'Home':
-    case 'firstRow':
-      return 0
-    case 'End':
-    case 'lastRow':
-      return last
-    default:
-      return null
-  }
+  const target = getTargetIndex(key, index, 10, count)
+  return target === null || count === 0 ? null : Math.max(0, Math.min(count - 1, target))
+}
+
+/** Like `getRowForKey`, but leaves Page Up and Page Down to the browser. */
+export function stepIndex(key: string, index: number, count: number): number | null {
+  return key.startsWith('Page') ? null : getRowForKey(key, index, count)
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { DataTable } from './DataTable.tsx'
 import styles from './DockTable.module.css'
 
 export interface DockTableProps {
@@ -10,27 +11,20 @@ export interface DockTableProps {
   readonly children: ReactNode
 }
 
+const actionsColumn = { title: <span className="visually-hidden">Actions</span> }
+
 /** A small table of running tasks for the dock. */
 export function DockTable({ label, columns, children }: DockTableProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
     <section className="scroll-area small surface" aria-label={label} tabIndex={0}>
-      <table className={styles.table}>
-        <caption className="visually-hidden">{label}</caption>
-        <thead>
-          <tr>
-            {columns.map(column => (
-              <th key={column} scope="col">
-                {column}
-              </th>
-            ))}
-            <th scope="col">
-              <span className="visually-hidden">Actions</span>
-            </th>
-          </tr>
-        </thead>
+      <DataTable
+        className={styles.table}
+        caption={label}
+        columns={[...columns.map(title => ({ title })), actionsColumn]}
+      >
         {children}
-      </table>
+      </DataTable>
     </section>
   )
 }

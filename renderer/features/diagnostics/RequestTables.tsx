@@ -1,11 +1,30 @@
-import { type ReactNode, useState } from 'react'
-import { Age, Button, Checkbox, StatusIcon } from '#renderer/components/ui/index.ts'
+import { useState } from 'react'
+import {
+  Age,
+  Button,
+  Checkbox,
+  type DataColumn,
+  DataTable,
+  StatusIcon,
+} from '#renderer/components/ui/index.ts'
 import type { OperationSummary, RequestTiming } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
 import { formatCount, formatMs, getRequestOutcome } from './format.ts'
 
+const operationColumns: readonly DataColumn<OperationSummary>[] = [
+  { title: 'Request', isRowHeader: true, cell: row => visibleText(row.operation) },
+  { title: 'Count', cell: row => formatCount(row.count) },
+  {
+    title: 'Failed',
+    cell: ({ failed }) => <Status tone={failed > 0 ? 'bad' : null} text={formatCount(failed)} />,
+  },
+  { title: 'p50', cell: row => formatMs(row.p50) },
+  { title: 'p95', cell: row => formatMs(row.p95) },
+  { title: 'Slowest', cell: row => formatMs(row.slowest) },
+  { title: 'Bytes', cell: row => formatBytes(row.bytes) },
+]
 const initialOperationCount = 12
 
 /** Shows latency percentiles by request type, slowest first. */
@@ -15,66 +34,70 @@ export function Operations({ operations }: { readonly operations: readonly Opera
   if (operations.length === 0) return <p className="hint-text">No completed requests yet.</p>
   return (
     <>
-      <Table
-        label="Requests by type"
-        columns={['Request', 'Count', 'Failed', 'p50', 'p95', 'Slowest', 'Bytes']}
-      >
-        {visible.map(({ operation, count, failed, p50, p95, slowest, bytes }) => (
-          <tr key={operation}>
-            <th scope="row">{visibleText(operation)}</th>
-            <td>{formatCount(count)}</td>
-            <td>
-              {failed > 0 && <StatusIcon tone="bad" />} {formatCount(failed)}
-            </td>
-            <td>{formatMs(p50)}</td>
-            <td>{formatMs(p95)}</td>
-            <td>{formatMs(slowest)}</td>
-            <td>{formatBytes(bytes)}</td>
-          </tr>
-        ))}
-      </Table>
+      <DataTable
+        className={styles.table}
+        caption="Requests by type"
+        columns={operationColumns}
+        rows={visible}
+      />
       {visible.length < operations.length && (
-        <div>
-          <Button
-            variant="quiet"
-            onPress={() => setIsExpanded(true)}
-          >{`Show all ${formatCount(operations.length)}`}</Button>
-        </div>
+        <ShowAll count={operations.length} onPress={() => setIsExpanded(true)} />
       )}
     </>
   )
 }
 
+const streamColumns: readonly DataColumn<RequestTiming>[] = [
+  {
+    title: 'Stream',
+    isRowHeader: true,
+    cell: ({ operation, path }) => (
+      <span title={visibleText(path)}>
+        {visibleText(operation)}
+        <span className={styles.path}>{visibleText(path)}</span>
+      </span>
+    ),
+  },
+  { title: 'Age', cell: row => <Age since={row.startedAt} /> },
+  {
+    title: 'Last event',
+    cell: ({ lastBytesAt }) =>
+      lastBytesAt === 0 ? (
+        'none yet'
+      ) : (
+        <>
+          <Age since={lastBytesAt} /> ago
+        </>
+      ),
+  },
+  { title: 'Bytes', cell: row => formatBytes(row.bytes) },
+  { title: 'Retries', cell: row => formatCount(row.retries) },
+]
+
 export function Streams({ streams }: { readonly streams: readonly RequestTiming[] }) {
   if (streams.length === 0) return <p className="hint-text">No open streams.</p>
-  return (
-    <Table label="Open streams" columns={['Stream', 'Age', 'Last event', 'Bytes', 'Retries']}>
-      {streams.map(stream => (
-        <tr key={stream.id}>
-          <th scope="row" title={visibleText(stream.path)}>
-            {visibleText(stream.operation)}
-            <span className={styles.path}>{visibleText(stream.path)}</span>
-          </th>
-          <td>
-            <Age since={stream.startedAt} />
-          </td>
-          <td>
-            {stream.lastBytesAt === 0 ? (
-              'none yet'
-            ) : (
-              <>
-                <Age since={stream.lastBytesAt} /> ago
-              </>
-            )}
-          </td>
-          <td>{formatBytes(stream.bytes)}</td>
-          <td>{formatCount(stream.retries)}</td>
-        </tr>
-      ))}
-    </Table>
-  )
+  return <DataTable className={styles.table} caption="Open streams" columns={streamColumns} rows={streams} />
 }
 
+const requestColumns: readonly DataColumn<RequestTiming>[] = [
+  {
+    title: 'Request',
+    isRowHeader: true,
+    cell: ({ method, path, auditId }) => (
+      <>
+        {method} <span className={styles.path}>{visibleText(path)}</span>
+        {auditId !== '' && <span className={styles.audit}>{visibleText(auditId)}</span>}
+      </>
+    ),
+  },
+  { title: 'Response', cell: row => <Status {...getRequestOutcome(row)} /> },
+  { title: 'Time to first byte', cell: row => (row.headersMs === null ? '' : formatMs(row.headersMs)) },
+  { title: 'Duration', cell: row => (row.totalMs === null ? 'pending' : formatMs(row.totalMs)) },
+  { title: 'Bytes', cell: row => formatBytes(row.bytes) },
+  { title: 'Retries', cell: row => formatCount(row.retries) },
+  { title: 'Warnings', cell: row => formatCount(row.warnings) },
+  { title: 'Time', cell: row => <Age since={row.startedAt} /> },
+]
 const initialRequestCount = 40
 
 export function Requests({ requests }: { readonly requests: readonly RequestTiming[] }) {
@@ -91,83 +114,34 @@ export function Requests({ requests }: { readonly requests: readonly RequestTimi
       {visible.length === 0 ? (
         <p className="hint-text">No failed requests.</p>
       ) : (
-        <Table
-          label="Recent requests"
-          columns={[
-            'Request',
-            'Response',
-            'Time to first byte',
-            'Duration',
-            'Bytes',
-            'Retries',
-            'Warnings',
-            'Time',
-          ]}
-        >
-          {visible.map(request => (
-            <RequestLine key={request.id} request={request} />
-          ))}
-        </Table>
+        <DataTable
+          className={styles.table}
+          caption="Recent requests"
+          columns={requestColumns}
+          rows={visible}
+          getKey={row => row.id}
+          getTooltip={({ path, auditId }) => visibleText(auditId ? `${path}\nAudit ID: ${auditId}` : path)}
+        />
       )}
       {visible.length < matching.length && (
-        <div>
-          <Button
-            variant="quiet"
-            onPress={() => setIsExpanded(true)}
-          >{`Show all ${formatCount(matching.length)}`}</Button>
-        </div>
+        <ShowAll count={matching.length} onPress={() => setIsExpanded(true)} />
       )}
     </>
   )
 }
 
-function RequestLine({ request }: { readonly request: RequestTiming }) {
-  const { method, path, auditId, headersMs, totalMs, bytes, retries, warnings, startedAt } = request
-  const { text, tone } = getRequestOutcome(request)
-  const title = `${path}${auditId === '' ? '' : `\nAudit ID: ${auditId}`}`
+function Status({ tone, text }: ReturnType<typeof getRequestOutcome>) {
   return (
-    <tr title={visibleText(title)}>
-      <th scope="row">
-        {method} <span className={styles.path}>{visibleText(path)}</span>
-        {auditId !== '' && <span className={styles.audit}>{visibleText(auditId)}</span>}
-      </th>
-      <td>
-        {tone !== null && <StatusIcon tone={tone} />} {text}
-      </td>
-      <td>{headersMs === null ? '' : formatMs(headersMs)}</td>
-      <td>{totalMs === null ? 'pending' : formatMs(totalMs)}</td>
-      <td>{formatBytes(bytes)}</td>
-      <td>{formatCount(retries)}</td>
-      <td>{formatCount(warnings)}</td>
-      <td>
-        <Age since={startedAt} />
-      </td>
-    </tr>
+    <>
+      {tone !== null && <StatusIcon tone={tone} />} {text}
+    </>
   )
 }
 
-function Table({
-  label,
-  columns,
-  children,
-}: {
-  readonly label: string
-  readonly columns: readonly string[]
-  readonly children: ReactNode
-}) {
+function ShowAll({ count, onPress }: { readonly count: number; readonly onPress: () => void }) {
   return (
-    <table className={styles.table}>
-      <caption className="visually-hidden">{label}</caption>
-      <thead>
-        <tr>
-          {columns.map(column => (
-            <th key={column} scope="col">
-              {column}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>{children}</tbody>
-    </table>
+    <div>
+      <Button variant="quiet" onPress={onPress}>{`Show all ${formatCount(count)}`}</Button>
+    </div>
   )
 }

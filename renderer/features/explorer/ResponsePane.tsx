@@ -4,6 +4,7 @@ import {
   Button,
   CodeBlock,
   copyText,
+  DataTable,
   DefinitionList,
   EmptyState,
   Section,
@@ -19,14 +20,13 @@ import { jsonToYaml, parseTable, prettyPrintJson, truncateForDisplay } from './r
 import { StreamResponse } from './StreamResponse.tsx'
 import type { RequestSender } from './useRequestSender.ts'
 
-/** Shows the server's response, or the state of the pending request. */
-export function ResponsePane({
-  operation,
-  sender,
-}: {
+interface ResponsePaneProps {
   readonly operation: ApiOperation
   readonly sender: RequestSender
-}) {
+}
+
+/** Shows the server's response, or the state of the pending request. */
+export function ResponsePane({ operation, sender }: ResponsePaneProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <div className={styles.response} tabIndex={0}>
@@ -35,13 +35,7 @@ export function ResponsePane({
   )
 }
 
-function Content({
-  operation,
-  sender,
-}: {
-  readonly operation: ApiOperation
-  readonly sender: RequestSender
-}) {
+function Content({ operation, sender }: ResponsePaneProps) {
   const { state } = sender
   switch (state.type) {
     case 'idle':
@@ -185,28 +179,14 @@ function ResponseTable({ table }: { readonly table: NonNullable<ReturnType<typeo
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <section className={styles.tableContainer} aria-label="Response table" tabIndex={0}>
-      <table className={styles.table}>
-        <thead>
-          <tr>
-            {table.columns.map(column => (
-              <th key={column} scope="col">
-                {column}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {table.rows.slice(0, maxRows).map((cells, row) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: the rows of a response are never reordered
-            <tr key={row}>
-              {cells.map((cell, column) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: cells are identified by position
-                <td key={column}>{cell}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable
+        className={styles.table}
+        rows={table.rows.slice(0, maxRows)}
+        columns={table.columns.map((title, index) => ({
+          title,
+          cell: (row: readonly string[]) => row[index],
+        }))}
+      />
       {table.rows.length > maxRows && (
         <p className="caption-text">{`${table.rows.length - maxRows} more rows. See the YAML or JSON tab.`}</p>
       )}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
-import { Age, Button, StatusIcon } from '#renderer/components/ui/index.ts'
+import { Age, Button, type DataColumn, DataTable, StatusIcon } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -14,50 +14,52 @@ interface HistoryTabProps {
 }
 
 export function HistoryTab({ context, revisions, onChanges }: HistoryTabProps): ReactNode {
-  return (
-    <table className={styles.table} aria-label="History">
-      <thead>
-        <tr>
-          {['Revision', 'Updated', 'Status', 'Chart', 'App version', 'Description', 'Storage', 'Changes'].map(
-            title => (
-              <th key={title}>{title}</th>
-            ),
+  const columns: DataColumn<HelmRevision>[] = [
+    { title: 'Revision', cell: row => row.revision },
+    { title: 'Updated', cell: row => row.updated > 0 && <Age since={row.updated} /> },
+    { title: 'Status', cell: row => <StatusChip status={row.status} /> },
+    { title: 'Chart', cell: row => row.chart },
+    { title: 'App version', cell: row => row.appVersion },
+    {
+      title: 'Description',
+      className: styles.message,
+      cell: ({ error, storage, description }) => (
+        <>
+          {error !== null && <StatusIcon tone="bad" />}{' '}
+          {error?.message ?? (
+            <LinkedMessage context={context} namespace={storage.namespace} text={description} />
           )}
-        </tr>
-      </thead>
-      <tbody>
-        {revisions.map(({ revision, updated, status, chart, appVersion, description, storage, error }) => (
-          <tr key={revision}>
-            <td>{revision}</td>
-            <td>{updated > 0 && <Age since={updated} />}</td>
-            <td>
-              <StatusChip status={status} />
-            </td>
-            <td>{chart}</td>
-            <td>{appVersion}</td>
-            <td className={styles.message}>
-              {error !== null && <StatusIcon tone="bad" />}{' '}
-              {error?.message ?? (
-                <LinkedMessage context={context} namespace={storage.namespace} text={description} />
-              )}
-            </td>
-            <td>
-              <a href={addressOf.object(context, storage)}>
-                {storage.resource.resource === 'secrets' ? 'Secret' : 'ConfigMap'}
-              </a>
-            </td>
-            <td>
-              <Button
-                variant="quiet"
-                label={`Show diff of revision ${revision}`}
-                onPress={() => onChanges(revision)}
-              >
-                Show diff
-              </Button>
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+        </>
+      ),
+    },
+    {
+      title: 'Storage',
+      cell: ({ storage }) => (
+        <a href={addressOf.object(context, storage)}>
+          {storage.resource.resource === 'secrets' ? 'Secret' : 'ConfigMap'}
+        </a>
+      ),
+    },
+    {
+      title: 'Changes',
+      cell: ({ revision }) => (
+        <Button
+          variant="quiet"
+          label={`Show diff of revision ${revision}`}
+          onPress={() => onChanges(revision)}
+        >
+          Show diff
+        </Button>
+      ),
+    },
+  ]
+  return (
+    <DataTable
+      className={styles.table}
+      aria-label="History"
+      columns={columns}
+      rows={revisions}
+      getKey={row => row.revision}
+    />
   )
 }

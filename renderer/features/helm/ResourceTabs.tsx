@@ -1,5 +1,12 @@
 import type { ReactNode } from 'react'
-import { Button, Chip, EmptyState, type Tone } from '#renderer/components/ui/index.ts'
+import {
+  Button,
+  Chip,
+  type DataColumn,
+  DataTable,
+  EmptyState,
+  type Tone,
+} from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
@@ -53,39 +60,29 @@ export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => v
     return <Pending subject="resources" error={error} />
   if (value.resources.length + value.invalidDocuments === 0)
     return <EmptyState title="No resources" detail="The manifest of this revision is empty." />
+  const columns: DataColumn<HelmResource>[] = [
+    { title: 'Kind', cell: row => row.kind },
+    { title: 'Name', className: 'mono-text', cell: row => link(context, row, row.name) },
+    { title: 'Namespace', cell: row => row.namespace },
+    { title: 'Health', cell: row => <HealthChip health={row.health} /> },
+    {
+      title: 'Drift',
+      cell: ({ drift }) => (
+        <>
+          <DriftChip drift={drift} />{' '}
+          {['drifted', 'unknown'].includes(drift.state) && (
+            <Button variant="quiet" onPress={onDrift}>
+              Details
+            </Button>
+          )}
+        </>
+      ),
+    },
+  ]
   return (
     <>
       <InvalidDocuments count={value.invalidDocuments} />
-      <table className={styles.table} aria-label="Resources">
-        <thead>
-          <tr>
-            {['Kind', 'Name', 'Namespace', 'Health', 'Drift'].map(title => (
-              <th key={title}>{title}</th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {value.resources.map((resource, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a manifest can repeat an object
-            <tr key={index}>
-              <td>{resource.kind}</td>
-              <td className="mono-text">{link(context, resource, resource.name)}</td>
-              <td>{resource.namespace}</td>
-              <td>
-                <HealthChip health={resource.health} />
-              </td>
-              <td>
-                <DriftChip drift={resource.drift} />{' '}
-                {['drifted', 'unknown'].includes(resource.drift.state) && (
-                  <Button variant="quiet" onPress={onDrift}>
-                    Details
-                  </Button>
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable className={styles.table} aria-label="Resources" columns={columns} rows={value.resources} />
     </>
   )
 }

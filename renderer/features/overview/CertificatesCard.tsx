@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { Button, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
+import { Button, DataTable, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
@@ -34,25 +34,19 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
   return (
     <Card title="Certificates" sources={certificates.sources}>
       {isExpanded && allCertificates.length > 0 && (
-        <table className={styles.table}>
-          <caption className="visually-hidden">Certificates by expiry date</caption>
-          <thead className="visually-hidden">
-            <tr>
-              <th scope="col">Expires</th>
-              <th scope="col">Certificate</th>
-            </tr>
-          </thead>
-          <tbody>
-            {allCertificates.map((certificate, index) => (
-              <CertificateLine
-                // biome-ignore lint/suspicious/noArrayIndexKey: an object can contain duplicate certificates
-                key={`${certificate.location} ${certificate.name} ${certificate.ref?.namespace} ${index}`}
-                context={context}
-                certificate={certificate}
-              />
-            ))}
-          </tbody>
-        </table>
+        <DataTable
+          className={styles.table}
+          caption="Certificates by expiry date"
+          isHeaderHidden
+          rows={allCertificates}
+          columns={[
+            { title: 'Expires', className: styles.expiry, cell: renderExpiry },
+            { title: 'Certificate', className: styles.clipped, cell: row => renderName(context, row) },
+          ]}
+          getTooltip={row =>
+            `${row.subject}\nIssuer: ${row.issuer}\nExpires: ${formatTimestamp(row.notAfter)}`
+          }
+        />
       )}
       <ConnectionRemark connection={certificates.connection} />
       {certificates.undecodable.length > 0 && (
@@ -84,44 +78,35 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
   )
 }
 
-function CertificateLine({
-  context,
-  certificate,
-}: {
-  readonly context: ContextId
-  readonly certificate: ClusterCertificate
-}) {
-  const { ref, name, subject, issuer, notAfter, notBefore } = certificate
+function renderExpiry(certificate: ClusterCertificate) {
+  const { notAfter, notBefore } = certificate
   const now = Date.now()
   const span = formatTimeUntil(notAfter, now)
   const expiry = notBefore > now ? 'not yet valid' : notAfter <= now ? `expired ${span}` : `in ${span}`
-  const qualifiedName = ref !== null && ref.namespace !== '' ? `${ref.namespace}/${name}` : name
-  const title = `${subject}\nIssuer: ${issuer}\nExpires: ${formatTimestamp(notAfter)}`
   return (
-    <tr title={title}>
-      <td className={styles.expiry}>
-        <span className={styles.line}>
-          <StatusIcon tone={getExpiryTone(certificate, now)} />
-          {expiry}
-        </span>
-      </td>
-      <td className={styles.clipped}>
-        {ref === null ? (
-          visibleText(commonName(subject))
-        ) : (
-          <AppLink to={addressOf.object(context, ref)}>{visibleText(qualifiedName)}</AppLink>
-        )}
-        <div className="secondary-text">{getCertificateLabel(certificate)}</div>
-      </td>
-    </tr>
+    <span className={styles.line}>
+      <StatusIcon tone={getExpiryTone(certificate, now)} />
+      {expiry}
+    </span>
   )
 }
 
-function ConnectionRemark({
-  connection,
-}: {
-  readonly connection: ControlPlane['certificates']['connection']
-}) {
+function renderName(context: ContextId, certificate: ClusterCertificate) {
+  const { ref, name, subject } = certificate
+  const qualifiedName = ref !== null && ref.namespace !== '' ? `${ref.namespace}/${name}` : name
+  return (
+    <>
+      {ref === null ? (
+        visibleText(commonName(subject))
+      ) : (
+        <AppLink to={addressOf.object(context, ref)}>{visibleText(qualifiedName)}</AppLink>
+      )}
+      <div className="secondary-text">{getCertificateLabel(certificate)}</div>
+    </>
+  )
+}
+
+function ConnectionRemark({ connection }: Pick<ControlPlane['certificates'], 'connection'>) {
   switch (connection) {
     case '':
     case 'plain':

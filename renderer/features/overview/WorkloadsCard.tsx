@@ -1,4 +1,5 @@
 import { memo } from 'react'
+import { DataTable } from '#renderer/components/ui/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { KindTallies, Overview } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual } from '#shared/kube/index.ts'
@@ -13,6 +14,8 @@ import {
   UnavailableNotice,
 } from './parts.tsx'
 
+const columns = [{ title: 'Kind' }, { title: 'Total' }, { title: 'Health' }]
+
 /** Shows workload counts by state, with one row per kind. */
 export function WorkloadsCard({
   context,
@@ -23,21 +26,13 @@ export function WorkloadsCard({
 }) {
   return (
     <Card title="Workloads" sources={workloads.map(({ source }) => source)}>
-      <table className={styles.table}>
-        <caption className="visually-hidden">Workloads by health</caption>
-        <thead className="visually-hidden">
-          <tr>
-            <th scope="col">Kind</th>
-            <th scope="col">Total</th>
-            <th scope="col">Health</th>
-          </tr>
-        </thead>
+      <DataTable className={styles.table} caption="Workloads by health" columns={columns} isHeaderHidden>
         <tbody>
           {workloads.map(kind => (
             <KindLine key={kind.source.kind} context={context} kind={kind} />
           ))}
         </tbody>
-      </table>
+      </DataTable>
     </Card>
   )
 }

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { getRowForKey } from '#renderer/components/matrix/rowKeys.ts'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
-import { StatusIcon } from '#renderer/components/ui/index.ts'
+import { DataTable, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { currentContexts } from '#renderer/platform/live/index.ts'
@@ -75,32 +75,26 @@ export function ClustersGrid({ rows, members, getContextName, selected, onSelect
     event.preventDefault()
     event.stopPropagation()
   }
+  const contextColumns = members.map(({ context }, index) => ({
+    title: (
+      <>
+        <span className="break-anywhere" title={currentContexts().find(({ id }) => id === context)?.name}>
+          {visibleText(getContextName(context))}
+        </span>
+        {index === 0 && members.length > 1 && <span className={styles.note}>reference</span>}
+      </>
+    ),
+  }))
   return (
     <div className="scroll-area">
-      <table
+      <DataTable
         ref={tableRef}
         className={styles.grid}
-        // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table with selectable cells is a grid
         role="grid"
         aria-label="Policies and webhooks by context"
         onKeyDown={onKeyDown}
+        columns={[{ title: 'Policy or webhook' }, ...contextColumns]}
       >
-        <thead>
-          <tr>
-            <th scope="col">Policy or webhook</th>
-            {members.map(({ context }, index) => (
-              <th key={context} scope="col">
-                <span
-                  className="break-anywhere"
-                  title={currentContexts().find(({ id }) => id === context)?.name}
-                >
-                  {visibleText(getContextName(context))}
-                </span>
-                {index === 0 && members.length > 1 && <span className={styles.note}>reference</span>}
-              </th>
-            ))}
-          </tr>
-        </thead>
         {rowKinds.map(kind => {
           const groupRows = rows.filter(row => row.kind === kind)
           if (groupRows.length === 0) return null
@@ -141,7 +135,7 @@ export function ClustersGrid({ rows, members, getContextName, selected, onSelect
             </tbody>
           )
         })}
-      </table>
+      </DataTable>
     </div>
   )
 }
@@ -154,6 +148,7 @@ interface CellProps {
 }
 
 function Cell({ cell, isCursor, isSelected, onSelect }: CellProps) {
+  const { tone, lines } = describeCell(cell)
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the parent grid handles keyboard events
     <td
@@ -165,65 +160,33 @@ function Cell({ cell, isCursor, isSelected, onSelect }: CellProps) {
       {...(isCursor ? rowKeyTargetProps : {})}
       onClick={onSelect}
     >
-      <CellContent cell={cell} />
+      {lines.map((line, index) => (
+        <span key={line} className={styles.state}>
+          {tone && index === 0 ? <StatusIcon tone={tone} /> : <span className={styles.indent} />}
+          <span>{visibleText(line)}</span>
+        </span>
+      ))}
     </td>
   )
 }
 
-function CellContent({
-  cell: { state, facts, differences, hasParameters },
-}: {
-  readonly cell: ComparisonCell
-}) {
-  switch (state) {
+function describeCell(cell: ComparisonCell): { readonly tone?: Tone; readonly lines: readonly string[] } {
+  switch (cell.state) {
     case 'reading':
-      return (
-        <span className={`${styles.state} ${styles.muted}`}>
-          <span className={styles.indent} /> loading…
-        </span>
-      )
+      return { lines: ['loading…'] }
     case 'unreadable':
-      return (
-        <span className={styles.state}>
-          <StatusIcon tone="unknown" /> unknown
-        </span>
-      )
+      return { tone: 'unknown', lines: ['unknown'] }
     case 'notInSnapshot':
-      return (
-        <span className={styles.state}>
-          <StatusIcon tone="unknown" /> not in snapshot
-        </span>
-      )
+      return { tone: 'unknown', lines: ['not in snapshot'] }
     case 'absent':
-      return (
-        <span className={styles.state}>
-          <span className={styles.indent} /> missing
-        </span>
-      )
+      return { lines: ['missing'] }
     case 'different':
-      return (
-        <>
-          {differences.map((difference, index) => (
-            <span key={difference} className={styles.state}>
-              {index === 0 ? <StatusIcon tone="warning" /> : <span className={styles.indent} />}
-              <span>{visibleText(difference)}</span>
-            </span>
-          ))}
-        </>
-      )
+      return { tone: 'warning', lines: cell.differences }
     case 'same':
-      return (
-        <span className={styles.state}>
-          <StatusIcon tone={hasParameters ? 'unknown' : 'good'} />
-          {hasParameters ? 'parameters not compared' : 'same'}
-        </span>
-      )
+      return cell.hasParameters
+        ? { tone: 'unknown', lines: ['parameters not compared'] }
+        : { tone: 'good', lines: ['same'] }
     default:
-      return (
-        <span className={styles.state}>
-          <span className={styles.indent} />
-          <span>{visibleText(facts.join(' · '))}</span>
-        </span>
-      )
+      return { lines: [cell.facts.join(' · ')] }
   }
 }

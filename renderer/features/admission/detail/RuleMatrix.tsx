@@ -1,3 +1,4 @@
+import { DataTable } from '#renderer/components/ui/index.ts'
 import type { MatrixRow } from '#shared/admission/model/format.ts'
 import { describePattern, operations } from '#shared/admission/model/rules.ts'
 import styles from './RuleMatrix.module.css'
@@ -9,23 +10,23 @@ export interface RuleMatrixProps {
   readonly excludes?: boolean
 }
 
+const columns = [
+  { title: 'Resource', headerClassName: styles.resourceHeader },
+  ...operations.map(operation => ({ title: operation.toLowerCase() })),
+]
+
+const marks = {
+  matched: { className: styles.matched, symbol: '●', text: 'yes' },
+  excluded: { className: styles.excluded, symbol: '✕', text: 'excluded' },
+  unmatched: { className: styles.unmatched, symbol: '–', text: 'no' },
+}
+
 /** A table of resources by operation, with an explanation below each wildcard pattern. */
 export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
   if (rows.length === 0) return <p className="hint-text">No rules are defined, so no requests match.</p>
+  const matchMark = excludes ? marks.excluded : marks.matched
   return (
-    <table className={styles.matrix} aria-label={label}>
-      <thead>
-        <tr>
-          <th scope="col" className={styles.resourceHeader}>
-            Resource
-          </th>
-          {operations.map(operation => (
-            <th key={operation} scope="col">
-              {operation.toLowerCase()}
-            </th>
-          ))}
-        </tr>
-      </thead>
+    <DataTable className={styles.matrix} aria-label={label} columns={columns}>
       <tbody>
         {rows.map(row => (
           <tr key={`${row.groups} ${row.resource} ${row.versions} ${row.scope} ${row.names}`}>
@@ -34,30 +35,19 @@ export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
               <span className={styles.group}>{formatGroupVersion(row)}</span>
               {formatNote(row) !== '' && <span className={styles.note}>{formatNote(row)}</span>}
             </th>
-            {operations.map((operation, index) => (
-              <td
-                key={operation}
-                className={
-                  row.matches[index] ? (excludes ? styles.excluded : styles.matched) : styles.unmatched
-                }
-              >
-                {row.matches[index] ? (
-                  <>
-                    <span aria-hidden="true">{excludes ? '✕' : '●'}</span>
-                    <span className="visually-hidden">{excludes ? 'excluded' : 'yes'}</span>
-                  </>
-                ) : (
-                  <>
-                    <span aria-hidden="true">–</span>
-                    <span className="visually-hidden">no</span>
-                  </>
-                )}
-              </td>
-            ))}
+            {operations.map((operation, index) => {
+              const { className, symbol, text } = row.matches[index] ? matchMark : marks.unmatched
+              return (
+                <td key={operation} className={className}>
+                  <span aria-hidden="true">{symbol}</span>
+                  <span className="visually-hidden">{text}</span>
+                </td>
+              )
+            })}
           </tr>
         ))}
       </tbody>
-    </table>
+    </DataTable>
   )
 }
 

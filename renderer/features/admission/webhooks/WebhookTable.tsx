@@ -1,7 +1,8 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
+import { stepIndex } from '#renderer/components/matrix/rowKeys.ts'
 import { getStatusDisplay, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
-import { Chip } from '#renderer/components/ui/index.ts'
+import { Chip, DataTable } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { formatLatency, quantile } from '#shared/admission/health/metrics.ts'
@@ -23,13 +24,13 @@ export interface WebhookTableProps {
 }
 
 const columns = [
-  { title: '#', className: styles.numberColumn },
-  { title: 'Webhook', className: styles.configurationColumn },
-  { title: 'Status', className: styles.statusColumn },
-  { title: 'Recent calls', className: styles.callsColumn },
-  { title: 'Latency', className: styles.callsColumn },
-  { title: 'Rules', className: styles.rulesColumn },
-  { title: 'On failure', className: styles.failureColumn },
+  { title: <abbr title="Position in call order">#</abbr>, headerClassName: styles.numberColumn },
+  { title: 'Webhook', headerClassName: styles.configurationColumn },
+  { title: 'Status', headerClassName: styles.statusColumn },
+  { title: 'Recent calls', headerClassName: styles.callsColumn },
+  { title: 'Latency', headerClassName: styles.callsColumn },
+  { title: 'Rules' },
+  { title: 'On failure', headerClassName: styles.failureColumn },
 ]
 
 const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[] = [
@@ -55,7 +56,7 @@ export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, o
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
     const index = webhooks.findIndex(entry => entry.id === selected)
-    const next = webhooks[getNextRowIndex(command, index, webhooks.length)]
+    const next = webhooks[stepIndex(command, index, webhooks.length) ?? -1]
     const current = webhooks[index]
     if (command === 'Enter' && current !== undefined) onOpen(current)
     else if (next === undefined) return
@@ -68,23 +69,14 @@ export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, o
   }
   return (
     <div className={styles.scroller}>
-      <table
+      <DataTable
         className={styles.table}
-        // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table with selectable rows is a grid
         role="grid"
         aria-label="Webhooks in call order"
         ref={tableRef}
         onKeyDown={onKeyDown}
+        columns={columns}
       >
-        <thead>
-          <tr>
-            {columns.map(({ title, className }) => (
-              <th key={title} scope="col" className={className}>
-                {title === '#' ? <abbr title="Position in call order">#</abbr> : title}
-              </th>
-            ))}
-          </tr>
-        </thead>
         {phases.map(({ phase, title }) => {
           const rows = webhooks.filter(entry => entry.webhook.phase === phase)
           if (rows.length === 0) return null
@@ -108,28 +100,9 @@ export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, o
             </tbody>
           )
         })}
-      </table>
+      </DataTable>
     </div>
   )
-}
-
-function getNextRowIndex(key: string, index: number, count: number): number {
-  switch (key) {
-    case 'ArrowDown':
-    case 'nextRow':
-      return Math.min(count - 1, index + 1)
-    case 'ArrowUp':
-    case 'previousRow':
-      return Math.max(0, index - 1)
-    case 'Home':
-    case 'firstRow':
-      return 0
-    case 'End':
-    case 'lastRow':
-      return count - 1
-    default:
-      return -1
-  }
 }
 
 interface WebhookRowProps {
@@ -191,7 +164,7 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
         {median ? formatLatency(median) : '–'}
         {p99 && <span className={styles.secondaryLine}>p99 {formatLatency(p99)}</span>}
       </td>
-      <td className={styles.rules}>
+      <td>
         <span className={styles.primaryLine} title={entry.ruleSummary}>
           {visibleText(entry.ruleSummary)}
         </span>

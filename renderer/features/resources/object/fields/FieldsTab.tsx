@@ -1,5 +1,14 @@
 import { Fragment, useMemo, useState } from 'react'
-import { Age, Button, Chip, EmptyState, FilterField, Section } from '#renderer/components/ui/index.ts'
+import {
+  Age,
+  Button,
+  Chip,
+  type DataColumn,
+  DataTable,
+  EmptyState,
+  FilterField,
+  Section,
+} from '#renderer/components/ui/index.ts'
 import { type KubeObject, visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from '../Object.module.css'
@@ -46,6 +55,20 @@ function matches(filter: string, ...texts: readonly string[]): boolean {
   return texts.some(text => text.toLowerCase().includes(filter.toLowerCase()))
 }
 
+const columns: readonly DataColumn<SharedField>[] = [
+  { title: 'Field', className: styles.mono, cell: ({ path }) => <PathText path={path} /> },
+  {
+    title: 'Managers',
+    cell: ({ managers }) => (
+      <span className={styles.parts}>
+        {managers.map(manager => (
+          <Chip key={manager}>{manager}</Chip>
+        ))}
+      </span>
+    ),
+  },
+]
+
 function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
   if (shared.length === 0) return null
   return (
@@ -54,31 +77,12 @@ function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
         Each of these fields has several field managers. A manager that changes a shared field either gets a
         conflict or takes ownership of the field.
       </p>
-      <table className={styles.table}>
-        <caption className="visually-hidden">Fields with several managers</caption>
-        <thead>
-          <tr>
-            <th scope="col">Field</th>
-            <th scope="col">Managers</th>
-          </tr>
-        </thead>
-        <tbody>
-          {shared.map(({ path, managers }) => (
-            <tr key={path}>
-              <td className={styles.mono}>
-                <PathText path={path} />
-              </td>
-              <td>
-                <span className={styles.parts}>
-                  {managers.map(manager => (
-                    <Chip key={manager}>{manager}</Chip>
-                  ))}
-                </span>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable
+        className={styles.table}
+        caption="Fields with several managers"
+        columns={columns}
+        rows={shared}
+      />
     </Section>
   )
 }

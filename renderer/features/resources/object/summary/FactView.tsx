@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { Age, Button, Chip, DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import { Age, Button, Chip, DataTable, DefinitionList, Section } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { ObjectLink } from '../ObjectLink.tsx'
@@ -40,30 +40,16 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
     // biome-ignore lint/a11y/useSemanticElements: a scrollable group, not a fieldset
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
     <div className={styles.tableContainer} role="group" aria-label={table.title} tabIndex={0}>
-      <table className={styles.table}>
-        <caption className="visually-hidden">{table.title}</caption>
-        <thead>
-          <tr>
-            {columns.map(([index, name]) => (
-              <th key={index} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {table.rows.slice(0, limit).map((row, rowIndex) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: rows have no other identity
-            <tr key={rowIndex}>
-              {columns.map(([index, name]) => (
-                <td key={index} className={getColumnClass(name)}>
-                  <Parts parts={row[index] ?? []} />
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable
+        className={styles.table}
+        caption={table.title}
+        rows={table.rows.slice(0, limit)}
+        columns={columns.map(([index, title]) => ({
+          title,
+          className: getColumnClass(title),
+          cell: (row: FactTable['rows'][number]) => <Parts parts={row[index] ?? []} />,
+        }))}
+      />
       {hidden > 0 && (
         <Button variant="quiet" onPress={() => setLimit(limit * 4)}>
           {`Show more (${hidden.toLocaleString()} hidden)`}
@@ -75,7 +61,7 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
 
 /** Names never wrap and image references do, so that no column is cut off in a narrow window. */
 function getColumnClass(column: string): string {
-  if (column === 'Name') return styles.noWrap ?? ''
+  if (column === 'Name') return 'no-wrap'
   return column === 'Image' ? (styles.wrapAnywhere ?? '') : ''
 }
 

@@ -1,5 +1,5 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
-import { Age, Chip } from '#renderer/components/ui/index.ts'
+import { Age, Chip, type DataColumn, DataTable } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
@@ -17,43 +17,40 @@ export function EntryTable({
   readonly caption: string
 }) {
   const { context, ref } = useSubject()
+  const columns: DataColumn<TimelineEntry>[] = [
+    { title: 'Last seen', className: 'no-wrap', cell: entry => <Age since={getEndTime(entry)} /> },
+    {
+      title: 'Type',
+      className: 'no-wrap',
+      cell: entry => (
+        <Chip tone={entry.tone ?? undefined}>{entry.type === 'event' ? eventType(entry) : entry.type}</Chip>
+      ),
+    },
+    {
+      title: 'Reason',
+      className: entry => (entry.type === 'event' ? 'no-wrap' : styles.short),
+      cell: entry => visibleText(entry.title),
+    },
+    {
+      title: 'Count',
+      className: 'no-wrap',
+      cell: entry => entry.type === 'event' && <OccurrenceCount entry={entry} />,
+    },
+    { title: 'Source', className: styles.short, cell: entry => visibleText(entry.source) },
+    {
+      title: 'Message',
+      className: styles.message,
+      cell: entry => <LinkedMessage context={context} namespace={ref.namespace} text={entry.detail} />,
+    },
+  ]
   return (
-    <table className={styles.table}>
-      <caption className="visually-hidden">{caption}</caption>
-      <thead>
-        <tr>
-          {['Last seen', 'Type', 'Reason', 'Count', 'Source', 'Message'].map(name => (
-            <th key={name} scope="col">
-              {name}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {entries.map(entry => (
-          <tr key={entry.id}>
-            <td className={styles.noWrap}>
-              <Age since={getEndTime(entry)} />
-            </td>
-            <td className={styles.noWrap}>
-              <Chip tone={entry.tone ?? undefined}>
-                {entry.type === 'event' ? eventType(entry) : entry.type}
-              </Chip>
-            </td>
-            <td className={entry.type === 'event' ? styles.noWrap : styles.short}>
-              {visibleText(entry.title)}
-            </td>
-            <td className={styles.noWrap}>
-              {entry.type === 'event' ? <OccurrenceCount entry={entry} /> : ''}
-            </td>
-            <td className={styles.short}>{visibleText(entry.source)}</td>
-            <td className={styles.message}>
-              <LinkedMessage context={context} namespace={ref.namespace} text={entry.detail} />
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <DataTable
+      className={styles.table}
+      caption={caption}
+      columns={columns}
+      rows={entries}
+      getKey={entry => entry.id}
+    />
   )
 }
 
