@@ -4,16 +4,19 @@ import type { Level } from './usageDisplay.ts'
 export interface ShareBarProps {
   /** 1 or more fills the bar. Null leaves it empty. */
   readonly share: number | null
-  /** `promised` is for requests and limits. */
-  readonly variant: Level | 'promised'
+  /** `reserved` is for requests and limits. */
+  readonly variant: Level | 'reserved'
+  /** The position of a tick, from 0 to 1. */
+  readonly mark?: number | null
 }
 
-/** A share of allocatable capacity. Screen readers skip it, so show the amount next to it. */
-export function ShareBar({ share, variant }: ShareBarProps) {
+/** A share of a capacity. Screen readers skip it, so show the amount next to it. */
+export function ShareBar({ share, variant, mark = null }: ShareBarProps) {
   return (
     <svg className={styles.bar} viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
       <rect className={styles.track} width="100" height="6" />
       {share !== null && <rect className={styles[variant]} width={Math.min(1, share) * 100} height="6" />}
+      {mark !== null && <rect fill="var(--text-1)" x={Math.min(98.5, mark * 100)} width="1.5" height="6" />}
     </svg>
   )
 }

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { formatTimestamp } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { onThemeChange } from './colors.ts'
+import { lineToken, onThemeChange } from './colors.ts'
 import { formatUsage, formatUsageWithUnit } from './format.ts'
 import type { ChartData, Plot } from './plot.ts'
 import styles from './TimeChart.module.css'
@@ -25,14 +25,14 @@ export function TimeChart({ title, ...data }: TimeChartProps) {
         <ul className={styles.legend}>
           {lines.map(({ name, values }, line) => (
             <li key={name} className={styles.entry}>
-              <span className={styles.key} data-line={line % 12} />
+              <span className={styles.key} style={{ background: `var(${lineToken(line)})` }} />
               {lines.length > 1 && <span className="secondary-text break-anywhere">{visibleText(name)}</span>}
               <span className={styles.value}>{valueText(unit, values[index] ?? null)}</span>
             </li>
           ))}
           {bounds.map(({ name, value, token }) => (
             <li key={name} className={styles.entry}>
-              <span className={styles.dash} data-token={token} />
+              <span className={styles.dash} style={{ borderColor: `var(${token})` }} />
               <span className="secondary-text break-anywhere">{name}</span>
               <span className={styles.value}>{formatUsage(unit, value)}</span>
             </li>

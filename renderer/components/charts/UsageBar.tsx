@@ -1,5 +1,6 @@
 import type { ResourceUsage } from '#shared/ipc/index.ts'
 import type { Unit } from './format.ts'
+import { ShareBar } from './ShareBar.tsx'
 import styles from './UsageBar.module.css'
 import { type BoundLabel, toUsageDisplay } from './usageDisplay.ts'
 
@@ -21,13 +22,7 @@ export function UsageBar({ unit, usage, bound = 'limit' }: UsageBarProps) {
         {text === '' ? '–' : text}
       </span>
       <span className="visually-hidden">{description}</span>
-      <svg className={styles.bar} viewBox="0 0 100 4" preserveAspectRatio="none" aria-hidden="true">
-        <rect className={styles.track} width="100" height="4" />
-        {share !== null && <rect className={styles[level]} width={share * 100} height="4" />}
-        {mark !== null && (
-          <rect className={styles.mark} x={Math.min(98.5, mark * 100)} width="1.5" height="4" />
-        )}
-      </svg>
+      <ShareBar share={share} variant={level} mark={mark} />
     </span>
   )
 }

@@ -18,17 +18,8 @@ export interface LineTableProps {
   readonly children: (index: number) => ReactNode
 }
 
-const noChanges: readonly number[] = []
-
 /** A virtualized table of text lines with variable heights. */
-export function LineTable({
-  label,
-  className = '',
-  header,
-  count,
-  changes = noChanges,
-  children,
-}: LineTableProps) {
+export function LineTable({ label, className = '', header, count, changes = [], children }: LineTableProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count,
@@ -50,7 +41,7 @@ export function LineTable({
   const position = currentLine === null ? -1 : changes.indexOf(currentLine)
   return (
     <>
-      <span role="status" className={styles.announcement}>
+      <span role="status" className="visually-hidden">
         {position < 0 ? '' : `Change ${position + 1} of ${changes.length}`}
       </span>
       <div

@@ -1,15 +1,11 @@
 // biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain rows positioned with transforms
 // biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table are not focusable
 
-import { useMemo, useState } from 'react'
-import { EmptyState } from '#renderer/components/ui/index.ts'
-import { type DiffRow, type DiffSegment, foldUnchanged } from '#shared/diff/index.ts'
-import { changeStarts } from './changeStarts.ts'
+import type { DiffRow } from '#shared/diff/index.ts'
 import styles from './DiffView.module.css'
 import type { DiffViewProps } from './DiffView.tsx'
-import { Fold } from './Fold.tsx'
+import { FoldedDiff } from './FoldedDiff.tsx'
 import { differingParts, type LineParts } from './intraline.ts'
-import { LineTable } from './LineTable.tsx'
 import { LineText } from './LineText.tsx'
 
 interface TextLine {
@@ -18,53 +14,25 @@ interface TextLine {
   readonly parts: LineParts | null
 }
 
-type UnifiedLine = TextLine | { readonly kind: 'fold'; readonly segment: DiffSegment }
-
 const signs = { same: '', removed: '−', added: '+' } as const
 
 /** A single-column YAML diff with unchanged lines collapsed. */
 export function UnifiedDiff({ rows, emptyDetail }: DiffViewProps) {
-  const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set())
-  const lines = useMemo(() => unifiedLines(rows, expanded), [rows, expanded])
-  const changes = useMemo(
-    () => changeStarts(lines.map(({ kind }) => kind === 'removed' || kind === 'added')),
-    [lines],
-  )
-  if (rows.every(row => row.kind === 'same'))
-    return <EmptyState title="No differences" detail={emptyDetail} />
   return (
-    <LineTable label="Differences" count={lines.length} changes={changes}>
-      {index => {
-        const line = lines[index]
-        if (line === undefined) return null
-        if (line.kind === 'fold')
-          return (
-            <Fold
-              segment={line.segment}
-              onOpen={() => setExpanded(new Set(expanded).add(line.segment.from))}
-            />
-          )
-        return (
-          <span role="cell" className={`${styles.side} ${styles[line.kind]}`}>
-            <span aria-hidden="true" />
-            <span className={styles.sign}>{signs[line.kind]}</span>
-            <LineText text={line.text} parts={line.parts} />
-          </span>
-        )
-      }}
-    </LineTable>
+    <FoldedDiff rows={rows} emptyDetail={emptyDetail} columnCount={1} toLines={textLines}>
+      {line => (
+        <span role="cell" className={`${styles.side} ${styles[line.kind]}`}>
+          <span aria-hidden="true" />
+          <span className={styles.sign}>{signs[line.kind]}</span>
+          <LineText text={line.text} parts={line.parts} />
+        </span>
+      )}
+    </FoldedDiff>
   )
-}
-
-function unifiedLines(rows: readonly DiffRow[], expanded: ReadonlySet<number>): readonly UnifiedLine[] {
-  return foldUnchanged(rows).flatMap((segment): readonly UnifiedLine[] => {
-    if (segment.type === 'fold' && !expanded.has(segment.from)) return [{ kind: 'fold', segment }]
-    return textLines(rows.slice(segment.from, segment.to))
-  })
 }
 
 /** Within each run of changes, removed lines come before added lines. */
-function textLines(rows: readonly DiffRow[]): readonly UnifiedLine[] {
+function textLines(rows: readonly DiffRow[]): readonly TextLine[] {
   const lines: TextLine[] = []
   let added: TextLine[] = []
   for (const { kind, before, after } of rows) {

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
-import { StatusIcon, statusColorClass } from '#renderer/components/ui/index.ts'
+import { StatusIcon } from '#renderer/components/ui/index.ts'
 import styles from './Graph.module.css'
 import type { GraphStatus } from './model.ts'
 
 /** Status text with the shape and color of its meaning. */
 export function Status({ status: { text, tone } }: { readonly status: GraphStatus }): ReactNode {
   return text === '' ? null : (
-    <span className={`${styles.status} ${tone === null ? styles.muted : statusColorClass[tone]}`}>
+    <span className={styles.status} data-tone={tone}>
       {tone !== null && <StatusIcon tone={tone} />}
       <span className={styles.text}>{text}</span>
     </span>

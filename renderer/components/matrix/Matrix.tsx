@@ -121,8 +121,8 @@ export function Matrix(props: MatrixProps): ReactNode {
         className={styles.content}
         style={
           {
-            width: `calc(var(--names) + ${columns.length * cellSize}px)`,
-            '--skipped': `${left * cellSize}px`,
+            width: `calc(var(--header-width) + ${columns.length * cellSize}px)`,
+            '--skipped-width': `${left * cellSize}px`,
           } as CSSProperties
         }
       >

@@ -26,17 +26,8 @@ const dock = create<DockState>()(() => ({
 }))
 
 /** Subscribes to a slice of the dock state. */
-export function useDock<T>(selector: (state: DockState) => T): T {
-  return dock(selector)
-}
-
-export function currentDock(): DockState {
-  return dock.getState()
-}
-
-export function subscribeToDock(listener: () => void): () => void {
-  return dock.subscribe(listener)
-}
+export const useDock: <T>(selector: (state: DockState) => T) => T = dock
+export const { getState: currentDock, subscribe: subscribeToDock } = dock
 
 /** Opens the dock, activates the item's tab and focuses it. */
 export function openInDock(item: DockItem): void {

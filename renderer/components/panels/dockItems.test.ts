@@ -8,7 +8,7 @@ const logs: DockItem = {
   title: 'web',
 }
 const forwards: DockItem = { kind: 'forwards' }
-const terminal = (id: string): DockItem => ({ kind: 'terminal', getTerminal: id })
+const terminal = (id: string): DockItem => ({ kind: 'terminal', terminal: id })
 
 it('reuses the tab when the same item is opened again', () => {
   const items = withItem(withItem(withItem([], logs), forwards), { ...logs, title: 'again' })

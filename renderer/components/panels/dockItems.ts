@@ -11,7 +11,7 @@ export type DockItem =
       readonly title: string
     }
   /** `terminal` is the terminal's ID. */
-  | { readonly kind: 'terminal'; readonly getTerminal: string }
+  | { readonly kind: 'terminal'; readonly terminal: string }
   | { readonly kind: 'forwards' }
   | { readonly kind: 'transfers' }
   /** The writes sent to clusters, and their results. */
@@ -23,7 +23,7 @@ export function dockKey(item: DockItem): string {
     case 'logs':
       return `logs ${item.context} ${logTargetKey(item.target)}`
     case 'terminal':
-      return `terminal ${item.getTerminal}`
+      return `terminal ${item.terminal}`
     default:
       return item.kind
   }
@@ -38,10 +38,10 @@ export function withItem(items: readonly DockItem[], item: DockItem): readonly D
 /** Syncs the terminal items with the given IDs. Returns the same array if nothing changed. */
 export function withTerminals(items: readonly DockItem[], terminals: readonly string[]): readonly DockItem[] {
   const openIds = new Set(terminals)
-  const remaining = items.filter(item => item.kind !== 'terminal' || openIds.has(item.getTerminal))
+  const remaining = items.filter(item => item.kind !== 'terminal' || openIds.has(item.terminal))
   const existingKeys = new Set(remaining.map(dockKey))
   const added = terminals
-    .map(terminal => ({ kind: 'terminal', getTerminal: terminal }) as const)
+    .map(terminal => ({ kind: 'terminal', terminal }) as const)
     .filter(item => !existingKeys.has(dockKey(item)))
   return remaining.length === items.length && added.length === 0 ? items : [...remaining, ...added]
 }

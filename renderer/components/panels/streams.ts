@@ -34,32 +34,23 @@ export function openLogs(context: ContextId, target: LogTarget, title: string): 
  * none is specified.
  */
 export function openShell(context: ContextId, objectRef: ObjectRef, container = ''): void {
-  openDialog('shell', context, objectRef, container)
+  store.setState({ request: { type: 'shell', context, objectRef, container } })
 }
 
 /** Attaches to a container's main process. */
 export function openAttach(context: ContextId, objectRef: ObjectRef, container = ''): void {
-  openDialog('attach', context, objectRef, container)
+  store.setState({ request: { type: 'attach', context, objectRef, container } })
 }
 
 /** Opens the dialog that creates a debug container in a Pod or a debug Pod on a Node. */
 export function openDebug(context: ContextId, objectRef: ObjectRef): void {
-  openDialog('debug', context, objectRef)
+  store.setState({ request: { type: 'debug', context, objectRef, container: '' } })
 }
 
 export function openForward(context: ContextId, objectRef: ObjectRef): void {
-  openDialog('forward', context, objectRef)
+  store.setState({ request: { type: 'forward', context, objectRef, container: '' } })
 }
 
 export function openFiles(context: ContextId, objectRef: ObjectRef, container = ''): void {
-  openDialog('files', context, objectRef, container)
-}
-
-function openDialog(
-  type: StreamDialogRequest['type'],
-  context: ContextId,
-  objectRef: ObjectRef,
-  container = '',
-): void {
-  store.setState({ request: { type, context, objectRef, container } })
+  store.setState({ request: { type: 'files', context, objectRef, container } })
 }

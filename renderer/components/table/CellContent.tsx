@@ -1,26 +1,22 @@
-import { Chip, formatTimestamp, useAge } from '#renderer/components/ui/index.ts'
+import { formatTimestamp, useAge } from '#renderer/components/ui/index.ts'
 import type { Cell } from '#shared/ipc/index.ts'
-import { statusTextTone } from '#shared/kinds/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { isStatusColumn } from './columns.ts'
 import styles from './VirtualTable.module.css'
 
 export interface CellContentProps {
-  readonly column: string
   readonly cell: Cell | undefined
   /** Treats a number as a timestamp in milliseconds and shows its age. */
   readonly isDate?: boolean | undefined
 }
 
-/** Renders statuses as chips, timestamps as live ages, and other values as text. */
-export function CellContent({ column, cell, isDate = false }: CellContentProps) {
+/** Renders timestamps as live ages and other values as text. */
+export function CellContent({ cell, isDate = false }: CellContentProps) {
   if (cell === null || cell === undefined || cell === '') return null
   if (typeof cell === 'object') return <AgeCell cell={cell} />
   if (isDate && typeof cell === 'number') return <AgeCell cell={{ prefix: '', since: cell, suffix: '' }} />
   const text = String(cell)
   const displayText = visibleText(text)
-  const tone = isStatusColumn(column) ? statusTextTone(text) : null
-  if (tone !== null) return <Chip tone={tone}>{text}</Chip>
+
   return <span className={text === '<none>' || text === '<unset>' ? styles.faint : ''}>{displayText}</span>
 }
 

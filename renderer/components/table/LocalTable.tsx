@@ -6,7 +6,7 @@ import { type DisplayColumn, getDisplayColumns } from './columns.ts'
 import type { Cursor } from './cursor.ts'
 import { type LocalRow, sortRows } from './localRows.ts'
 import type { RowMetrics } from './metrics.ts'
-import type { TableSnapshot } from './snapshot.ts'
+import { emptySnapshot, type TableSnapshot } from './snapshot.ts'
 import type { Sort } from './TableHead.tsx'
 import { VirtualTable, type VirtualTableProps } from './VirtualTable.tsx'
 
@@ -42,7 +42,7 @@ export function LocalTable(props: LocalTableProps) {
   const byKey = useMemo(() => new Map(rows.map(row => [row.key, row])), [rows])
   const snapshot = useSnapshot(context, columns, sorted)
   const metrics = useMemo(() => createRowMetrics(byKey), [byKey])
-  const toLocalRow = (row: Row | undefined): LocalRow | null => (row && byKey.get(row.key)) ?? null
+
   const onCursor = useCallback(
     ({ row }: Cursor) => onActiveChange?.((row && byKey.get(row.key)) ?? null),
     [onActiveChange, byKey],
@@ -57,8 +57,8 @@ export function LocalTable(props: LocalTableProps) {
       setWindow={noop}
       onSort={setSort}
       onOpen={row => {
-        const local = toLocalRow(row)
-        if (local !== null) onOpen(local)
+        const local = byKey.get(row.key)
+        if (local !== undefined) onOpen(local)
       }}
       onCursorChange={onCursor}
       onKey={noop}
@@ -82,16 +82,14 @@ function useSnapshot(
 ): TableSnapshot {
   return useMemo(
     () => ({
+      ...emptySnapshot,
       columns,
-      start: 0,
       rows: sorted.map(({ key, namespace, name, cells }): Row => {
         return { key, context, namespace, name, cells, uid: '', created: 0, deleting: false, changed: 0 }
       }),
       matching: sorted.length,
       total: sorted.length,
-      sources: [],
-      changesPerSecond: 0,
-      error: null,
+
       isLoaded: true,
     }),
     [context, columns, sorted],

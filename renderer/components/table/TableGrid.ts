@@ -264,7 +264,7 @@ export class TableGrid {
       scroller.style.setProperty(`--left-${index}`, `${left}px`)
       scroller.style.setProperty(`--width-${index}`, `${width}px`)
     }
-    scroller.style.setProperty('--least', `${this.#layout.width}px`)
+    scroller.style.setProperty('--min-width', `${this.#layout.width}px`)
   }
 
   /** Fades the highlights of all recently changed rows on one shared timer. */

@@ -2,23 +2,23 @@ import type { Tone } from '#renderer/components/ui/index.ts'
 import { type AppErrorBody, assertNever, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { SourcePhase, SourceStatus, WatchFallback } from '#shared/ipc/index.ts'
 
+interface Progress {
+  readonly received: number
+  readonly total: number | null
+}
+
 /** The freshness of a list: the worst status among its sources. */
 export type Liveness =
   | { readonly state: 'live'; readonly fallback?: WatchFallback }
   | { readonly state: 'waiting' }
-  | { readonly state: 'loading'; readonly received: number; readonly total: number | null }
+  | ({ readonly state: 'loading' } & Progress)
   | {
       readonly state: 'stale'
       readonly since: number
       readonly reason: AppErrorBody
       readonly retryAt: number | null
     }
-  | {
-      readonly state: 'relisting'
-      readonly since: number
-      readonly received: number
-      readonly total: number | null
-    }
+  | ({ readonly state: 'relisting'; readonly since: number } & Progress)
   /** Some sources are unavailable and the rest are live. */
   | { readonly state: 'partial'; readonly fallback?: WatchFallback }
   /** All sources are unavailable. `since` is set if old rows are still shown. */
@@ -64,10 +64,7 @@ function oldest<T extends { readonly since: number }>(phases: readonly T[]): T |
   return phases.reduce<T | undefined>((a, b) => (a === undefined || b.since < a.since ? b : a), undefined)
 }
 
-function sumProgress(phases: readonly { readonly received: number; readonly total: number | null }[]): {
-  readonly received: number
-  readonly total: number | null
-} {
+function sumProgress(phases: readonly Progress[]): Progress {
   const received = phases.reduce((sum, phase) => sum + phase.received, 0)
   const total = phases.reduce<number | null>(
     (sum, phase) => (sum === null || phase.total === null ? null : sum + phase.total),
@@ -115,70 +112,43 @@ export function getNotices(
 }
 
 function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): Notice | null {
-  const status: SourcePhase = source.status
+  const { status } = source
+  const notice = (error: AppErrorBody, tone: Tone, title: string): Notice => ({
+    tone,
+    title,
+    detail: ensurePeriod(error.message) + (hasStaleRows(status) ? ' These rows may be out of date.' : ''),
+    causes: error.causes ?? [],
+    readableNamespaces: status.phase === 'denied' ? status.readableNamespaces : [],
+    sources: [source],
+    canRetry: status.phase === 'loginNeeded' || (status.phase === 'failed' && error.kind !== 'invalid'),
+    isInvalidRequest: error.kind === 'invalid' && status.phase !== 'live',
+  })
   switch (status.phase) {
     case 'live':
-      if (status.partial === undefined) return null
-      return { ...baseNotice(source, status.partial), tone: 'unknown', title: 'Incomplete list' }
+      return status.partial === undefined ? null : notice(status.partial, 'unknown', 'Incomplete list')
     case 'waiting':
     case 'loading':
     case 'stale':
     case 'relisting':
       return null
-    case 'denied':
-      return {
-        ...baseNotice(source, status.error),
-        tone: 'unknown',
-        title: isNamespaced
-          ? `No permission to list ${plural} ${formatScope(source.namespace)}`
-          : `No permission to list ${plural}`,
-        readableNamespaces: status.readableNamespaces,
-      }
+    case 'denied': {
+      const scope = isNamespaced ? ` ${formatScope(source.namespace)}` : ''
+      return notice(status.error, 'unknown', `No permission to list ${plural}${scope}`)
+    }
     case 'loginNeeded':
-      return {
-        ...baseNotice(source, status.error),
-        tone: 'warning',
-        title: 'Login required',
-        canRetry: true,
-      }
+      return notice(status.error, 'warning', 'Login required')
     case 'kindGone':
       if (isNotInSnapshot(status.error))
-        return {
-          ...baseNotice(source, status.error),
-          tone: 'unknown',
-          title: `The snapshot contains no ${plural}`,
-        }
+        return notice(status.error, 'unknown', `The snapshot contains no ${plural}`)
       return {
-        ...baseNotice(source, status.error),
-        tone: 'warning',
-        title: `This cluster does not serve ${plural}`,
+        ...notice(status.error, 'warning', `This cluster does not serve ${plural}`),
         detail: 'The resource name may be wrong, or its CRD may have been deleted.',
         causes: [status.error.message],
       }
     case 'failed':
-      return {
-        ...baseNotice(source, status.error),
-        tone: 'bad',
-        title: `Could not load ${plural}`,
-        canRetry: status.error.kind !== 'invalid',
-      }
+      return notice(status.error, 'bad', `Could not load ${plural}`)
     default:
       return assertNever(status)
-  }
-}
-
-function baseNotice(source: SourceStatus, error: AppErrorBody): Notice {
-  return {
-    tone: 'bad',
-    title: '',
-    detail: hasStaleRows(source.status)
-      ? `${ensurePeriod(error.message)} These rows may be out of date.`
-      : ensurePeriod(error.message),
-    causes: error.causes ?? [],
-    readableNamespaces: [],
-    sources: [source],
-    canRetry: false,
-    isInvalidRequest: error.kind === 'invalid' && source.status.phase !== 'live',
   }
 }
 

@@ -38,13 +38,11 @@ export function formatTimestamp(timestamp: number): string {
 }
 
 const dateFormat = new Intl.DateTimeFormat(undefined, {
-  ...{
-    year: 'numeric',
-    month: 'short',
-    day: 'numeric',
-    hour: 'numeric',
-    minute: '2-digit',
-    second: '2-digit',
-  },
+  year: 'numeric',
+  month: 'short',
+  day: 'numeric',
+  hour: 'numeric',
+  minute: '2-digit',
+  second: '2-digit',
   timeZoneName: 'shortOffset',
 })

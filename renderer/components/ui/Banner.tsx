@@ -13,7 +13,7 @@ export interface BannerProps {
 /** A full-width status message. Screen readers announce it as a polite live region. */
 export function Banner({ tone, children, actions }: BannerProps) {
   return (
-    <div className={`${styles.banner} ${styles[tone]}`} role="status">
+    <div className={styles.banner} data-tone={tone} role="status">
       <StatusIcon tone={tone} />
       <div className={styles.text}>{visibleNode(children)}</div>
       {actions ? <div className="wrapping-row">{actions}</div> : null}

@@ -15,7 +15,7 @@ export interface ChipProps {
 /** A short label, with an optional status icon and color. */
 export function Chip({ tone, children, title }: ChipProps) {
   return (
-    <span className={`${styles.chip} ${tone === undefined ? styles.neutral : styles[tone]}`} title={title}>
+    <span className={styles.chip} data-tone={tone} title={title}>
       {tone !== undefined && <StatusIcon tone={tone} />}
       <span className="clipped">{visibleNode(children)}</span>
     </span>

@@ -14,7 +14,7 @@ export interface PanelProps {
 /** A bordered card with an optional header. */
 export function Panel({ title, actions, children, tone }: PanelProps) {
   return (
-    <div className={`${styles.panel} ${tone === undefined ? '' : styles[tone]}`}>
+    <div className={styles.panel} data-tone={tone}>
       {(title !== undefined || actions !== undefined) && (
         <div className="row shrinkable">
           <div className={styles.title}>{title}</div>

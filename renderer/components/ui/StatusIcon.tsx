@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
 import styles from './StatusIcon.module.css'
-import { statusColorClass, type Tone } from './tone.ts'
+import type { Tone } from './tone.ts'
 
 const shapes: Readonly<Record<Tone, ReactElement>> = {
   good: <circle cx="5" cy="5" r="3.5" />,
@@ -12,7 +12,7 @@ const shapes: Readonly<Record<Tone, ReactElement>> = {
 /** A colored status shape (● ▲ ■ ◆). It is decorative, so it needs a text label next to it. */
 export function StatusIcon({ tone }: { readonly tone: Tone }) {
   return (
-    <svg className={`${styles.mark} ${statusColorClass[tone]}`} viewBox="0 0 10 10" aria-hidden="true">
+    <svg className={styles.mark} data-tone={tone} viewBox="0 0 10 10" aria-hidden="true">
       {shapes[tone]}
     </svg>
   )

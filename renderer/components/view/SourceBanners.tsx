@@ -41,32 +41,19 @@ export function SourceBanners({
       )}
       {denied.length > 0 && (
         <Banner tone="unknown">
-          No permission to list{' '}
-          {formatNameList(
-            denied.map(source => source.kind),
-            6,
-          )}{' '}
-          objects at the cluster scope. Related results are shown as unknown.
+          No permission to list {formatKinds(denied)} objects at the cluster scope. Related results are shown
+          as unknown.
         </Banner>
       )}
       {notInSnapshot.length > 0 && (
         <Banner tone="unknown">
-          The snapshot does not include all{' '}
-          {formatNameList(
-            notInSnapshot.map(source => source.kind),
-            6,
-          )}{' '}
-          objects. Related results are shown as unknown.
+          The snapshot does not include all {formatKinds(notInSnapshot)} objects. Related results are shown as
+          unknown.
         </Banner>
       )}
       {[...Map.groupBy(failed, source => source.error?.message)].map(([message, group]) => (
         <Banner key={message} tone="unknown">
-          Could not load{' '}
-          {formatNameList(
-            group.map(source => source.kind),
-            6,
-          )}{' '}
-          objects: {message}
+          Could not load {formatKinds(group)} objects: {message}
         </Banner>
       ))}
       {notServed.length > 0 && (
@@ -76,6 +63,11 @@ export function SourceBanners({
       )}
     </>
   )
+}
+
+function formatKinds(sources: readonly SourceNote[]): string {
+  const kinds = sources.map(source => source.kind)
+  return formatNameList(kinds, 6)
 }
 
 export interface SourceEmptyStateProps {

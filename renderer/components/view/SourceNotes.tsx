@@ -1,6 +1,6 @@
-import { Age, Chip } from '#renderer/components/ui/index.ts'
+import { Age } from '#renderer/components/ui/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
-import styles from './SourceView.module.css'
+import { StatusNote } from './StatusNote.tsx'
 
 /** Shows a note for each data source that is loading, unreadable, stale or incomplete. */
 export function SourceNotes({ sources }: { readonly sources: readonly OverviewSource[] }) {
@@ -10,40 +10,25 @@ export function SourceNotes({ sources }: { readonly sources: readonly OverviewSo
 function SourceNote({ source }: { readonly source: OverviewSource }) {
   const { kind, state, error, since, namespaces, received, expected } = source
   const plural = `${kind}s`
-  if (state === 'loading' && received > 0)
-    return (
-      <p className={styles.note}>
-        <Chip>{`Loading ${plural}`}</Chip>
-        {expected === null
-          ? received.toLocaleString()
-          : `${received.toLocaleString()} of ${expected.toLocaleString()}`}
-      </p>
-    )
+  const detail = error?.message
+  if (state === 'loading' && received > 0) {
+    const total = expected === null ? '' : ` of ${expected.toLocaleString()}`
+    return <StatusNote title={`Loading ${plural}`} detail={`${received.toLocaleString()}${total}`} />
+  }
   if (state === 'unreadable')
-    return (
-      <p className={styles.note}>
-        <Chip tone="unknown">{`Could not list ${plural}`}</Chip>
-        <span>{error?.message}</span>
-      </p>
+    return <StatusNote tone="unknown" title={`Could not list ${plural}`} detail={detail} />
+  if (state === 'stale') {
+    const title = (
+      <>
+        {plural} last updated <Age since={since} /> ago
+      </>
     )
-  if (state === 'stale')
-    return (
-      <p className={styles.note}>
-        <Chip tone="warning">
-          {plural} last updated <Age since={since} /> ago
-        </Chip>
-        <span>{error?.message}</span>
-      </p>
-    )
+    return <StatusNote tone="warning" title={title} detail={detail} />
+  }
   if (error === null) return null
-  return (
-    <p className={styles.note}>
-      <Chip tone="unknown">
-        {namespaces.length === 0
-          ? `Some ${plural} may be missing`
-          : `Showing only ${plural} in ${namespaces.join(', ')}`}
-      </Chip>
-      <span>{error?.message}</span>
-    </p>
-  )
+  const title =
+    namespaces.length === 0
+      ? `Some ${plural} may be missing`
+      : `Showing only ${plural} in ${namespaces.join(', ')}`
+  return <StatusNote tone="unknown" title={title} detail={detail} />
 }

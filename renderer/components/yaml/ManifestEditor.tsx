@@ -2,22 +2,13 @@ import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useS
 import type { CelSetup } from '#renderer/components/cel/targets.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
-import type { TextEdit } from '#shared/manifest/problems.ts'
-import styles from './ManifestEditor.module.css'
 import { type EditorProblem, ManifestView } from './manifestView.ts'
 import { ProblemList } from './ProblemList.tsx'
 import type { TextForm } from './validation.ts'
 import type { SchemaLoader } from './validator.ts'
+import styles from './YamlEditor.module.css'
 
-export interface ManifestEditorHandle {
-  /**
-   * Applies external edits, with offsets into the text from `onChange`. Skips `onChange` and undo history.
-   */
-  merge(edits: readonly TextEdit[]): void
-  /** Line and column are 1-based. */
-  goTo(line: number, column: number): void
-  focus(): void
-}
+export type ManifestEditorHandle = Pick<ManifestView, 'merge' | 'goTo' | 'focus'>
 
 export interface ManifestEditorProps {
   readonly label: string

@@ -2,13 +2,11 @@ import { completionKeymap } from '@codemirror/autocomplete'
 import { defaultKeymap, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { foldKeymap } from '@codemirror/language'
 import { searchKeymap } from '@codemirror/search'
-import { Compartment, EditorState, type Extension, Transaction } from '@codemirror/state'
+import { Compartment, EditorState, type Extension, StateEffect, Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import type { CelScope, CelSetup } from '#renderer/components/cel/targets.ts'
 import { announce } from '#renderer/components/ui/index.ts'
-import type { EditorSettings } from '#shared/ipc/index.ts'
 import type { TextEdit } from '#shared/manifest/problems.ts'
-import { createAppearance } from './appearance.ts'
 import { baseYamlExtensions } from './baseExtensions.ts'
 import { editingExtensions } from './editingExtensions.ts'
 import { fieldHints } from './fieldHints.ts'
@@ -22,8 +20,10 @@ import {
   showProblems,
 } from './problemMarks.ts'
 import { computeReplacement } from './replacement.ts'
+import { TextEditor } from './textEditor.ts'
 import type { TextForm, ValidationResult } from './validation.ts'
 import { ManifestValidator, type SchemaLoader } from './validator.ts'
+import type { YamlTextEditorOptions } from './yamlTextEditor.ts'
 
 /** Line and column are 1-based. */
 export interface EditorProblem {
@@ -36,12 +36,7 @@ export interface EditorProblem {
   readonly fix?: { readonly title: string; readonly edits: readonly TextEdit[] }
 }
 
-export interface ManifestViewOptions {
-  readonly label: string
-  readonly text: string
-  readonly placeholder: string
-  readonly isReadOnly: boolean
-  readonly onChange: (text: string) => void
+export interface ManifestViewOptions extends YamlTextEditorOptions {
   readonly loadSchema: SchemaLoader
   /** Called with both validation problems and external problems. */
   readonly onProblems: (problems: readonly EditorProblem[]) => void
@@ -52,11 +47,17 @@ const debounceMs = 120
 const longDebounceMs = 450
 const longTextLength = 200_000
 
+const lineEndingExtensions = [
+  // Treat a lone carriage return as a visible character, not a line break.
+  EditorState.lineSeparator.of('\n'),
+  EditorView.clipboardInputFilter.of(text => text.replace(/\r\n?/g, '\n')),
+  mixedEndingsField,
+]
+
 /** The CodeMirror view behind ManifestEditor. Handles line endings, problems and completion. */
-export class ManifestView {
-  readonly #view: EditorView
+export class ManifestView extends TextEditor {
   readonly #validator: ManifestValidator
-  readonly #appearance = new Compartment()
+
   readonly #editable = new Compartment()
   readonly #options: ManifestViewOptions
   #lineEnding: '\n' | '\r\n'
@@ -65,42 +66,31 @@ export class ManifestView {
   #scopes: readonly CelScope[] = []
   #functions: CelSetup['functions'] = []
   #timer: number | undefined
-  #latestVersion = 0
-  /** Suppresses `onChange` during programmatic updates. */
-  #isSetting = false
 
   constructor(parent: HTMLElement, options: ManifestViewOptions) {
-    this.#options = options
-    this.#validator = new ManifestValidator(options.loadSchema, (result, version) =>
-      this.#onValidated(result, version),
-    )
     const { text, lineEnding, exceptions } = normalizeLineEndings(options.text)
+    super(parent, text, [baseYamlExtensions, lineEndingExtensions], options.onChange)
+    this.#options = options
+    this.#validator = new ManifestValidator(options.loadSchema, result => this.#onValidated(result))
     this.#lineEnding = lineEnding
-    this.#view = new EditorView({
-      parent,
-      state: EditorState.create({ doc: text, extensions: this.#extensions() }),
+    this.view.dispatch({
+      effects: [StateEffect.appendConfig.of(this.#extensions()), setMixedEndings.of(exceptions)],
     })
-    if (exceptions.length > 0) this.#view.dispatch({ effects: setMixedEndings.of(exceptions) })
-    this.#latestVersion = this.#validator.validate(options.text)
+    this.#validator.validate(options.text)
   }
 
   #extensions(): Extension {
     const { label, placeholder: hint, isReadOnly } = this.#options
     return [
-      this.#appearance.of([]),
       this.#editable.of(EditorState.readOnly.of(isReadOnly)),
-      baseYamlExtensions,
-      // Treat a lone carriage return as a visible character, not a line break.
-      EditorState.lineSeparator.of('\n'),
-      EditorView.clipboardInputFilter.of(text => text.replace(/\r\n?/g, '\n')),
-      mixedEndingsField,
+
       EditorView.contentAttributes.of({ 'aria-label': label, 'aria-multiline': 'true', tabindex: '0' }),
       problemMarks,
       editingExtensions,
       placeholder(hint),
       fieldHints(this.#validator.getSchema, () => ({ scopes: this.#scopes, functions: this.#functions })),
       EditorView.updateListener.of(update => {
-        if (update.docChanged) this.#onDocChanged()
+        if (update.docChanged) this.#scheduleValidation()
       }),
       keymap.of([
         {
@@ -120,33 +110,29 @@ export class ManifestView {
   }
 
   /** The text with its original line endings. */
-  get text(): string {
-    return restoreLineEndings(this.#view.state.doc, this.#lineEnding, getMixedEndings(this.#view.state))
+  override get text(): string {
+    return restoreLineEndings(this.view.state.doc, this.#lineEnding, getMixedEndings(this.view.state))
   }
 
-  setText(rawText: string): void {
+  override setText(rawText: string): void {
     if (rawText === this.text) return
     const { text, lineEnding, exceptions } = normalizeLineEndings(rawText)
     this.#lineEnding = lineEnding
-    const change = computeReplacement(this.#view.state.sliceDoc(), text)
-    this.#isSetting = true
-    this.#view.dispatch({
-      ...(change === null ? {} : { changes: change }),
-      effects: setMixedEndings.of(exceptions),
-    })
-    this.#isSetting = false
+    const change = computeReplacement(this.view.state.sliceDoc(), text)
+    this.dispatchSilently({ changes: change ?? [], effects: setMixedEndings.of(exceptions) })
   }
 
   /** Applies edits as one undo step and preserves the cursor. Offsets refer to `text`. */
   applyEdits(edits: readonly TextEdit[]): void {
-    this.#view.dispatch({ changes: this.#toChanges(edits), userEvent: 'input' })
+    this.view.dispatch({ changes: this.#toChanges(edits), userEvent: 'input' })
   }
 
   /** Like `applyEdits`, but for external changes: skips `onChange` and the undo history. */
   merge(edits: readonly TextEdit[]): void {
-    this.#isSetting = true
-    this.#view.dispatch({ changes: this.#toChanges(edits), annotations: Transaction.addToHistory.of(false) })
-    this.#isSetting = false
+    this.dispatchSilently({
+      changes: this.#toChanges(edits),
+      annotations: Transaction.addToHistory.of(false),
+    })
   }
 
   #toChanges(edits: readonly TextEdit[]): readonly TextEdit[] {
@@ -160,21 +146,17 @@ export class ManifestView {
       .sort((a, b) => a.from - b.from)
   }
 
-  applySettings(settings: EditorSettings): void {
-    this.#view.dispatch({ effects: this.#appearance.reconfigure(createAppearance(settings)) })
-  }
-
   setReadOnly(isReadOnly: boolean): void {
-    this.#view.dispatch({ effects: this.#editable.reconfigure(EditorState.readOnly.of(isReadOnly)) })
+    this.view.dispatch({ effects: this.#editable.reconfigure(EditorState.readOnly.of(isReadOnly)) })
   }
 
   setForm(form: TextForm): void {
-    this.#latestVersion = this.#validator.setForm(form)
+    this.#validator.setForm(form)
   }
 
   setCel(setup: CelSetup | null): void {
     this.#functions = setup?.functions ?? []
-    this.#latestVersion = this.#validator.setCel(setup)
+    this.#validator.setCel(setup)
   }
 
   /** Sets external problems, such as server errors, to show alongside validation results. */
@@ -183,41 +165,32 @@ export class ManifestView {
     this.#renderProblems()
   }
 
+  /** Line and column are 1-based. */
   goTo(line: number, column: number): void {
     const anchor = this.#offsetOf(line, column)
-    this.#view.dispatch({
+    this.view.dispatch({
       selection: { anchor },
       effects: EditorView.scrollIntoView(anchor, { y: 'center' }),
       userEvent: 'select',
     })
-    this.#view.focus()
+    this.view.focus()
   }
 
-  focus(): void {
-    this.#view.focus()
-  }
-
-  destroy(): void {
+  override destroy(): void {
     window.clearTimeout(this.#timer)
     this.#validator.close()
-    this.#view.destroy()
+    super.destroy()
   }
 
-  #onDocChanged(): void {
-    const { text } = this
-    if (!this.#isSetting) this.#options.onChange(text)
+  #scheduleValidation(): void {
     window.clearTimeout(this.#timer)
-    const delayMs = text.length > longTextLength ? longDebounceMs : debounceMs
-    this.#timer = window.setTimeout(() => {
-      this.#latestVersion = this.#validator.validate(text)
-    }, delayMs)
+    const delayMs = this.view.state.doc.length > longTextLength ? longDebounceMs : debounceMs
+    this.#timer = window.setTimeout(() => this.#validator.validate(this.text), delayMs)
   }
 
-  #onValidated({ problems, scopes }: ValidationResult, version: number): void {
+  #onValidated({ problems, scopes }: ValidationResult): void {
     this.#scopes = scopes
-    // The validator also reruns on its own when a schema loads, which advances the version.
-    this.#latestVersion = Math.max(this.#latestVersion, version)
-    if (version !== this.#latestVersion) return
+
     this.#validationProblems = problems.map(({ severity, message, line, column, from, to, fix }) => ({
       severity,
       message,
@@ -234,10 +207,10 @@ export class ManifestView {
       (a, b) => a.line - b.line || a.column - b.column,
     )
     showProblems(
-      this.#view,
+      this.view,
       problems.map((problem): ProblemRange => {
         const from = this.#offsetOf(problem.line, problem.column)
-        const lineEnd = this.#view.state.doc.lineAt(from).to
+        const lineEnd = this.view.state.doc.lineAt(from).to
         const to =
           problem.length === undefined ? lineEnd : Math.min(lineEnd, from + Math.max(1, problem.length))
         return { severity: problem.severity, message: problem.message, from, to }
@@ -247,7 +220,7 @@ export class ManifestView {
   }
 
   #offsetOf(line: number, column: number): number {
-    const { doc } = this.#view.state
+    const { doc } = this.view.state
     const { from, to } = doc.line(Math.min(Math.max(1, line), doc.lines))
     return Math.min(to, from + Math.max(1, column) - 1)
   }

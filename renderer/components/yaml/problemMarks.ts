@@ -83,8 +83,6 @@ class Marker extends GutterMarker {
   }
 }
 
-const markers = new Map(severityOrder.map(severity => [severity, new Marker(severity)]))
-
 function createProblemState(problems: readonly ProblemRange[], text: Text): ProblemState {
   const lines = new Map<number, ProblemSeverity>()
   const ranges = problems.flatMap(({ severity, from, to }) => {
@@ -95,10 +93,7 @@ function createProblemState(problems: readonly ProblemRange[], text: Text): Prob
     const mark = Decoration.mark({ class: `problem ${severityClasses[severity]}` })
     return from < to ? [mark.range(from, to)] : []
   })
-  const gutterMarks = [...lines].flatMap(([start, severity]) => {
-    const marker = markers.get(severity)
-    return marker === undefined ? [] : [marker.range(start)]
-  })
+  const gutterMarks = [...lines].map(([start, severity]) => new Marker(severity).range(start))
   return {
     problems,
     decorations: Decoration.set(ranges, true),
@@ -120,14 +115,10 @@ export function goToProblem(view: EditorView, step: 1 | -1): ProblemRange | null
   return next
 }
 
-function findProblemsInRange(state: EditorState, from: number, to: number): readonly ProblemRange[] {
-  return getProblems(state).filter(problem => problem.from <= to && problem.to >= from)
-}
-
 /** Shows the messages of the problems under the pointer. */
 const tooltip = hoverTooltip(
   (view, position): Tooltip | null => {
-    const problems = findProblemsInRange(view.state, position, position)
+    const problems = getProblems(view.state).filter(({ from, to }) => from <= position && to >= position)
     const [first] = problems
     if (first === undefined) return null
     return { pos: first.from, end: first.to, above: true, create: () => ({ dom: renderTooltip(problems) }) }

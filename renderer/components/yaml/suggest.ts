@@ -1,6 +1,6 @@
 import type { SchemaSet } from '#shared/diff/index.ts'
 import { type FieldSchema, schemaAt } from '#shared/manifest/schema.ts'
-import { getLineContext, type Lines, parseLine } from './outline.ts'
+import { getLineContext, type LineContext, type Lines, parseLine } from './outline.ts'
 
 export interface Suggestion {
   readonly label: string
@@ -32,25 +32,20 @@ export function getSuggestions(
   const valueMatch = /^( *(?:- +)*)([^\s:#'"]+):\s+(["']?)([^\s"']*)$/.exec(before)
   if (valueMatch !== null) {
     const [, prefix = '', key = '', quote = '', word = ''] = valueMatch
-    const node = findSchemaNode(lines, lineNumber, prefix.length, getSchema, key)
+    const node = findSchemaNode(getLineContext(lines, lineNumber, prefix.length), getSchema, key)
     const options = node === null ? [] : suggestValues(node, quote !== '')
     return options.length === 0 ? null : { from: column - word.length, options }
   }
   const keyMatch = /^( *(?:- +)*)([\w./-]*)$/.exec(before)
   if (keyMatch === null) return null
   const [, prefix = '', word = ''] = keyMatch
-  return { from: column - word.length, options: suggestFields(lines, lineNumber, prefix.length, getSchema) }
+  const context = getLineContext(lines, lineNumber, prefix.length)
+  return { from: column - word.length, options: suggestFields(context, prefix.length, getSchema) }
 }
 
-function suggestFields(
-  lines: Lines,
-  lineNumber: number,
-  column: number,
-  getSchema: SchemaLookup,
-): readonly Suggestion[] {
-  const { path, siblings, apiVersion, kind } = getLineContext(lines, lineNumber, column)
-  const schema = getSchema(apiVersion, kind)
-  const node = schema === null ? null : schemaAt(schema, toSchemaPath(path))
+function suggestFields(context: LineContext, column: number, getSchema: SchemaLookup): readonly Suggestion[] {
+  const { path, siblings } = context
+  const node = findSchemaNode(context, getSchema)
   if (node === null)
     return path.length === 0 ? topLevelFields.filter(({ label }) => !siblings.includes(label)) : []
   return node.names
@@ -98,19 +93,14 @@ function suggestValues(node: FieldSchema, isQuoted: boolean): readonly Suggestio
 }
 
 function findSchemaNode(
-  lines: Lines,
-  lineNumber: number,
-  column: number,
+  context: LineContext,
   getSchema: SchemaLookup,
-  key: string,
+  ...keys: string[]
 ): FieldSchema | null {
-  const { path, apiVersion, kind } = getLineContext(lines, lineNumber, column)
-  const schema = getSchema(apiVersion, kind)
-  return schema === null ? null : schemaAt(schema, toSchemaPath([...path, key]))
+  const schema = getSchema(context.apiVersion, context.kind)
+  const path = [...context.path, ...keys].map(step => (step === '[]' ? 0 : step))
+  return schema === null ? null : schemaAt(schema, path)
 }
-
-const toSchemaPath = (path: readonly string[]): readonly (string | number)[] =>
-  path.map(step => (step === '[]' ? 0 : step))
 
 /** For example `list of string` or `integer (int32)`. */
 export function formatType(node: FieldSchema): string {
@@ -141,14 +131,13 @@ export function getFieldHint(
 ): FieldHint | null {
   const parsed = parseLine(lines.line(lineNumber))
   if (parsed.key === null || column < parsed.column || column > parsed.column + parsed.key.length) return null
-  const { path, apiVersion, kind } = getLineContext(lines, lineNumber, parsed.column)
-  const schema = getSchema(apiVersion, kind)
-  const node = schema === null ? null : schemaAt(schema, toSchemaPath([...path, parsed.key]))
+  const context = getLineContext(lines, lineNumber, parsed.column)
+  const node = findSchemaNode(context, getSchema, parsed.key)
   if (node === null) return null
   const choices = node.choices === null ? '' : `\nOne of: ${node.choices.map(String).join(', ')}`
   const defaultText = node.defaultValue === undefined ? '' : `\nDefault: ${JSON.stringify(node.defaultValue)}`
   return {
-    title: [...path, parsed.key].join('.').replaceAll('.[]', '[]'),
+    title: [...context.path, parsed.key].join('.').replaceAll('.[]', '[]'),
     type: formatType(node),
     text: `${node.description}${choices}${defaultText}`.trim(),
     from: parsed.column,

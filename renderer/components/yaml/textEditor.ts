@@ -1,4 +1,4 @@
-import { Compartment, EditorState, type Extension } from '@codemirror/state'
+import { Compartment, EditorState, type Extension, type TransactionSpec } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import { createAppearance } from './appearance.ts'
@@ -12,17 +12,25 @@ export class TextEditor {
 
   constructor(parent: HTMLElement, doc: string, extensions: Extension, onChange?: (text: string) => void) {
     const listener = EditorView.updateListener.of(update => {
-      if (update.docChanged && !this.#isSetting) onChange?.(update.state.doc.toString())
+      if (update.docChanged && !this.#isSetting) onChange?.(this.text)
     })
     const state = EditorState.create({ doc, extensions: [this.#appearance.of([]), listener, extensions] })
     this.view = new EditorView({ parent, state })
   }
 
+  get text(): string {
+    return this.view.state.doc.toString()
+  }
+
   setText(text: string): void {
     const change = computeReplacement(this.view.state.doc.toString(), text)
-    if (change === null) return
+    if (change !== null) this.dispatchSilently({ changes: change, scrollIntoView: false })
+  }
+
+  /** Changes the document without calling `onChange`. */
+  protected dispatchSilently(spec: TransactionSpec): void {
     this.#isSetting = true
-    this.view.dispatch({ changes: change, scrollIntoView: false })
+    this.view.dispatch(spec)
     this.#isSetting = false
   }
 

@@ -1,9 +1,9 @@
 import { createBirpc } from 'birpc'
 import type { CelSetup } from '#renderer/components/cel/targets.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import type { ValidatorApi } from './reading.worker.ts'
 import { schemaKey } from './schemaKey.ts'
 import type { TextForm, ValidationResult } from './validation.ts'
+import type { ValidatorApi } from './validation.worker.ts'
 
 export type SchemaLoader = (apiVersion: string, kind: string) => Promise<SchemaSet | null>
 
@@ -12,7 +12,7 @@ export type SchemaLoader = (apiVersion: string, kind: string) => Promise<SchemaS
  * that it finds.
  */
 export class ManifestValidator {
-  readonly #worker = new Worker(new URL('./reading.worker.ts', import.meta.url), { type: 'module' })
+  readonly #worker = new Worker(new URL('./validation.worker.ts', import.meta.url), { type: 'module' })
   readonly #rpc = createBirpc<ValidatorApi>(
     {},
     {
@@ -23,16 +23,15 @@ export class ManifestValidator {
   )
   readonly #schemas = new Map<string, SchemaSet | null>()
   readonly #loadSchema: SchemaLoader
-  readonly #onResult: (result: ValidationResult, version: number) => void
-  #version = 0
+  readonly #onResult: (result: ValidationResult) => void
   #isBusy = false
   #pendingText: string | null = null
   #latestText = ''
   #isClosed = false
   #form: TextForm = 'whole'
 
-  /** @param onResult Receives the result for the latest text, and the version that `validate` returned. */
-  constructor(loadSchema: SchemaLoader, onResult: (result: ValidationResult, version: number) => void) {
+  /** @param onResult Receives the result for the latest text. */
+  constructor(loadSchema: SchemaLoader, onResult: (result: ValidationResult) => void) {
     this.#loadSchema = loadSchema
     this.#onResult = onResult
   }
@@ -45,22 +44,20 @@ export class ManifestValidator {
     return schema ?? null
   }
 
-  validate(text: string): number {
+  validate(text: string): void {
     this.#latestText = text
-    this.#version += 1
     if (this.#isBusy) this.#pendingText = text
     else void this.#send(text)
-    return this.#version
   }
 
-  setForm(form: TextForm): number {
+  setForm(form: TextForm): void {
     this.#form = form
-    return this.validate(this.#latestText)
+    this.validate(this.#latestText)
   }
 
-  setCel(setup: CelSetup | null): number {
+  setCel(setup: CelSetup | null): void {
     void this.#rpc.setCel(setup)
-    return this.validate(this.#latestText)
+    this.validate(this.#latestText)
   }
 
   close(): void {
@@ -69,14 +66,13 @@ export class ManifestValidator {
   }
 
   async #send(text: string): Promise<void> {
-    const version = this.#version
     this.#isBusy = true
     this.#pendingText = null
     const result = await this.#rpc.validate(text, this.#form).finally(() => {
       this.#isBusy = false
     })
     if (this.#pendingText !== null) void this.#send(this.#pendingText)
-    else this.#onResult(result, version)
+    else this.#onResult(result)
     for (const { apiVersion, kind } of result.kinds) this.getSchema(apiVersion, kind)
   }
 

@@ -23,7 +23,7 @@ export function ContextCell({ entry, row, column }: ContextCellProps) {
     case 'Status':
       return <StatusCell entry={entry} />
     default:
-      return <CellContent column="" cell={cell} />
+      return <CellContent cell={cell} />
   }
 }
 

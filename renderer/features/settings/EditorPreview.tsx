@@ -41,7 +41,7 @@ export function EditorPreview({ editor }: { readonly editor: EditorSettings }) {
         <div
           key={line}
           className={styles.line}
-          style={{ '--deep': line.search(/\S/) } as React.CSSProperties}
+          style={{ '--indent': line.search(/\S/) } as React.CSSProperties}
         >
           {line}
         </div>

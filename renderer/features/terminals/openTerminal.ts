@@ -38,5 +38,5 @@ export async function openDebugTerminal(plan: DebugPlan): Promise<void> {
 
 function show({ id }: { readonly id: string }): void {
   localTerminalIds.add(id)
-  openInDock({ kind: 'terminal', getTerminal: id })
+  openInDock({ kind: 'terminal', terminal: id })
 }

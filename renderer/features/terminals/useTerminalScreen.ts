@@ -190,7 +190,7 @@ function createScreenSession(
       value: output => {
         if (flow.push(output)) {
           update({ hasOutput: true })
-          if (!isActive) markUnread(dockKey({ kind: 'terminal', getTerminal: id }))
+          if (!isActive) markUnread(dockKey({ kind: 'terminal', terminal: id }))
         }
         if (output.isEnded) screen.resetModes()
       },

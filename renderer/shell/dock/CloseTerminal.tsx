@@ -26,7 +26,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
     if (isClosed.current) return
     isClosed.current = true
     onDone()
-    closeInDock(dockKey({ kind: 'terminal', getTerminal: id }))
+    closeInDock(dockKey({ kind: 'terminal', terminal: id }))
     engine.call('terminals.close', { id }).catch(announceError)
   }
   const closeAndDelete = async () => {

@@ -33,7 +33,7 @@ export function Dock() {
   const terminals = useTerminals()
   const close = (key: string) => {
     const item = items.find(candidate => dockKey(candidate) === key)
-    if (item?.kind === 'terminal') setClosingId(item.getTerminal)
+    if (item?.kind === 'terminal') setClosingId(item.terminal)
     else closeInDock(key)
   }
   const closingTerminal = terminals?.find(({ id }) => id === closingId)

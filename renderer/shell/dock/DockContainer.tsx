@@ -21,7 +21,11 @@ export function DockContainer() {
     <div
       className={`${styles.container} ${isMaximized ? styles.maximized : ''}`}
       style={
-        isMaximized ? undefined : fitsContent ? { maxHeight: `min(${height}px, var(--most))` } : { height }
+        isMaximized
+          ? undefined
+          : fitsContent
+            ? { maxHeight: `min(${height}px, var(--max-height))` }
+            : { height }
       }
       hidden={!isOpen}
     >

@@ -72,7 +72,7 @@ interface ContentProps {
 function Content({ item, isActive, onClose }: ContentProps) {
   switch (item.kind) {
     case 'terminal':
-      return <TerminalById id={item.getTerminal} isActive={isActive} onClose={onClose} />
+      return <TerminalById id={item.terminal} isActive={isActive} onClose={onClose} />
     case 'logs':
       return (
         <WhenConnected context={item.context}>

@@ -11,7 +11,7 @@ export interface DockStreams {
 export function findTabsWithActivity(previous: DockStreams, current: DockStreams): readonly string[] {
   const terminals = findNewMatches(previous.terminals, current.terminals, ({ phase }) =>
     isFinished(phase),
-  ).map(({ id }) => dockKey({ kind: 'terminal', getTerminal: id }))
+  ).map(({ id }) => dockKey({ kind: 'terminal', terminal: id }))
   const forwards = findNewMatches(previous.forwards, current.forwards, ({ phase }) => phase === 'failed')
   const transfers = findNewMatches(previous.transfers, current.transfers, ({ phase }) => phase !== 'running')
   return [

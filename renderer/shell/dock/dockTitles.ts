@@ -28,7 +28,7 @@ export function getDockTitle(
     case 'runs':
       return { icon: 'transfer', title: 'Changes', detail: '', context: null }
     case 'terminal': {
-      const terminal = terminals?.find(({ id }) => id === item.getTerminal)
+      const terminal = terminals?.find(({ id }) => id === item.terminal)
       if (terminal === undefined) return { icon: 'terminal', title: 'Terminal', detail: '', context: null }
       const status = getExitStatus(terminal)
       return {

@@ -25,7 +25,7 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
         <pre className={styles.code}>
           {markTokens(expression, issues).map(({ token, isMarked }, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: tokens have no stable ID
-            <span key={index} className={`${styles[token.type]} ${isMarked ? styles.marked : ''}`}>
+            <span key={index} className={`${styles[token.type] ?? ''} ${isMarked ? styles.marked : ''}`}>
               {visibleText(token.text)}
             </span>
           ))}

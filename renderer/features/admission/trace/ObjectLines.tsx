@@ -90,7 +90,7 @@ interface LineProps {
 
 function Line({ line: { kind, text }, variant, label }: LineProps) {
   return (
-    <span role="presentation" className={styles.line} data-look={variant}>
+    <span role="presentation" className={styles.line} data-variant={variant}>
       <span role="cell" className={styles.sign}>
         <span aria-hidden="true">
           {variant === 'denied' ? '■' : variant === 'warned' ? '▲' : signs[kind]}

@@ -77,7 +77,7 @@ export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, r
             term: column.name,
             description: (
               <span className="mono-text">
-                <CellContent column="" cell={cell} isDate={column.type === 'date'} />
+                <CellContent cell={cell} isDate={column.type === 'date'} />
               </span>
             ),
           })),

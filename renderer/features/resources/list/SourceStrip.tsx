@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { TableSnapshot } from '#renderer/components/table/index.ts'
-import { announceError, Button, Icon, StatusIcon, statusColorClass } from '#renderer/components/ui/index.ts'
+import { announceError, Button, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { type ListQuery, useContextOpener } from '#renderer/routing/index.ts'
@@ -103,9 +103,7 @@ function InlineContexts({ statuses }: { readonly statuses: readonly ContextListS
 
 function StatusLabel({ status }: { readonly status: ContextListStatus }) {
   return (
-    <span
-      className={`icon-label secondary-text no-shrink ${status.tone === undefined ? '' : statusColorClass[status.tone]}`}
-    >
+    <span className="icon-label secondary-text tone-text no-shrink" data-tone={status.tone}>
       {status.tone !== undefined && <StatusIcon tone={status.tone} />}
       {status.state}
     </span>

@@ -17,10 +17,7 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
             <span className={styles.timelineTime}>
               {condition.since === null ? 'unknown' : <Age since={condition.since} />}
             </span>
-            <span
-              className={`${styles.dot} ${condition.tone === null ? '' : styles[condition.tone]}`}
-              aria-hidden="true"
-            />
+            <span className={styles.dot} data-tone={condition.tone} aria-hidden="true" />
             <div className={styles.timelineContent}>
               <span className="wrapping-row">
                 <Chip tone={condition.tone ?? undefined}>

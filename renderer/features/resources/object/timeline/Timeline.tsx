@@ -68,7 +68,7 @@ function Legend() {
         ] as const
       ).map(([variant, label]) => (
         <span key={variant} className="icon-label">
-          <span className={`${styles.point} ${styles[variant]} ${styles.static}`} />
+          <span className={`${styles.point} ${styles.static}`} data-tone={variant} />
           {label}
         </span>
       ))}
@@ -96,16 +96,17 @@ function Marker({ entry, axis }: { readonly entry: TimelineEntry; readonly axis:
   const { from, to, tone, title, detail, count } = entry
   const start = getAxisPosition(axis, from)
   const end = getAxisPosition(axis, to ?? axis.end)
-  const variantClass = styles[tone ?? (entry.type === 'change' ? 'change' : 'plain')]
+  const variant = tone ?? (entry.type === 'change' ? 'change' : 'plain')
   const lines = [title, count > 1 ? `${count} times` : '', formatTimestamp(to ?? from), detail]
   const tooltip = visibleText(lines.filter(line => line !== '').join('\n'))
   if (end - start < minBarWidth && to !== null)
     return (
-      <span className={`${styles.point} ${variantClass}`} style={{ left: `${end * 100}%` }} title={tooltip} />
+      <span className={styles.point} data-tone={variant} style={{ left: `${end * 100}%` }} title={tooltip} />
     )
   return (
     <span
-      className={`${styles.bar} ${variantClass}`}
+      className={styles.bar}
+      data-tone={variant}
       style={{ left: `${start * 100}%`, width: `${(end - start) * 100}%` }}
       title={tooltip}
     >

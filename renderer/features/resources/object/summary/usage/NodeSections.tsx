@@ -91,7 +91,7 @@ function buildBarLines(node: NodeUsage, unit: 'cpu' | 'memory'): readonly BarLin
   const line = (name: string, value: number | null, isUsage: boolean): BarLine => {
     const share =
       value === null || allocatableValue === null || allocatableValue === 0 ? null : value / allocatableValue
-    const level = isUsage ? levelOf(share ?? 0) : (share ?? 0) > 1 ? 'warning' : 'promised'
+    const level = isUsage ? levelOf(share ?? 0) : (share ?? 0) > 1 ? 'warning' : 'reserved'
     const percent =
       value === null || allocatableValue === null ? '' : ` · ${formatShare(value, allocatableValue)}`
     return {
