@@ -1,11 +1,12 @@
 import {
   at,
+  compareNames,
   type KubeObject,
   parseApiVersion,
   type ResourceInfo,
   resourceOfKind,
 } from '#shared/kube/index.ts'
-import type { KindName, Reference } from './lookup.ts'
+import { type KindName, kinds, type Reference } from './lookup.ts'
 import { constraintEntry, constraintGroup } from './policyEngines.ts'
 import { registry } from './registry.ts'
 import type { KindEntry, KindInfo } from './types.ts'
@@ -28,13 +29,36 @@ function withDefaults(name: KindName, entry: KindEntry, navOrder: number): KindI
   return { ...defaults, ...entry, group: name.group, kind: name.kind, navOrder }
 }
 
+const entries = Object.entries(registry).map(([key, entry], index) => {
+  const [group = '', kind = ''] = key.split('/')
+  return withDefaults({ group, kind }, entry, index)
+})
+const workloads = entries.filter(({ navGroup, podTemplate }) => navGroup === 'Workloads' && podTemplate)
+const templateDepth = ({ podTemplate = [] }: KindInfo): number => podTemplate.length
+
+/** The workload kinds by API group, owners first and Pods last. */
+export const workloadKinds: readonly KindName[] = workloads
+  .filter(info => templateDepth(info) > 0)
+  .sort((a, b) => compareNames(a.group, b.group) || templateDepth(b) - templateDepth(a))
+  .map(({ group, kind }) => ({ group, kind }))
+  .concat(kinds.pod)
+
+/** The workload kinds in sidebar order, except those that store another kind's revisions. */
+export const primaryWorkloads: readonly KindInfo[] = workloads.filter(
+  ({ kind }) => !workloads.some(({ revisionKind }) => revisionKind?.kind === kind),
+)
+
+/** The workload kinds that keep Pods running, unlike Jobs. */
+export const longRunningWorkloads: readonly KindName[] = primaryWorkloads
+  .filter(info => templateDepth(info) > 0 && info.group !== 'batch')
+  .map(({ group, kind }) => ({ group, kind }))
+
 const byKind = new Map<string, KindInfo>()
 const byResource = new Map<string, KindInfo>()
-for (const [key, entry] of Object.entries(registry)) {
-  const [group = '', kind = ''] = key.split('/')
-  const info = withDefaults({ group, kind }, entry, byKind.size)
-  byKind.set(key, info)
-  byResource.set(`${group}/${resourceOfKind(kind)}`, info)
+for (const entry of entries) {
+  const info = entry.isUsedByPods ? { ...entry, usedBy: [...workloadKinds, ...(entry.usedBy ?? [])] } : entry
+  byKind.set(`${info.group}/${info.kind}`, info)
+  byResource.set(`${info.group}/${resourceOfKind(info.kind)}`, info)
 }
 
 /** The registry entry of a kind. Kinds without one get the defaults. */
@@ -57,9 +81,19 @@ export function kindOf(object: KubeObject): KindName {
   return { group: parseApiVersion(String(object.apiVersion)).group, kind: String(object.kind) }
 }
 
-/** The Pod spec of a Pod or workload, or null. Custom resources usually follow the Deployment layout. */
+/** Custom resources without a registry entry usually follow the Deployment layout. */
+export function podTemplatePath(kind: KindName): readonly string[] {
+  return kindInfo(kind).podTemplate ?? ['spec', 'template']
+}
+
+/** Nests `template` at the kind's Pod template path, for example to build a patch. */
+export function nestPodTemplate(kind: KindName, template: object): object {
+  return podTemplatePath(kind).reduceRight<object>((inner, field) => ({ [field]: inner }), template)
+}
+
+/** The Pod spec of a Pod or workload, or null. */
 export function podSpecOf(object: KubeObject): unknown {
-  return at(object, ...(kindInfo(kindOf(object)).podTemplate ?? ['spec', 'template']), 'spec') ?? null
+  return at(object, ...podTemplatePath(kindOf(object)), 'spec') ?? null
 }
 
 /** The objects that this one references or selects. An object can appear more than once. */
@@ -92,4 +126,9 @@ export function starterManifest({ group, version, kind }: CreatableKind, namespa
 function yamlScalar(text: string): string {
   const isPlain = /^[a-z][\w./-]*$/i.test(text) && !/^(y|n|yes|no|on|off|true|false|null)$/i.test(text)
   return isPlain ? text : JSON.stringify(text)
+}
+
+/** The Pod template that a ReplicaSet or ControllerRevision stores for its owner. */
+export function revisionTemplate(revision: KubeObject, owner: KindName): unknown {
+  return at(revision, ...(kindInfo(kindOf(revision)).podTemplate ?? ['data', ...podTemplatePath(owner)]))
 }

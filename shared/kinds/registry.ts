@@ -63,7 +63,7 @@ import {
 } from './starters.ts'
 import { claimReferences, volumeReferences } from './storage.ts'
 import type { Health, KindEntry } from './types.ts'
-import { podSelectorKinds, scaleTarget, workloadKinds } from './workloads.ts'
+import { podSelectorKinds, scaleTarget } from './workloads.ts'
 
 const inapplicableWithoutPods = (health: Health | undefined) =>
   health?.ready === '0/0' ? (['shell', 'forward'] as const) : []
@@ -120,8 +120,10 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'apps/Deployment': {
     ...workload,
     owns: [{ group: 'apps', kind: 'ReplicaSet' }],
+    revisionKind: { group: 'apps', kind: 'ReplicaSet' },
     operations: ['restart', 'pause', 'resume', 'rollBack', 'containers'],
     health: deploymentHealth,
+    idleLabel: 'scaled to zero',
     conditions: { positive: ['Progressing'], negative: ['ReplicaFailure'] },
     inapplicable: (_cell, health) => [
       ...inapplicableWithoutPods(health),
@@ -135,14 +137,18 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'apps/StatefulSet': {
     ...workload,
     owns: [kinds.pod, kinds.volumeClaim, revision],
+    revisionKind: revision,
     operations: ['restart', 'rollBack', 'containers'],
     health: statefulSetHealth,
+    idleLabel: 'scaled to zero',
     starter: workloadStarter('  replicas: 1\n  serviceName: my-service\n'),
     podNameSuffix: '-[0-9]+',
   },
   'apps/DaemonSet': {
     ...workload,
     owns: [kinds.pod, revision],
+    revisionKind: revision,
+    idleLabel: 'no matching nodes',
     operations: ['restart', 'rollBack', 'containers'],
     health: daemonSetHealth,
     starter: workloadStarter(''),
@@ -174,6 +180,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     health: job => suspendHealth(at(job, 'spec', 'suspend') === true),
     rowHealth: cell => suspendHealth(cell('suspend') === 'True'),
     inapplicable: cell => [cell('suspend') === 'True' ? 'suspend' : 'unsuspend'],
+    idleLabel: 'scheduled',
     ageColumns: ['last schedule'],
     starter: cronJobStarter,
     podNameSuffix: '-[0-9]+(-[0-9]+)?-[a-z0-9]{5}',
@@ -228,13 +235,14 @@ export const registry: Readonly<Record<string, KindEntry>> = {
 
   '/ConfigMap': {
     navGroup: 'Config',
-    usedBy: workloadKinds,
+    isUsedByPods: true,
     operations: ['keys'],
     starter: 'data:\n  key: value',
   },
   '/Secret': {
     navGroup: 'Config',
-    usedBy: [...workloadKinds, { group: 'networking.k8s.io', kind: 'Ingress' }],
+    isUsedByPods: true,
+    usedBy: [{ group: 'networking.k8s.io', kind: 'Ingress' }],
     operations: ['keys'],
     starter: 'type: Opaque\nstringData:\n  key: value',
     fieldSelectors: {
@@ -259,7 +267,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   '/PersistentVolumeClaim': {
     navGroup: 'Storage',
     references: claimReferences,
-    usedBy: workloadKinds,
+    isUsedByPods: true,
     ...phaseBasedEntry,
     starter: claimStarter,
   },
@@ -277,7 +285,8 @@ export const registry: Readonly<Record<string, KindEntry>> = {
 
   '/ServiceAccount': {
     navGroup: 'RBAC',
-    usedBy: [...workloadKinds, ...roleBindingKinds],
+    isUsedByPods: true,
+    usedBy: roleBindingKinds,
     operations: ['token'],
   },
   'rbac.authorization.k8s.io/Role': {

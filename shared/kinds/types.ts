@@ -65,7 +65,16 @@ export interface KindEntry {
   readonly conditions?: { readonly positive?: readonly string[]; readonly negative?: readonly string[] }
   /** The starter manifest below `metadata`. See `starters.ts`. */
   readonly starter?: string
-  /** Path to the Pod template. Empty for a Pod, which is its own template. */
+  /** The Overview's label for objects that have no health state. */
+  readonly idleLabel?: string
+  /** The kind that stores earlier Pod templates, for History and Roll back. */
+  readonly revisionKind?: KindName
+  /** Pod specs can reference this kind, so `usedBy` includes every workload kind. */
+  readonly isUsedByPods?: boolean
+  /**
+   * Path to the Pod template. Empty for a Pod, which is its own template. In the Workloads group, it adds
+   * the kind to Overview, Network and the map.
+   */
   readonly podTemplate?: readonly string[]
   /** The objects that this one references or selects, in addition to those in its Pod template. */
   readonly references?: (object: KubeObject) => readonly Reference[]

@@ -2,19 +2,11 @@ import { at, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/ku
 import {
   type KindName,
   kinds,
-  kindsIn,
   namespaceOf,
   type Reference,
   type Relation,
   referenceByName,
 } from './lookup.ts'
-
-/** The built-in kinds that have a Pod spec. */
-export const workloadKinds: readonly KindName[] = [
-  ...kindsIn('apps', 'Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet'),
-  ...kindsIn('batch', 'CronJob', 'Job'),
-  kinds.pod,
-]
 
 /** The kinds that select Pods by label. */
 export const podSelectorKinds: readonly KindName[] = [

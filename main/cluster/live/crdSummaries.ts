@@ -1,8 +1,7 @@
-import type { OpenState } from '#shared/ipc/index.ts'
 import { fieldsOf, type KubeObject, listAt, type ObjectListState } from '#shared/kube/index.ts'
 import { factStores } from './factStore.ts'
 import { KindWatch, type KindWatchOptions } from './kindWatch.ts'
-import { type LiveViewOptions, liveView, type Sources } from './liveView.ts'
+import type { Sources } from './sources.ts'
 
 const group = 'apiextensions.k8s.io'
 const kind = 'CustomResourceDefinition'
@@ -30,7 +29,6 @@ export class CrdSummaryWatch extends KindWatch<KubeObject> {
 
   /** Wraps `sources` so that unfiltered CRD queries are served from this watch. */
   apply(sources: Sources): Sources {
-    this.syncDiscovery()
     return {
       ...sources,
       readKind: (...query) =>
@@ -49,23 +47,4 @@ export class CrdSummaryWatch extends KindWatch<KubeObject> {
       ...(state === 'live' && error && { partial: error }),
     }
   }
-}
-
-/** Like `liveView`, but the unfiltered CRD list omits schemas. */
-export function liveViewWithCrdSummaries<Value>(
-  options: LiveViewOptions<Value> & Pick<KindWatchOptions, 'watches'>,
-): OpenState<unknown, Value> {
-  let crds: CrdSummaryWatch
-  return liveView({
-    ...options,
-    attach: onChange => {
-      crds = new CrdSummaryWatch({ ...options, onChange })
-      const detach = options.attach?.(onChange)
-      return () => {
-        crds.close()
-        detach?.()
-      }
-    },
-    compute: sources => options.compute(crds.apply(sources)),
-  })
 }

@@ -1,14 +1,15 @@
 /**
- * Live queries. `liveView` watches everything that a function reads and publishes its result. For large
+ * Live queries. `LiveView` watches everything that a function reads and publishes its result. For large
  * kinds, `KindWatch` stores one small value per object. Both can fall back to the readable namespaces if a
  * cluster-wide list is forbidden.
  */
-export { ComputedState } from './computedState.ts'
-export { CrdSummaryWatch, liveViewWithCrdSummaries } from './crdSummaries.ts'
+
+export { CrdSummaryWatch } from './crdSummaries.ts'
 export { FactStore, factStores } from './factStore.ts'
 export { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 export { getListSource, type ListedObjects } from './listedObjects.ts'
-export { createSources, liveView, type Sources } from './liveView.ts'
+export { LiveView, type LiveViewOptions } from './liveView.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
-export { mapState, type StreamFactory, sharedState } from './sharedState.ts'
+export { mapState, perSession, type StreamFactory, sharedState } from './sharedState.ts'
+export { createSources, type Sources } from './sources.ts'
 export { type LiveQuery, WatchSet } from './watchSet.ts'

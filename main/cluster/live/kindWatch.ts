@@ -1,9 +1,9 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { SharedWatch, StoreFactory, Watches } from '#main/cluster/watch/index.ts'
-import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
-import type { OverviewSource, SourcePhase } from '#shared/ipc/index.ts'
-import { parseApiVersion, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
+import type { OverviewSource } from '#shared/ipc/index.ts'
+import { type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
 import type { FactStore } from './factStore.ts'
+import { loadStateOf, missingKindState } from './loadState.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
 
 export interface KindQuery<Fact> {
@@ -36,6 +36,7 @@ interface WatchHandle<Fact> {
 export class KindWatch<Fact> {
   readonly #options: KindWatchOptions
   readonly #query: KindQuery<Fact>
+  readonly #unsubscribe: () => void
   #info: ResourceInfo | null = null
   #main: WatchHandle<Fact> | null = null
   #fallback: NamespaceFallback<WatchHandle<Fact>> | null = null
@@ -43,15 +44,20 @@ export class KindWatch<Fact> {
   constructor(options: KindWatchOptions, query: KindQuery<Fact>) {
     this.#options = options
     this.#query = query
-    this.syncDiscovery()
+    this.#syncDiscovery()
+    this.#unsubscribe = options.api.discovery.subscribe(() => {
+      this.#syncDiscovery()
+      // Let the owner's other watches catch up first, or they would report their kinds as not served.
+      queueMicrotask(options.onChange)
+    })
   }
 
-  /** Call after discovery changes. Restarts the watch if the kind was added, removed or changed version. */
-  syncDiscovery(): void {
+  /** Restarts the watch if the kind was added, removed or changed version. */
+  #syncDiscovery(): void {
     const { api } = this.#options
     const info = api.findKind(this.#query.group, this.#query.kind)
     if ((info && resourceKey(info)) === (this.#info && resourceKey(this.#info))) return
-    this.close()
+    this.#stop()
     this.#info = info
     if (info === null) return
     if (info.namespaced && this.#query.namespace === undefined)
@@ -69,7 +75,7 @@ export class KindWatch<Fact> {
   /** True while any per-namespace fallback watch is loading. */
   get isFallbackLoading(): boolean {
     return this.#fallbacks.some(
-      ({ shared }) => toStatus(shared.phase.get(), shared.isSynced).state === 'loading',
+      ({ shared }) => loadStateOf(shared.phase.get(), shared.isSynced).state === 'loading',
     )
   }
 
@@ -95,7 +101,8 @@ export class KindWatch<Fact> {
     const info = this.#info
     const resource = info && { group: info.group, version: info.version, resource: info.resource }
     const base = { kind, resource, received: 0, expected: null, since: 0, error: null, namespaces: [] }
-    if (this.#main === null) return { ...base, ...this.#getUnservedStatus() }
+    if (this.#main === null)
+      return { ...base, ...missingKindState(this.#options.api.discovery.get(), this.#query.group) }
     const phase = this.#main.shared.phase.get()
     const isReadable = this.#fallbacks.some(({ shared }) => shared.isSynced)
     if (phase.phase === 'denied' && isReadable) {
@@ -105,12 +112,17 @@ export class KindWatch<Fact> {
     const { snapshotError } = this.#options.api.session.state.get()
     return {
       ...base,
-      ...toStatus(phase, this.#main.shared.isSynced),
+      ...loadStateOf(phase, this.#main.shared.isSynced),
       ...(snapshotError && { error: snapshotError }),
     }
   }
 
   close(): void {
+    this.#unsubscribe()
+    this.#stop()
+  }
+
+  #stop(): void {
     this.#fallback?.release()
     this.#main?.release()
     this.#fallback = null
@@ -119,13 +131,6 @@ export class KindWatch<Fact> {
 
   get #fallbacks(): readonly WatchHandle<Fact>[] {
     return this.#fallback?.watches ?? []
-  }
-
-  #getUnservedStatus(): Pick<OverviewSource, 'state'> & Partial<OverviewSource> {
-    const { readAt, failures } = this.#options.api.discovery.get()
-    const failure = failures.find(entry => parseApiVersion(entry.groupVersion).group === this.#query.group)
-    if (failure !== undefined) return { state: 'unreadable', error: failure.error }
-    return { state: readAt === 0 ? 'loading' : 'notServed' }
   }
 
   #acquire({ group, version, resource }: ResourceInfo, namespace: string): WatchHandle<Fact> {
@@ -146,36 +151,4 @@ export class KindWatch<Fact> {
     }
     return { namespace, shared, release }
   }
-}
-
-type SourceStatus = Pick<OverviewSource, 'state'> & Partial<OverviewSource>
-
-function toStatus(phase: SourcePhase, isSynced: boolean): SourceStatus {
-  switch (phase.phase) {
-    case 'waiting':
-      return { state: 'loading' }
-    case 'loading':
-      return { state: 'loading', received: phase.received, expected: phase.total }
-    case 'live':
-      return { state: 'live' }
-    case 'relisting':
-      return phase.reason === undefined
-        ? { state: 'live' }
-        : { state: 'stale', since: phase.since, error: phase.reason }
-    case 'stale':
-      if (!isSynced && phase.reason.status !== undefined) return errorStatus(phase.reason, false)
-      return { state: 'stale', since: phase.since, error: phase.reason }
-    case 'kindGone':
-      return isNotInSnapshot(phase.error)
-        ? { state: 'unreadable', error: phase.error }
-        : { state: 'notServed' }
-    case 'loginNeeded':
-    case 'denied':
-    case 'failed':
-      return errorStatus(phase.error, isSynced)
-  }
-}
-
-function errorStatus(error: AppErrorBody, isSynced: boolean): SourceStatus {
-  return isSynced ? { state: 'stale', since: 0, error } : { state: 'unreadable', error }
 }

@@ -1,94 +1,169 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
-import type { ServedResources } from '#shared/apiserver/request/served.ts'
-import type { Clock } from '#shared/async/index.ts'
+import type { Clock, Timer } from '#shared/async/index.ts'
 import type { OpenState } from '#shared/ipc/index.ts'
-import { type ObjectListState, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
-import { ComputedState } from './computedState.ts'
-import { type LiveQuery, WatchSet } from './watchSet.ts'
+import { type KindQuery, KindWatch, type KindWatchOptions } from './kindWatch.ts'
+import { createSources, type Sources } from './sources.ts'
+import { WatchSet } from './watchSet.ts'
 
-/** The data available to a live view: discovery and on-demand watches. */
-export interface Sources {
-  readonly served: ServedResources
-  /** Reads the preferred version of a kind. The result is `loading` until discovery completes. */
-  readKind(group: string, kind: string, options?: Omit<LiveQuery, 'info'>): ObjectListState
-  read(query: LiveQuery): ObjectListState
-  readonly now: number
+export interface LiveViewOptions {
+  readonly api: ApiClient
+  readonly watches: Pick<Watches, 'objects' | 'share'>
+  readonly clock: Clock
+  readonly notify: () => void
+  readonly debounceMs?: number
+  /** Computes only when the client takes a value. For views that open all their watches before `start`. */
+  readonly isLazy?: boolean
 }
 
 const defaultDebounceMs = 50
+const initialDebounceMs = 60
 /** Certificates expire without a watch event, so views are also recomputed periodically. */
 const refreshMs = 60_000
 
-export interface LiveViewOptions<Value> {
+/** A stream whose value is recomputed after its inputs change, and sent only when it differs. */
+export class LiveView implements KindWatchOptions {
   readonly api: ApiClient
-  readonly watches: Pick<Watches, 'objects'>
-  readonly clock: Clock
-  readonly notify: () => void
-  /** Everything that this function reads is watched. */
-  readonly compute: (sources: Sources) => Value | Promise<Value>
-  readonly debounceMs?: number
-  /** Subscribes to inputs other than watches. Returns the unsubscribe function. */
-  readonly attach?: (onChange: () => void) => () => void
-}
+  readonly watches: LiveViewOptions['watches']
+  readonly #options: LiveViewOptions
+  readonly #inputs: { close(): void }[] = []
+  readonly #openedAt: number
+  #getValue: () => unknown = () => undefined
+  #refreshTimer: Timer | null = null
+  #timer: Timer | null = null
+  #isDirty = false
+  #isRunning = false
+  #isFirst = true
+  #isClosed = false
+  #lastJson = ''
+  #next: unknown
+  #failure: unknown
 
-/** Computes a value from watched objects. Recomputes it when they change, and emits it if it differs. */
-export function liveView<Value>(options: LiveViewOptions<Value>): OpenState<unknown, Value> {
-  const { api, clock, notify } = options
-  const onChange = (): void => state.invalidate()
-  const watchSet = new WatchSet(api, options.watches, onChange)
-  const state = new ComputedState<Value>({
-    clock,
-    notify,
-    debounceMs: options.debounceMs ?? defaultDebounceMs,
-    isEager: true,
-    compute() {
-      const value = options.compute(createSources(api, watchSet, clock.now()))
+  constructor(options: LiveViewOptions) {
+    this.api = options.api
+    this.watches = options.watches
+    this.#options = options
+    this.#openedAt = options.clock.now()
+  }
+
+  /** Closes `input` when the view closes. */
+  own<Input extends { close(): void }>(input: Input): Input {
+    this.#inputs.push(input)
+    return input
+  }
+
+  /** Watches a large kind until the view closes, storing one small value per object. */
+  watchKind<Fact>(query: KindQuery<Fact>): KindWatch<Fact> {
+    return this.own(new KindWatch(this, query))
+  }
+
+  /**
+   * @param compute everything that it reads from `sources` is watched
+   * @param onUpdate receives new parameters from the client, before the next computation
+   */
+  start<Value, Update = unknown>(
+    compute: (sources: Sources) => Value | Promise<Value>,
+    onUpdate?: (update: Update) => void,
+  ): OpenState<Update, Value> {
+    const { api, watches, clock, isLazy } = this.#options
+    const watchSet = this.own(new WatchSet(api, watches, this.onChange))
+    this.own({ close: api.discovery.subscribe(this.onChange) })
+    this.#getValue = () => {
+      const value = compute(createSources(api, watchSet, clock.now()))
       if (value instanceof Promise) return value.finally(() => watchSet.releaseUnused())
       watchSet.releaseUnused()
       return value
-    },
-    release() {
-      timer.cancel()
-      unsubscribe()
-      detach?.()
-      watchSet.close()
-    },
-  })
-  const refresh = (): void => {
-    timer = clock.after(refreshMs, refresh)
-    onChange()
+    }
+    this.#scheduleRefresh()
+    if (isLazy) this.onChange()
+    else this.#flush()
+    return {
+      take: () => this.#take() as Value | undefined,
+      update: update => {
+        onUpdate?.(update)
+        this.onChange()
+      },
+      close: () => this.#close(),
+    }
   }
-  let timer = clock.after(refreshMs, refresh)
-  const unsubscribe = api.discovery.subscribe(onChange)
-  const detach = options.attach?.(onChange)
-  state.flush()
-  return { take: () => state.take(), update: () => undefined, close: () => state.close() }
-}
 
-/** Creates `Sources` that register every read with `watchSet`. */
-export function createSources(api: ApiClient, watchSet: WatchSet, now: number): Sources {
-  const discovery = api.discovery.get()
-  const failedGroups = new Set(discovery.failures.map(entry => parseApiVersion(entry.groupVersion).group))
-  const read = (query: LiveQuery) => watchSet.read(query)
-  return {
-    served: { resources: discovery.resources, failedGroups },
-    read,
-    readKind(group, kind, options = {}) {
-      const info = findServedKind(api, group, kind)
-      if (info !== null) return read({ ...options, info })
-      if (discovery.readAt === 0) return { state: 'loading' }
-      const failure = discovery.failures.find(entry => parseApiVersion(entry.groupVersion).group === group)
-      return failure === undefined ? { state: 'notServed' } : { state: 'unreadable', error: failure.error }
-    },
-    now,
+  /** Schedules a recomputation. */
+  readonly onChange = (): void => {
+    if (this.#isClosed) return
+    const { clock, debounceMs = defaultDebounceMs, isLazy } = this.#options
+    // The first objects arrive just after a view opens, so the debounce starts short and grows.
+    const limit = isLazy ? Math.max(initialDebounceMs, (clock.now() - this.#openedAt) / 4) : debounceMs
+    this.#timer ??= clock.after(this.#isFirst ? initialDebounceMs : Math.min(debounceMs, limit), () =>
+      this.#flush(),
+    )
   }
-}
 
-// The preferred version of the group may lack a kind that an older version still has.
-function findServedKind(api: ApiClient, group: string, kind: string): ResourceInfo | null {
-  const preferred = api.findKind(group, kind)
-  if (preferred !== null) return preferred
-  const all = api.discovery.get().resources.filter(entry => entry.group === group && entry.kind === kind)
-  return all[0] ?? null
+  #scheduleRefresh(): void {
+    this.#refreshTimer = this.#options.clock.after(refreshMs, () => {
+      this.#scheduleRefresh()
+      this.onChange()
+    })
+  }
+
+  #flush(): void {
+    this.#timer?.cancel()
+    this.#timer = null
+    this.#isFirst = false
+    this.#isDirty = true
+    if (this.#options.isLazy || this.#compute()) this.#options.notify()
+  }
+
+  #take(): unknown {
+    if (this.#isDirty) this.#compute()
+    if (this.#failure !== undefined) throw this.#failure
+    const value = this.#next
+    this.#next = undefined
+    return value
+  }
+
+  #close(): void {
+    this.#isClosed = true
+    this.#timer?.cancel()
+    this.#refreshTimer?.cancel()
+    // A running computation can still start watches, so `#finish` closes the inputs.
+    if (!this.#isRunning) for (const input of this.#inputs.splice(0)) input.close()
+  }
+
+  /** Returns true if a new value or error is available. */
+  #compute(): boolean {
+    if (this.#isClosed || this.#isRunning) return false
+    this.#isDirty = false
+    try {
+      const value = this.#getValue()
+      if (!(value instanceof Promise)) return this.#store(value)
+      void this.#finish(value)
+      return false
+    } catch (error) {
+      // Rethrown by take(), where the router reports it.
+      this.#failure = error
+      return true
+    }
+  }
+
+  async #finish(running: Promise<unknown>): Promise<void> {
+    this.#isRunning = true
+    try {
+      this.#store(await running)
+    } catch (error) {
+      this.#failure = error
+    }
+    this.#isRunning = false
+    if (this.#isClosed) return this.#close()
+    if (this.#isDirty) this.onChange()
+    this.#isDirty = false
+    if (this.#next !== undefined || this.#failure !== undefined) this.#options.notify()
+  }
+
+  #store(value: unknown): boolean {
+    const text = JSON.stringify(value)
+    if (text === this.#lastJson) return false
+    this.#lastJson = text
+    this.#next = value
+    return true
+  }
 }

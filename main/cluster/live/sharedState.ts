@@ -55,3 +55,23 @@ export function mapState<Update, From, To>(
     close: () => state.close(),
   }
 }
+
+/** Creates one resource per context on first use, and closes it with the context's session. */
+export function perSession<T extends { close(): void }>(
+  create: (api: ApiClient) => T,
+): (api: ApiClient) => T {
+  const resources = new Map<ApiClient, T>()
+  return api => {
+    const existing = resources.get(api)
+    if (existing !== undefined) return existing
+    const resource = create(api)
+    resources.set(api, resource)
+    const unsubscribe = api.session.state.subscribe(({ phase }) => {
+      if (phase !== 'closed') return
+      unsubscribe()
+      resources.delete(api)
+      resource.close()
+    })
+    return resource
+  }
+}

@@ -1,8 +1,8 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ObjectWatch, Watches } from '#main/cluster/watch/index.ts'
-import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import { itemsOf, type ObjectListState, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
 import { ListedObjects } from './listedObjects.ts'
+import { loadStateOf } from './loadState.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
 
 export interface LiveQuery {
@@ -85,23 +85,10 @@ export class WatchSet {
 
 function getResult({ watch, listed }: Entry): ObjectListState {
   const phase = watch.phase.get()
-  switch (phase.phase) {
-    case 'denied':
-    case 'failed':
-    case 'loginNeeded':
-      return unreadable(phase.error)
-    case 'kindGone':
-      return isNotInSnapshot(phase.error) ? unreadable(phase.error) : { state: 'notServed' }
-    case 'stale':
-      return watch.isSynced ? listed.getResult(phase.since) : unreadable(phase.reason)
-    case 'waiting':
-    case 'loading':
-    case 'live':
-    case 'relisting':
-      return watch.isSynced ? listed.getResult(null) : { state: 'loading' }
-  }
-}
-
-function unreadable(error: AppErrorBody): ObjectListState {
-  return { state: 'unreadable', error }
+  const { state, error } = loadStateOf(phase, watch.isSynced)
+  if (state === 'notServed') return { state }
+  // Decisions depend on these objects, so they outlive a lost connection but not a rejected request.
+  if (watch.isSynced && !('error' in phase))
+    return listed.getResult(phase.phase === 'stale' ? phase.since : null)
+  return error && phase.phase !== 'relisting' ? { state: 'unreadable', error } : { state: 'loading' }
 }

@@ -1,5 +1,5 @@
 import { Reviews } from '#main/cluster/api/index.ts'
-import { liveView } from '#main/cluster/live/index.ts'
+import { LiveView } from '#main/cluster/live/index.ts'
 import type { Impact, OpenState } from '#shared/ipc/index.ts'
 import { isEqual, type KubeObject, parseApiVersion, sourceGaps, textAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
@@ -35,50 +35,37 @@ export function accessImpact(
     .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
   if (changes.length + dryRunGaps.length === 0) return null
   const api = contexts.get(context)
-  let onChange: () => void = () => undefined
-  const reviews = new Reviews(api.session, {
-    isEnabled: !fromSnapshot(context),
-    clock,
-    onChange: () => onChange(),
-  })
+  const view = new LiveView({ api, watches, clock, notify, debounceMs: 200 })
+  const { onChange } = view
+  const reviews = view.own(new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }))
   const reader = new RbacReader()
-  const worker = createAccessWorker<ImpactJob, ReturnType<typeof accessEffects>>()
-  return liveView<Impact>({
-    ...{ api, watches, clock, notify, debounceMs: 200 },
-    attach: listener => {
-      onChange = listener
-      return () => {
-        reviews.close()
-        worker.close()
-      }
-    },
-    compute: sources => {
-      const { notes, objects } = reader.read(sourcesFor(context, sources))
-      const self = currentUser(reviews)
-      reviews.settle()
-      if (isLoading(notes) || self === undefined) return running
-      const unreadable = notes.filter(({ state }) => state === 'unreadable')
-      const forbidden = unreadable.filter(({ error }) => error?.reason === 'Forbidden')
-      const job: ImpactJob = [objects, changes, self, unreadable.map(note => note.kind)]
-      if (!isEqual(worker.last?.job, job)) void worker.start(job, onChange)
-      if (worker.last === undefined) return running
-      const { effects, gaps: analysisGaps } = worker.last.result
-      const gaps = [
-        ...dryRunGaps,
-        ...(forbidden.length > 0
-          ? ['You cannot read all roles and bindings, so some effects may be missing.']
-          : []),
-        ...sourceGaps(notes.filter(note => !forbidden.includes(note))),
-        ...analysisGaps,
-        ...(self === null && !fromSnapshot(context)
-          ? ['The current user is unknown, so a lockout was not checked.']
-          : []),
-      ]
-      const assumptions = [
-        'Only RBAC is evaluated. Users may keep a permission through a group or another authorizer.',
-        'Escalation paths that need an existing Pod or token Secret are not checked.',
-      ]
-      return { state: 'done', checked: objects.length, total: objects.length, effects, gaps, assumptions }
-    },
+  const worker = view.own(createAccessWorker<ImpactJob, ReturnType<typeof accessEffects>>())
+  return view.start((sources): Impact => {
+    const { notes, objects } = reader.read(sourcesFor(context, sources))
+    const self = currentUser(reviews)
+    reviews.settle()
+    if (isLoading(notes) || self === undefined) return running
+    const unreadable = notes.filter(({ state }) => state === 'unreadable')
+    const forbidden = unreadable.filter(({ error }) => error?.reason === 'Forbidden')
+    const job: ImpactJob = [objects, changes, self, unreadable.map(note => note.kind)]
+    if (!isEqual(worker.last?.job, job)) void worker.start(job, onChange)
+    if (worker.last === undefined) return running
+    const { effects, gaps: analysisGaps } = worker.last.result
+    const gaps = [
+      ...dryRunGaps,
+      ...(forbidden.length > 0
+        ? ['You cannot read all roles and bindings, so some effects may be missing.']
+        : []),
+      ...sourceGaps(notes.filter(note => !forbidden.includes(note))),
+      ...analysisGaps,
+      ...(self === null && !fromSnapshot(context)
+        ? ['The current user is unknown, so a lockout was not checked.']
+        : []),
+    ]
+    const assumptions = [
+      'Only RBAC is evaluated. Users may keep a permission through a group or another authorizer.',
+      'Escalation paths that need an existing Pod or token Secret are not checked.',
+    ]
+    return { state: 'done', checked: objects.length, total: objects.length, effects, gaps, assumptions }
   })
 }

@@ -1,7 +1,7 @@
 /** IPC handlers for access queries, computed live from RBAC objects and confirmed with access reviews. */
 
 import { Reviews } from '#main/cluster/api/index.ts'
-import { liveView, type Sources } from '#main/cluster/live/index.ts'
+import { LiveView, type Sources } from '#main/cluster/live/index.ts'
 import type { AccessQuery, AccessState, HandlersOf, OpenState } from '#shared/ipc/index.ts'
 import { type ContextId, itemsOf } from '#shared/kube/index.ts'
 import { evaluateFlowControl, flowGroup } from './flow.ts'
@@ -22,13 +22,12 @@ export function createAccess(
     'access.view': ({ context, query }, notify) =>
       openAccess(setup, context, namespaceOf(context) || 'default', query, notify),
     'access.flowSchemaName': ({ context, uid }, notify) =>
-      liveView({
-        ...{ api: contexts.get(context), watches, clock, notify },
-        compute: sources =>
+      new LiveView({ api: contexts.get(context), watches, clock, notify }).start(
+        sources =>
           itemsOf(sources.readKind(flowGroup, 'FlowSchema', { form: 'metadata' })).find(
             ({ metadata }) => metadata.uid === uid,
           )?.metadata.name ?? '',
-      }),
+      ),
   }
 }
 
@@ -40,12 +39,9 @@ function openAccess(
   notify: () => void,
 ): OpenState<AccessQuery, AccessState> {
   const api = contexts.get(context)
-  let onChange: () => void = () => undefined
-  const reviews = new Reviews(api.session, {
-    isEnabled: !fromSnapshot(context),
-    clock,
-    onChange: () => onChange(),
-  })
+  const view = new LiveView({ api, watches, clock, notify, debounceMs: 100 })
+  const { onChange } = view
+  const reviews = view.own(new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }))
   const reader = new RbacReader()
   let risks: RiskReader | undefined
   let query = initialQuery
@@ -55,7 +51,7 @@ function openAccess(
   ): Pick<AccessState, 'sources' | 'result'> => {
     const { notes } = input.rbac
     if (query.type === 'risks') {
-      risks ??= new RiskReader({ api, watches, onChange: () => onChange() }, fromSnapshot(context))
+      risks ??= new RiskReader(view, fromSnapshot(context))
       const evaluation = risks.read(sources, input.rbac)
       return { sources: [...notes, ...evaluation.notes], result: evaluation.result }
     }
@@ -74,41 +70,28 @@ function openAccess(
       return { sources: notes, result: `Choose at most ${maxVerbs} verbs.` }
     return { sources: notes, result: query.type === 'check' ? checkAccess(input) : whoCan(input) }
   }
-  const view = liveView<AccessState>({
-    ...{ api, watches, clock, notify, debounceMs: 100 },
-    attach: listener => {
-      onChange = listener
-      return () => {
-        reviews.close()
-        risks?.close()
-      }
-    },
-    compute: live => {
-      const sources = sourcesFor(context, live)
-      const resolved = buildRequests(query, sources.served.resources)
-      const namespace = resolved.requests.map(({ request }) => request.namespace).find(Boolean) ?? '*'
-      const scope = {
-        risks: '',
-        flow: '*',
-        permissions: query.namespace,
-        check: namespace,
-        whoCan: resolved.requests.some(({ inAnyNamespace }) => inAnyNamespace) ? '' : namespace,
-      }
-      const rbac = reader.read(sources, scope[query.type])
-      const self = currentUser(reviews)
-      const evaluation =
-        self === undefined
-          ? { sources: [], result: null }
-          : evaluateQuery(sources, { query, ...resolved, rbac, reviews, self })
-      reviews.settle()
-      return { ...evaluation, query, malformed: rbac.gaps, subjects: rbac.model.subjects() }
-    },
-  })
-  return {
-    ...view,
-    update(next) {
-      query = next
-      onChange()
-    },
+  view.own({ close: () => risks?.close() })
+  const compute = (live: Sources): AccessState => {
+    const sources = sourcesFor(context, live)
+    const resolved = buildRequests(query, sources.served.resources)
+    const namespace = resolved.requests.map(({ request }) => request.namespace).find(Boolean) ?? '*'
+    const scope = {
+      risks: '',
+      flow: '*',
+      permissions: query.namespace,
+      check: namespace,
+      whoCan: resolved.requests.some(({ inAnyNamespace }) => inAnyNamespace) ? '' : namespace,
+    }
+    const rbac = reader.read(sources, scope[query.type])
+    const self = currentUser(reviews)
+    const evaluation =
+      self === undefined
+        ? { sources: [], result: null }
+        : evaluateQuery(sources, { query, ...resolved, rbac, reviews, self })
+    reviews.settle()
+    return { ...evaluation, query, malformed: rbac.gaps, subjects: rbac.model.subjects() }
   }
+  return view.start(compute, next => {
+    query = next
+  })
 }

@@ -16,7 +16,6 @@ vi.mock('#main/cluster/live/index.ts', () => ({
     get facts() {
       return watched.pods
     }
-    syncDiscovery = () => undefined
     source = () => ({ state: 'live', error: null })
   },
 }))

@@ -56,7 +56,7 @@ export class RiskReader {
       form: 'metadata',
       fieldSelector: 'type=kubernetes.io/service-account-token',
     })
-    this.#pods.syncDiscovery()
+
     const pods = this.#pods.source()
     // Only `sources` reports whether Pods may be missing from a snapshot.
     const snapshotPods = this.#isSnapshot ? sources.readKind('', 'Pod', { form: 'metadata' }) : null

@@ -5,8 +5,8 @@
 
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import {
-  liveView,
-  liveViewWithCrdSummaries,
+  CrdSummaryWatch,
+  LiveView,
   mapState,
   type Sources,
   type StreamFactory,
@@ -54,7 +54,7 @@ export interface AdmissionDependencies extends SnapshotChecks {
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
   readonly traces: Traces
-  readonly releaseReader: (context: ContextId) => RevisionReader
+  readonly releaseReader: (view: LiveView) => RevisionReader
   /** Opens a TCP connection to a Pod. Used to probe serving certificates after the user opts in. */
   readonly openPort: OpenPort
   readonly opa: Pick<Opa, 'evaluate'>
@@ -66,31 +66,18 @@ interface Admission {
   traceStalled(api: ApiClient, request: StalledRequest, notify: () => void): OpenState<never, StalledTrace>
 }
 
-export function createAdmission({
-  contexts,
-  watches,
-  clock,
-  fromSnapshot,
-  sourcesFor,
-  traces,
-  releaseReader,
-  openPort,
-  opa,
-}: AdmissionDependencies): Admission {
+export function createAdmission(deps: AdmissionDependencies): Admission {
+  const { contexts, watches, clock, sourcesFor, traces, releaseReader, openPort } = deps
   const audits = new OpenAudits()
   const decode = createBundleDecoder()
   const secretReadOptIns = new WeakSet<ApiClient>()
   const serverProbeOptIns = new WeakSet<ApiClient>()
   // Shared by all contexts. The worker exits when idle.
   const worker = new AdmissionWorker()
+  const createView = (context: ContextId, notify: () => void) =>
+    new LiveView({ api: contexts.get(context), watches, clock, notify })
   const view = <Value>(context: ContextId, notify: () => void, read: (sources: Sources) => Value) =>
-    liveView({
-      api: contexts.get(context),
-      watches,
-      clock,
-      notify,
-      compute: sources => read(sourcesFor(context, sources)),
-    })
+    createView(context, notify).start(sources => read(sourcesFor(context, sources)))
   const findings = sharedState((api, notify) =>
     openFindings({
       ...{ api, watches, clock, worker, notify, decode, secretReadOptIns, serverProbeOptIns, openPort },
@@ -99,40 +86,29 @@ export function createAdmission({
   )
   const handlers: Admission['handlers'] = {
     ...traces.handlers,
-    ...auditHandlers({ contexts, watches, clock, opa, audits, fromSnapshot, sourcesFor }),
+    ...auditHandlers({ ...deps, audits }),
     ...violationHandlers({ contexts, watches, clock, audits }),
     'admission.policies': ({ context }, notify) => view(context, notify, readPolicies),
     'admission.catalog': ({ context }, notify) => {
-      const api = contexts.get(context)
-      let onChange = (): void => undefined
+      const live = createView(context, notify)
       let state: ReturnType<typeof findings> | undefined
       let latest: FindingsView | undefined
       const getFindings = (): typeof latest => {
-        state ??= findings(api, () => queueMicrotask(onChange))
+        state ??= live.own(findings(live.api, () => queueMicrotask(live.onChange)))
         latest = state.take()?.view ?? latest
         return latest
       }
-      return liveView({
-        ...{ api, watches, clock, notify },
-        compute: sources => readCatalog(sourcesFor(context, sources), decode, getFindings),
-        attach: recompute => {
-          onChange = recompute
-          return () => state?.close()
-        },
-      })
+      return live.start(sources => readCatalog(sourcesFor(context, sources), decode, getFindings))
     },
     'admission.webhooks': ({ context }, notify) =>
       view(context, notify, sources => readWebhooks(sources, decode)),
     'admission.backend': ({ context, backend }, notify) =>
       view(context, notify, sources => readBackend(sources, decode, backend)),
-    'admission.backends': ({ context }, notify) =>
-      liveViewWithCrdSummaries({
-        api: contexts.get(context),
-        watches,
-        clock,
-        notify,
-        compute: sources => readBackends(sourcesFor(context, sources), decode),
-      }),
+    'admission.backends': ({ context }, notify) => {
+      const live = createView(context, notify)
+      const crds = live.own(new CrdSummaryWatch(live))
+      return live.start(sources => readBackends(sourcesFor(context, crds.apply(sources)), decode))
+    },
     'admission.causes': ({ contexts: ids, text, namespace }, notify) => {
       const read = createCauseReader(text, namespace)
       // A closed context throws, so get all clients before any view is opened.
@@ -140,12 +116,9 @@ export function createAdmission({
       return combineContexts(
         clients.map(({ context, api }) => {
           ObservedCalls.recheck(api, text)
-          const releases = releaseReader(context)
-          const compute = (sources: Sources) => ({
-            context,
-            causes: read(sourcesFor(context, sources), releases),
-          })
-          return liveView({ api, watches, clock, notify, compute, attach: releases.attach })
+          const live = createView(context, notify)
+          const releases = releaseReader(live)
+          return live.start(sources => ({ context, causes: read(sourcesFor(context, sources), releases) }))
         }),
       )
     },

@@ -32,19 +32,10 @@ export class EventWatcher {
     this.#startFallbackIfNeeded()
   }
 
-  refresh(): void {
-    this.#core.syncDiscovery()
-    this.#startFallbackIfNeeded()
-    this.#fallback?.syncDiscovery()
-  }
-
   source(): OverviewSource {
     const core = this.#core.source()
     const fallback = this.#fallback?.source()
-    const prefersFallback = fallback !== undefined && fallback.state === 'live' && core.state !== 'live'
-    return prefersFallback || (fallback !== undefined && this.#core.total === 0 && fallback.state === 'live')
-      ? fallback
-      : core
+    return fallback?.state === 'live' && (core.state !== 'live' || this.#core.total === 0) ? fallback : core
   }
 
   get facts(): readonly EventSummary[] {

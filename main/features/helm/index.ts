@@ -4,7 +4,7 @@
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { type StreamFactory, sharedState } from '#main/cluster/live/index.ts'
+import { type LiveView, type StreamFactory, sharedState } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
@@ -17,7 +17,7 @@ import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 
 interface HelmOptions {
   readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'objects'>
+  readonly watches: Watches
   readonly clock: Clock
   readonly isSnapshot: (context: string) => boolean
   readonly takenAt: (context: string) => number | null
@@ -27,7 +27,7 @@ export interface Helm {
   readonly handlers: HandlersOf<'helm'>
   /** Releases whose latest revision is failing. Healthy releases are not downloaded. */
   readonly failures: StreamFactory<never, FailureReport>
-  readonly releaseReader: (context: string) => RevisionReader
+  readonly releaseReader: (view: LiveView) => RevisionReader
 }
 
 export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: HelmOptions): Helm {
@@ -67,6 +67,6 @@ export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: He
   return {
     handlers,
     failures: sharedState(({ context }, notify) => watchFailures(viewOptions(context, notify))),
-    releaseReader: context => createRevisionReader(viewOptions(context, () => undefined)),
+    releaseReader: view => createRevisionReader(viewOptions(view.api.context, view.onChange), view),
   }
 }

@@ -13,8 +13,8 @@ function setUp() {
       return { cancel: () => undefined }
     },
   }
-  const loader = new Loader<string>(clock)
-  return { loader, timers, stop: loader.attach(() => undefined) }
+  const loader = new Loader<string>(clock, () => undefined)
+  return { loader, timers, stop: () => loader.close() }
 }
 
 it('runs four loads at a time, and none after the view closes', async () => {

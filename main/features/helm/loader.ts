@@ -23,20 +23,17 @@ export class Loader<Value> {
   readonly #running = new Set<string>()
   readonly #retries = new Set<Timer>()
   readonly #abort = new AbortController()
-  #onChange: () => void = () => undefined
+  readonly #onChange: () => void
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, onChange: () => void) {
     this.#clock = clock
+    this.#onChange = onChange
   }
 
-  /** For `liveView`. The returned function cancels all loading. */
-  attach(onChange: () => void): () => void {
-    this.#onChange = onChange
-    return () => {
-      this.#queue.clear()
-      this.#abort.abort()
-      for (const timer of this.#retries) timer.cancel()
-    }
+  close(): void {
+    this.#queue.clear()
+    this.#abort.abort()
+    for (const timer of this.#retries) timer.cancel()
   }
 
   /** The latest result, which can be that of the previous version while the new one loads. */

@@ -1,6 +1,6 @@
 /** The objects of a revision with their health and drift. Watches metadata, and reads an object when it changes. */
 
-import { liveView, type Sources } from '#main/cluster/live/index.ts'
+import { LiveView, type Sources } from '#main/cluster/live/index.ts'
 import type { HelmResource, HelmResources, OpenState } from '#shared/ipc/index.ts'
 import { healthOf } from '#shared/kinds/index.ts'
 import {
@@ -27,8 +27,9 @@ export function watchResources(
   reveal: boolean,
 ): OpenState<unknown, HelmResources> {
   const { api, run, clock } = options
-  const manifests = new Loader<ManifestObjects>(clock)
-  const states = new Loader<LiveState>(clock)
+  const view = new LiveView({ ...options, debounceMs: 150 })
+  const manifests = view.own(new Loader<ManifestObjects>(clock, view.onChange))
+  const states = view.own(new Loader<LiveState>(clock, view.onChange))
 
   const loadState = async (manifest: KubeObject, ref: ObjectRef, signal: AbortSignal): Promise<LiveState> => {
     const { apiVersion, kind } = manifest
@@ -71,29 +72,19 @@ export function watchResources(
     return { kind, namespace, name, ref: ref ?? null, ...getState() }
   }
 
-  return liveView({
-    ...options,
-    debounceMs: 150,
-    attach(onChange) {
-      const disposers = [manifests.attach(onChange), states.attach(onChange)]
-      return () => {
-        for (const dispose of disposers) dispose()
+  return view.start(sources => {
+    const loaded = manifests.read('', '', async signal =>
+      run(signal, 'objects', await readStoredRelease(api, storage, signal)),
+    )
+    if (loaded === undefined || 'error' in loaded)
+      return {
+        isLoading: loaded === undefined,
+        error: loaded?.error ?? null,
+        resources: [],
+        invalidDocuments: 0,
       }
-    },
-    compute(sources) {
-      const loaded = manifests.read('', '', async signal =>
-        run(signal, 'objects', await readStoredRelease(api, storage, signal)),
-      )
-      if (loaded === undefined || 'error' in loaded)
-        return {
-          isLoading: loaded === undefined,
-          error: loaded?.error ?? null,
-          resources: [],
-          invalidDocuments: 0,
-        }
-      const { objects, invalidDocuments } = loaded.value
-      const resources = objects.map((manifest, index) => toResource(sources, manifest, index))
-      return { isLoading: false, error: null, resources, invalidDocuments }
-    },
+    const { objects, invalidDocuments } = loaded.value
+    const resources = objects.map((manifest, index) => toResource(sources, manifest, index))
+    return { isLoading: false, error: null, resources, invalidDocuments }
   })
 }

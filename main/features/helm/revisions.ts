@@ -1,7 +1,7 @@
 /** The release list and a release's history: watches metadata only, then decodes the revisions that it shows. */
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { liveView, type Sources } from '#main/cluster/live/index.ts'
+import { LiveView, type Sources } from '#main/cluster/live/index.ts'
 import type { FailureReport, HelmDetails, HelmRevision, HelmRevisions, OpenState } from '#shared/ipc/index.ts'
 import {
   getListError,
@@ -71,17 +71,16 @@ interface Query {
   readonly hasStatus?: (status: string) => boolean
 }
 
-/** Reads revisions inside a `liveView`. */
+/** Reads revisions inside a `LiveView`. */
 export interface RevisionReader {
-  readonly attach: (onChange: () => void) => () => void
   read(
     sources: Sources,
     query: Query,
   ): { lists: readonly ObjectListState[]; revisions: readonly HelmRevision[] }
 }
 
-export function createRevisionReader(options: HelmViewOptions): RevisionReader {
-  const loader = new Loader<HelmDetails>(options.clock)
+export function createRevisionReader(options: HelmViewOptions, view: LiveView): RevisionReader {
+  const loader = view.own(new Loader<HelmDetails>(options.clock, view.onChange))
   const withDetails = ({ object, ...stored }: StoredRevision, sources: Sources): HelmRevision => {
     const version = `${object.metadata.uid} ${object.metadata.resourceVersion}`
     const loaded = loader.read(refKey(stored.storage), version, signal =>
@@ -106,7 +105,6 @@ export function createRevisionReader(options: HelmViewOptions): RevisionReader {
     }
   }
   return {
-    attach: onChange => loader.attach(onChange),
     read(sources, { namespace = '', name, hasStatus = () => true }) {
       const query = { namespace, labelSelector: 'owner=helm', allowPartial: true, form: 'metadata' } as const
       const lists = storageKinds.map(kind => sources.readKind('', kind, query))
@@ -127,8 +125,9 @@ const staleSinceOf = (lists: readonly ObjectListState[]): number | null =>
   lists.flatMap(list => (list.state === 'known' ? (list.staleSince ?? []) : []))[0] ?? null
 
 export function watchRevisions(options: HelmViewOptions, query: Query): OpenState<unknown, HelmRevisions> {
-  const { attach, read } = createRevisionReader(options)
-  const compute = (sources: Sources): HelmRevisions => {
+  const view = new LiveView({ ...options, debounceMs: 150 })
+  const { read } = createRevisionReader(options, view)
+  return view.start((sources): HelmRevisions => {
     const { lists, revisions } = read(sources, query)
     return {
       isLoading: lists.some(({ state }) => state === 'loading'),
@@ -136,13 +135,13 @@ export function watchRevisions(options: HelmViewOptions, query: Query): OpenStat
       gap: lists.map(getListError).find(error => error !== null) ?? null,
       isStale: staleSinceOf(lists) !== null,
     }
-  }
-  return liveView({ ...options, debounceMs: 150, attach, compute })
+  })
 }
 
 export function watchFailures(options: HelmViewOptions): OpenState<unknown, FailureReport> {
-  const { attach, read } = createRevisionReader(options)
-  const compute = (sources: Sources): FailureReport => {
+  const view = new LiveView({ ...options, debounceMs: 150 })
+  const { read } = createRevisionReader(options, view)
+  return view.start((sources): FailureReport => {
     const { lists, revisions } = read(sources, { hasStatus: isFailedOrPending })
     const errors = [
       ...lists.map((list, index) => ({ kind: storageKinds[index] ?? '', error: getListError(list) })),
@@ -154,6 +153,5 @@ export function watchFailures(options: HelmViewOptions): OpenState<unknown, Fail
       unreadable: errors.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
       staleSince: staleSinceOf(lists),
     }
-  }
-  return liveView({ ...options, debounceMs: 150, attach, compute })
+  })
 }

@@ -1,15 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
-import type { Clock } from '#shared/async/index.ts'
+import type { LiveViewOptions } from '#main/cluster/live/index.ts'
 import { type ObjectRef, textAt } from '#shared/kube/index.ts'
 import type { StoredRelease } from './decode.ts'
 import type { RunJob } from './jobs.ts'
 
-export interface HelmViewOptions {
-  readonly api: ApiClient
-  readonly watches: Pick<Watches, 'objects'>
-  readonly clock: Clock
-  readonly notify: () => void
+export interface HelmViewOptions extends LiveViewOptions {
   readonly run: RunJob
   readonly isSnapshot: boolean
   /** When the snapshot was taken. Null for a live cluster. */

@@ -1,8 +1,9 @@
 /** Watches the inputs of the reachability model. Stores only the relevant fields of Pods and workloads. */
+
 import { LRUCache } from 'lru-cache'
-import { factStores, KindWatch, type KindWatchOptions, type Sources } from '#main/cluster/live/index.ts'
+import { factStores, type KindWatch, type LiveView, type Sources } from '#main/cluster/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
-import { isBuiltInGroup, type KindName } from '#shared/kinds/index.ts'
+import { isBuiltInGroup, type KindName, kindInfo, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import {
   isEqual,
   itemsOf,
@@ -24,11 +25,14 @@ export interface NetworkInputs extends NetworkInput {
   readonly unreadable: readonly string[]
 }
 
-const workloadKinds = Object.entries({
-  '': ['Pod', 'ReplicationController'],
-  apps: ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'],
-  batch: ['Job', 'CronJob'],
-}).flatMap(([group, kinds]) => kinds.map(kind => ({ group, kind })))
+/** Includes the kinds between a workload and its Pods, and the legacy ReplicationController. */
+const workloadKinds = [
+  kinds.pod,
+  { group: '', kind: 'ReplicationController' },
+  ...primaryWorkloads
+    .flatMap((info): KindName[] => (info.revisionKind ? [info, info.revisionKind] : [info]))
+    .filter(kind => kindInfo(kind).podTemplate?.length),
+].map(kindInfo)
 
 /** The Pods of one owner usually differ only in name and address, so they share the rest in memory. */
 const lastFactsByOwner = new LRUCache<string, WorkloadFacts>({ max: 5000 })
@@ -49,8 +53,8 @@ const stores = factStores('objects', ({ object }) => object && internFacts(workl
 export class NetworkReader {
   readonly #workloads: readonly KindWatch<WorkloadFacts>[]
 
-  constructor(options: KindWatchOptions) {
-    this.#workloads = workloadKinds.map(kind => new KindWatch(options, { ...kind, stores }))
+  constructor(view: LiveView) {
+    this.#workloads = [...new Set(workloadKinds)].map(kind => view.watchKind({ ...kind, stores }))
   }
 
   /** `inputs` is null while anything is loading. */
@@ -77,7 +81,6 @@ export class NetworkReader {
       ...[...unevaluatedKinds, { group: '', kind: 'Namespace' }].flatMap(kind => read(kind, 'metadata')),
     ]
     for (const watch of this.#workloads) {
-      watch.syncDiscovery()
       const { kind, state, since, error } = watch.source()
       if (watch.isFallbackLoading) notes.push({ kind, state: 'loading' })
       else if (state === 'stale') notes.push({ kind, state, since })
@@ -95,10 +98,6 @@ export class NetworkReader {
     const workloads = this.#workloads.flatMap(({ facts }) => facts)
     const unreadable = notes.filter(({ state }) => state === 'unreadable').map(({ kind }) => kind)
     return { notes, inputs: { objects, webhooks, workloads, unreadable } }
-  }
-
-  close(): void {
-    for (const watch of this.#workloads) watch.close()
   }
 }
 

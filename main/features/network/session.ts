@@ -1,5 +1,5 @@
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { liveView, type Sources } from '#main/cluster/live/index.ts'
+import { LiveView, type Sources } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import { LiveJob } from '#main/platform/workers/liveJob.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
@@ -42,8 +42,8 @@ export function openNetwork<Result>(
     timeoutMs: 120_000,
     idleMs: null,
   })
-  let onChange: () => void = () => undefined
-  const reader = new NetworkReader({ api, watches, onChange: () => onChange() })
+  const live = new LiveView({ api, watches, clock, notify, debounceMs })
+  const reader = new NetworkReader(live)
   let [query, isClosed, hasNewResult] = [initialQuery, false, false]
   let inputs: NetworkInputs | null = null
   const run = (): void => {
@@ -55,19 +55,12 @@ export function openNetwork<Result>(
     hasNewResult = true
     notify()
   }
-  const view = liveView({
-    ...{ api, watches, clock, notify, debounceMs },
-    attach: listener => {
-      onChange = listener
-      return () => reader.close()
-    },
-    compute: sources => {
-      const current = reader.read(sourcesFor(context, sources))
-      // Most Pod updates do not affect reachability.
-      if (current.inputs !== null && !isEqual(current.inputs, inputs)) inputs = current.inputs
-      run()
-      return current.notes
-    },
+  const view = live.start(sources => {
+    const current = reader.read(sourcesFor(context, sources))
+    // Most Pod updates do not affect reachability.
+    if (current.inputs !== null && !isEqual(current.inputs, inputs)) inputs = current.inputs
+    run()
+    return current.notes
   })
   let sources: readonly SourceNote[] = []
   return {

@@ -1,6 +1,6 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Operation } from '#shared/ipc/index.ts'
-import { kindInfo, podSpecOf } from '#shared/kinds/index.ts'
+import { kindInfo, nestPodTemplate, podSpecOf } from '#shared/kinds/index.ts'
 import { listAt, ownValue, quantityNumber, textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
 import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
@@ -35,7 +35,7 @@ export async function planContainers(
   for (const [name, { requests, limits }] of changed) checkQuantities(name, requests, limits)
   const requests = forEachTarget(ctx, targets, 'edit containers of', target => {
     const spec = specPatch(target, Object.fromEntries(changed))
-    const patch = podTemplate.reduceRight<unknown>((inner, field) => ({ [field]: inner }), { spec })
+    const patch = nestPodTemplate(ctx.info, { spec })
     const title = `edit container ${changed.map(([name]) => name).join(', ')} of ${formatObjectName(target.kind, target.ref)}`
     return patchRequest(target, title, 'strategic', patch)
   })

@@ -1,8 +1,16 @@
 import { isDeepStrictEqual } from 'node:util'
-import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
-import { requireOperation } from './kinds.ts'
+import { kindInfo, kindOf, podTemplatePath, revisionTemplate, selectorAt } from '#shared/kinds/index.ts'
+import {
+  at,
+  isMapping,
+  type KubeObject,
+  listAt,
+  numberAt,
+  printLabelSelector,
+  textAt,
+  textsAt,
+} from '#shared/kube/index.ts'
 import { listIfReadable } from './listing.ts'
-import { formatWorkloadSelector } from './selector.ts'
 import { type OperationContext, operationError, type Target } from './targets.ts'
 
 export interface WorkloadRevision {
@@ -28,18 +36,16 @@ export async function listRevisions(
   ctx: OperationContext,
   target: Target,
 ): Promise<readonly WorkloadRevision[]> {
-  requireOperation(ctx, 'rollBack', 'Only Deployments, StatefulSets and DaemonSets have revisions.')
-  const isDeployment = target.kind === 'Deployment'
-  const kind = isDeployment ? 'ReplicaSet' : 'ControllerRevision'
-  const { found, unreadable } = await listIfReadable(
-    ctx,
-    { group: 'apps', kind },
-    { namespace: target.ref.namespace, labelSelector: formatWorkloadSelector(target.object) },
-  )
+  const { revisionKind } = kindInfo(ctx.info)
+  if (revisionKind === undefined)
+    throw operationError('WrongKind', 'Only Deployments, StatefulSets and DaemonSets have revisions.')
+  const { found, unreadable } = await listIfReadable(ctx, revisionKind, {
+    namespace: target.ref.namespace,
+    labelSelector: printLabelSelector(selectorAt(target.object, 'spec', 'selector') ?? []),
+  })
   if (unreadable !== null) throw operationError('Unreadable', `Cannot list revisions. ${unreadable}`)
-  const currentTemplate = at(target.object, 'spec', 'template')
   const owned = found.filter(({ object }) => isOwnedBy(object, target.object))
-  const revisions = owned.flatMap(({ object }) => parseRevision(object, currentTemplate))
+  const revisions = owned.flatMap(({ object }) => parseRevision(object, target.object))
   return markCurrent(
     target,
     revisions.sort((a, b) => b.revision - a.revision),
@@ -65,12 +71,10 @@ function isOwnedBy(object: KubeObject, owner: KubeObject): boolean {
   )
 }
 
-function parseRevision(object: KubeObject, currentTemplate: unknown): readonly WorkloadRevision[] {
+function parseRevision(object: KubeObject, owner: KubeObject): readonly WorkloadRevision[] {
   const annotations = textsAt(object, 'metadata', 'annotations') ?? {}
   const isReplicaSet = object.kind === 'ReplicaSet'
-  const template = isReplicaSet
-    ? normalizeTemplate(at(object, 'spec', 'template'))
-    : normalizeTemplate(at(object, 'data', 'spec', 'template'))
+  const template = normalizeTemplate(revisionTemplate(object, kindOf(owner)))
   const revision = isReplicaSet
     ? Number(annotations[revisionAnnotation] ?? Number.NaN)
     : (numberAt(object, 'revision') ?? Number.NaN)
@@ -82,7 +86,7 @@ function parseRevision(object: KubeObject, currentTemplate: unknown): readonly W
       at: Date.parse(object.metadata.creationTimestamp ?? '') || 0,
       cause: annotations[changeCauseAnnotation] ?? '',
       images: imagesOf(template),
-      isCurrent: isDeepStrictEqual(template, currentTemplate),
+      isCurrent: isDeepStrictEqual(template, at(owner, ...podTemplatePath(kindOf(owner)))),
       template,
     },
   ]

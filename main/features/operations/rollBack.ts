@@ -1,6 +1,7 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
+import { kindOf, podTemplatePath } from '#shared/kinds/index.ts'
 import { at, textsAt } from '#shared/kube/index.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
 import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
@@ -82,7 +83,7 @@ function createRollbackRequest(
 ): PlannedRequest {
   const title = `roll back ${formatObjectName(target.kind, target.ref)} to revision ${revision}`
   const steps = [
-    ...replaceIfUnchanged(target.object, ['spec', 'template'], template),
+    ...replaceIfUnchanged(target.object, podTemplatePath(kindOf(target.object)), template),
     ...causeSteps(target, cause),
   ]
   return patchRequest(target, title, 'json', steps)

@@ -1,5 +1,6 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
+import { nestPodTemplate } from '#shared/kinds/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
 import {
@@ -23,7 +24,7 @@ export function refsOf({ found, missing }: Targets) {
 export async function planRestart(ctx: OperationContext, targets: Targets): Promise<PlannedOperation> {
   requireOperation(ctx, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
   const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
-  const patch = { spec: { template: { metadata: { annotations: { [restartedAt]: now } } } } }
+  const patch = nestPodTemplate(ctx.info, { metadata: { annotations: { [restartedAt]: now } } })
   const requests = forEachTarget(ctx, targets, 'restart', target => {
     const name = formatObjectName(target.kind, target.ref)
     if (isPaused(target))

@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { ComputedState, CrdSummaryWatch, factStores, KindWatch } from '#main/cluster/live/index.ts'
+import { CrdSummaryWatch, factStores, LiveView } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { ConnectionCertificates } from '#main/platform/diagnostics/recorder.ts'
 import type { Clock } from '#shared/async/index.ts'
@@ -9,7 +9,7 @@ import { type BundleDecoder, summarizeCertificates } from './certificates.ts'
 import { ServerHealth } from './health.ts'
 
 export interface ControlPlaneOptions {
-  readonly watches: Pick<Watches, 'share'>
+  readonly watches: Watches
   readonly clock: Clock
   readonly decode: BundleDecoder
   /** The certificates of a context's connection. Null for the sample cluster and snapshots. */
@@ -31,36 +31,20 @@ export function controlPlaneView(
   api: ApiClient,
   notify: () => void,
 ): OpenState<unknown, ControlPlane> {
-  const state = new ComputedState<ControlPlane>({
-    clock,
-    notify,
-    debounceMs,
-    compute: () => ({
-      takenAt: takenAt(api.context),
-      server: health.server,
-      // A snapshot has no API server to check.
-      health: takenAt(api.context) === null ? health.reports : [],
-      certificates: summarizeCertificates({
-        services,
-        conversions: crds,
-        decode,
-        observed: getCertificates(api.context),
-      }),
+  const view = new LiveView({ api, watches, clock, notify, debounceMs, isLazy: true })
+  const services = view.watchKind(apiServices)
+  const conversions = view.own(new CrdSummaryWatch(view))
+  const health = view.own(new ServerHealth(api, clock, view.onChange))
+  return view.start(() => ({
+    takenAt: takenAt(api.context),
+    server: health.server,
+    // A snapshot has no API server to check.
+    health: takenAt(api.context) === null ? health.reports : [],
+    certificates: summarizeCertificates({
+      services,
+      conversions,
+      decode,
+      observed: getCertificates(api.context),
     }),
-    release: () => {
-      unsubscribe()
-      for (const source of [health, services, crds]) source.close()
-    },
-  })
-  const onChange = (): void => state.invalidate()
-  const services = new KindWatch({ api, watches, onChange }, apiServices)
-  const crds = new CrdSummaryWatch({ api, watches, onChange })
-  const health = new ServerHealth(api, clock, onChange)
-  const unsubscribe = api.discovery.subscribe(() => {
-    services.syncDiscovery()
-    crds.syncDiscovery()
-    onChange()
-  })
-  onChange()
-  return state
+  }))
 }

@@ -160,7 +160,7 @@ function setup(responses: Readonly<Record<string, string | Error>> = {}) {
   const decode = () => ({ certificates: [], rejected: 0, failure: 'notPem' as const })
   const { handlers } = createOverview({
     contexts,
-    watches,
+    watches: watches as never,
     clock,
     decode,
     getCertificates: () => null,

@@ -1,46 +1,34 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { ComputedState, factStores, KindWatch } from '#main/cluster/live/index.ts'
+import { factStores, LiveView } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { OpenState, Overview } from '#shared/ipc/index.ts'
+import { isBuiltInGroup, kindInfo, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import { readNode, summarizeNodes } from './nodes.ts'
-import { claims, countByState, healthStores, workloads } from './workloads.ts'
+import { countByState, healthStores } from './workloads.ts'
 
 const debounceMs = 500
 
-const workloadKinds = workloads.map(kind => ({ ...kind, stores: healthStores(kind) }))
+const workloadKinds = primaryWorkloads.map(kind => ({ ...kind, stores: healthStores(kind) }))
+const claims = kindInfo(kinds.volumeClaim)
 const claimKind = { ...claims, stores: healthStores(claims) }
 const nodeKind = { group: '', kind: 'Node', stores: factStores('objects', readNode) }
 
 /** Counts nodes, workloads and PVCs by state. */
 export function inventoryView(
-  { watches, clock }: { readonly watches: Pick<Watches, 'share'>; readonly clock: Clock },
+  { watches, clock }: { readonly watches: Watches; readonly clock: Clock },
   api: ApiClient,
   notify: () => void,
 ): OpenState<unknown, Overview> {
-  const state = new ComputedState<Overview>({
-    clock,
-    notify,
-    debounceMs,
-    compute: () => ({
-      nodes: summarizeNodes(nodes),
-      workloads: workloadWatches.map(({ kind, watch }) => countByState(watch, kind)),
-      claims: countByState(volumes, claims),
-    }),
-    release: () => {
-      unsubscribe()
-      for (const watch of allWatches) watch.close()
-    },
-  })
-  const options = { api, watches, onChange: (): void => state.invalidate() }
-  const workloadWatches = workloadKinds.map(kind => ({ kind, watch: new KindWatch(options, kind) }))
-  const volumes = new KindWatch(options, claimKind)
-  const nodes = new KindWatch(options, nodeKind)
-  const allWatches = [...workloadWatches.map(({ watch }) => watch), volumes, nodes]
-  const unsubscribe = api.discovery.subscribe(() => {
-    for (const watch of allWatches) watch.syncDiscovery()
-    state.invalidate()
-  })
-  state.invalidate()
-  return state
+  const view = new LiveView({ api, watches, clock, notify, debounceMs, isLazy: true })
+  const workloadWatches = workloadKinds.map(kind => ({ kind, watch: view.watchKind(kind) }))
+  const volumes = view.watchKind(claimKind)
+  const nodes = view.watchKind(nodeKind)
+  return view.start(() => ({
+    nodes: summarizeNodes(nodes),
+    workloads: workloadWatches
+      .filter(({ kind, watch }) => isBuiltInGroup(kind.group) || watch.source().state !== 'notServed')
+      .map(({ kind, watch }) => countByState(watch, kind)),
+    claims: countByState(volumes, claims),
+  }))
 }

@@ -4,45 +4,25 @@ import type { KindTallies, Tally } from '#shared/ipc/index.ts'
 import {
   type HealthState,
   healthTone,
-  kindInfo,
+  type KindInfo,
   needsObjectForHealth,
   rowHealthOf,
 } from '#shared/kinds/index.ts'
 import { equalFilter } from './filters.ts'
 
-/** A kind whose objects the Overview counts by health. */
-export interface CountedKind {
-  readonly group: string
-  readonly kind: string
-  /** The label for objects without a health state. */
-  readonly noHealth?: string
-}
-
-export const claims: CountedKind = { group: '', kind: 'PersistentVolumeClaim' }
-
-/** In display order. */
-export const workloads: readonly CountedKind[] = [
-  { group: '', kind: 'Pod' },
-  { group: 'apps', kind: 'Deployment', noHealth: 'scaled to zero' },
-  { group: 'apps', kind: 'StatefulSet', noHealth: 'scaled to zero' },
-  { group: 'apps', kind: 'DaemonSet', noHealth: 'no matching nodes' },
-  { group: 'batch', kind: 'Job' },
-  { group: 'batch', kind: 'CronJob', noHealth: 'scheduled' },
-]
-
 /** Stores one string for each object: its health state, a space, and its STATUS cell if the kind has one. */
-export function healthStores(kind: CountedKind): StoreFactory<FactStore<string>> {
-  const info = kindInfo(kind)
+export function healthStores(info: KindInfo): StoreFactory<FactStore<string>> {
   return factStores(needsObjectForHealth(info) ? 'objects' : 'table', (item, cell) => {
     return `${rowHealthOf(info, item, cell)?.state ?? 'none'} ${cell('status')}`
   })
 }
 
-function toTally(fact: string, count: number, { kind, noHealth = '' }: CountedKind): Tally {
+function toTally(fact: string, count: number, { kind, idleLabel = '' }: KindInfo): Tally {
   const state = fact.slice(0, fact.indexOf(' ')) as HealthState | 'none'
   const status = fact.slice(state.length + 1)
   const tone = healthTone(state === 'none' ? null : state)
-  if (status === '') return { state: state === 'none' ? noHealth : state, count, tone, filter: `is:${state}` }
+  if (status === '')
+    return { state: state === 'none' ? idleLabel : state, count, tone, filter: `is:${state}` }
   const filter = equalFilter('status', status)
   const label = fact === 'progressing Running' && kind === 'Pod' ? 'Running, not ready' : status
   return { state: label, count, tone, filter: filter && `${filter} is:${state}` }
@@ -53,7 +33,7 @@ const severityOrder = { bad: 0, warning: 1, unknown: 2, good: 3, none: 4 } as co
 const maxStates = 24
 
 /** Counts a kind's objects by state, worst first. */
-export function countByState(watch: KindWatch<string>, kind: CountedKind): KindTallies {
+export function countByState(watch: KindWatch<string>, kind: KindInfo): KindTallies {
   const tallies = [...watch.counts].map(([fact, count]) => toTally(fact, count, kind))
   return { source: watch.source(), total: watch.total, tallies: sortBySeverity(tallies) }
 }

@@ -1,5 +1,7 @@
 /** Which kinds are searched, and how their objects rank. */
-import { kindNames, type Resource, type ResourceInfo } from '#shared/kube/index.ts'
+
+import { longRunningWorkloads } from '#shared/kinds/index.ts'
+import { kindNames, type Resource, type ResourceInfo, resourceOfKind } from '#shared/kube/index.ts'
 import type { ObjectEntry } from './protobuf.ts'
 
 /** Objects of one kind and rank. */
@@ -19,9 +21,7 @@ const rank = { workload: 0, application: 1, common: 2, other: 3, pod: 4, generat
 const ranks: ReadonlyMap<string, number> = new Map(
   Object.entries({
     workload: [
-      'deployments.apps',
-      'statefulsets.apps',
-      'daemonsets.apps',
+      ...longRunningWorkloads.map(({ group, kind }) => `${resourceOfKind(kind)}.${group}`),
       'cronjobs.batch',
       'rollouts.argoproj.io',
     ],

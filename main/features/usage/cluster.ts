@@ -1,5 +1,12 @@
-import { ComputedState, KindWatch } from '#main/cluster/live/index.ts'
-import type { ClusterUsage, MetricsState, NamespaceUsage, PodUsage, QuotaEntry } from '#shared/ipc/index.ts'
+import { LiveView } from '#main/cluster/live/index.ts'
+import type {
+  ClusterUsage,
+  MetricsState,
+  NamespaceUsage,
+  OpenState,
+  PodUsage,
+  QuotaEntry,
+} from '#shared/ipc/index.ts'
 import { nodeResourceStores, type PodResources, podResourceStores, quotaResourceStores } from './resources.ts'
 import type { UsageSetup } from './rows.ts'
 import { addToTally, emptyTally, type Tally, toNodeUsage, toPodUsage, toUsageValues } from './tallies.ts'
@@ -11,26 +18,17 @@ const maxIncompletePods = 500
 const debounceMs = 2000
 
 /** Streams the requests, limits and usage of all nodes and namespaces. */
-export function watchClusterUsage(setup: UsageSetup): ComputedState<ClusterUsage> {
-  const { api, watches, clock, feed, notify } = setup
-  const onChange = (): void => state.invalidate()
-  const watchOptions = { api, watches, onChange }
-  const pods = new KindWatch(watchOptions, { group: '', kind: 'Pod', stores: podResourceStores })
-  const nodes = new KindWatch(watchOptions, { group: '', kind: 'Node', stores: nodeResourceStores })
-  const quotas = new KindWatch(watchOptions, {
-    group: '',
-    kind: 'ResourceQuota',
-    stores: quotaResourceStores,
-  })
+export function watchClusterUsage(setup: UsageSetup): OpenState<unknown, ClusterUsage> {
+  const { feed } = setup
+  const view = new LiveView({ ...setup, debounceMs, isLazy: true })
+  const pods = view.watchKind({ group: '', kind: 'Pod', stores: podResourceStores })
+  const nodes = view.watchKind({ group: '', kind: 'Node', stores: nodeResourceStores })
+  const quotas = view.watchKind({ group: '', kind: 'ResourceQuota', stores: quotaResourceStores })
   const subscriptions = [
-    feed.subscribe([{ kind: 'pods', namespace: '' }], onChange),
-    feed.subscribe([{ kind: 'nodes', namespace: '' }], onChange),
+    view.own(feed.subscribe([{ kind: 'pods', namespace: '' }], view.onChange)),
+    view.own(feed.subscribe([{ kind: 'nodes', namespace: '' }], view.onChange)),
   ]
-  const unsubscribe = api.discovery.subscribe(() => {
-    for (const watch of [pods, nodes, quotas]) watch.syncDiscovery()
-    onChange()
-  })
-  const compute = (): ClusterUsage => {
+  return view.start(() => {
     const source = pods.source()
     const { byNode, byNamespace, incomplete } = aggregatePods(pods.facts, setup)
     const nodeList = nodes.facts
@@ -49,14 +47,7 @@ export function watchClusterUsage(setup: UsageSetup): ComputedState<ClusterUsage
         incomplete: Math.max(0, incomplete.length - maxIncompletePods),
       },
     }
-  }
-  const release = (): void => {
-    unsubscribe()
-    for (const resource of [pods, nodes, quotas, ...subscriptions]) resource.close()
-  }
-  const state = new ComputedState({ clock, notify, compute, release, debounceMs })
-  state.invalidate()
-  return state
+  })
 }
 
 interface NamespaceTally extends Tally {

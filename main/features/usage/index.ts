@@ -4,16 +4,13 @@
  * does. Longer history comes from an in-cluster Prometheus, if the user enables it.
  */
 
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
-import type { SettingsStore } from '#main/platform/settings/store.ts'
-import type { Clock } from '#shared/async/index.ts'
+import { perSession } from '#main/cluster/live/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { watchClusterUsage } from './cluster.ts'
-import { MetricsFeeds } from './metricsFeed.ts'
+import { MetricsFeed } from './metricsFeed.ts'
 import { watchObjectUsage } from './object.ts'
-import { prometheusHandlers } from './prometheus/handlers.ts'
+import { prometheusHandlers, type UsageDependencies } from './prometheus/handlers.ts'
 import { RowUsageStream, type UsageSetup } from './rows.ts'
 import { type MetricWatch, watchUsageColumn } from './usageColumn.ts'
 
@@ -30,17 +27,12 @@ interface Usage {
 }
 
 /** A context's data is released when its session closes. */
-export function createUsage(options: {
-  readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'share'>
-  readonly clock: Clock
-  readonly settings: SettingsStore
-}): Usage {
+export function createUsage(options: UsageDependencies): Usage {
   const { contexts, watches, clock } = options
-  const feeds = new MetricsFeeds(clock)
+  const getFeed = perSession(api => new MetricsFeed(api, clock))
   const setup = (context: ContextId, notify: () => void): UsageSetup => {
     const api = contexts.get(context)
-    return { api, watches, clock, feed: feeds.get(api), notify }
+    return { api, watches, clock, feed: getFeed(api), notify }
   }
   return {
     handlers: {
@@ -50,6 +42,6 @@ export function createUsage(options: {
       'usage.object': (params, notify) => watchObjectUsage(params, setup(params.context, notify)),
     },
     watchMetric: (context, resource, namespaces, column, onChange) =>
-      watchUsageColumn(() => feeds.get(contexts.get(context)), resource, namespaces, column, onChange),
+      watchUsageColumn(() => getFeed(contexts.get(context)), resource, namespaces, column, onChange),
   }
 }

@@ -1,4 +1,5 @@
 import { type ApiClient, getRequestBudget, resourcePath } from '#main/cluster/api/index.ts'
+import { maxFallbackNamespaces } from '#main/cluster/live/index.ts'
 import { Slicer } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
@@ -15,8 +16,6 @@ const largePodCount = 2000
 /** Minimum delay before polling for a newly subscribed scope. */
 const minPollIntervalMs = 1000
 const timeoutMs = 20_000
-/** Namespaces to query individually if the cluster-wide list is forbidden. */
-const maxFallbackNamespaces = 20
 const fallbackTtlMs = 300_000
 const group = 'metrics.k8s.io'
 const internalError: AppErrorBody = {
@@ -273,28 +272,4 @@ function recordFailure(entry: ScopeEntry, error: unknown): void {
   entry.error = isAppError(error) ? error.body : internalError
   entry.state = entry.error.kind === 'denied' ? 'denied' : 'failing'
   if (!isAppError(error)) throw error
-}
-
-/** Keeps one feed per open context. */
-export class MetricsFeeds {
-  readonly #clock: Clock
-  readonly #feeds = new Map<ApiClient, MetricsFeed>()
-
-  constructor(clock: Clock) {
-    this.#clock = clock
-  }
-
-  get(api: ApiClient): MetricsFeed {
-    const existing = this.#feeds.get(api)
-    if (existing !== undefined) return existing
-    const feed = new MetricsFeed(api, this.#clock)
-    this.#feeds.set(api, feed)
-    const unsubscribe = api.session.state.subscribe(({ phase }) => {
-      if (phase !== 'closed') return
-      unsubscribe()
-      this.#feeds.delete(api)
-      feed.close()
-    })
-    return feed
-  }
 }

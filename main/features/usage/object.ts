@@ -1,16 +1,17 @@
-import { ComputedState, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
+import { type KindWatch, LiveView } from '#main/cluster/live/index.ts'
 import type {
   ContainerResourceUsage,
   Contract,
   MetricsState,
   ObjectUsage,
+  OpenState,
   ParamsOf,
   UsageSeries,
 } from '#shared/ipc/index.ts'
 import { worstMetricsState } from './cluster.ts'
 import type { Scope } from './metricsFeed.ts'
 import type { MetricsHistory } from './metricsStore.ts'
-import { addNullable, type CpuMemory, unsetCpuMemory } from './quantities.ts'
+import { addCpuMemory, type CpuMemory, unsetCpuMemory } from './quantities.ts'
 import { type NodeResources, nodeResourceStores, type PodDetail, podDetailStores } from './resources.ts'
 import type { UsageSetup } from './rows.ts'
 import { addToTally, emptyTally, isListComplete, toNodeUsage, toPodUsage, toUsageValues } from './tallies.ts'
@@ -23,43 +24,21 @@ type Params = ParamsOf<Contract['usage.object']>
 type Subject = 'pod' | 'workload' | 'node' | 'namespace'
 
 /** Streams the usage of one object and its Pods. */
-export function watchObjectUsage(params: Params, setup: UsageSetup): ComputedState<ObjectUsage> {
-  const { api, watches, clock, feed, notify } = setup
-  const onChange = (): void => state.invalidate()
+export function watchObjectUsage(params: Params, setup: UsageSetup): OpenState<unknown, ObjectUsage> {
+  const view = new LiveView({ ...setup, debounceMs, isLazy: true })
   const subject = subjectOf(params)
-  const objectWatches = startWatches(params, subject, { api, watches, onChange })
-  const subscriptions = getScopes(params, subject).map(scope => feed.subscribe([scope], onChange))
-  const unsubscribe = api.discovery.subscribe(() => {
-    for (const watch of objectWatches.all) watch.syncDiscovery()
-    onChange()
-  })
-  const compute = (): ObjectUsage =>
-    computeUsage(
-      params,
-      subject,
-      objectWatches,
-      worstMetricsState(subscriptions.map(subscription => subscription.state())),
-      setup,
-    )
-  const release = (): void => {
-    unsubscribe()
-    for (const resource of [...objectWatches.all, ...subscriptions]) resource.close()
-  }
-  const state = new ComputedState({ clock, notify, compute, release, debounceMs })
-  state.invalidate()
-  return state
+  const watches = startWatches(params, subject, view)
+  const feeds = getScopes(params, subject).map(scope =>
+    view.own(setup.feed.subscribe([scope], view.onChange)),
+  )
+  return view.start(() =>
+    computeUsage(params, subject, watches, worstMetricsState(feeds.map(feed => feed.state())), setup),
+  )
 }
 
 function subjectOf({ ref: { resource } }: Params): Subject {
   if (resource.group !== '') return 'workload'
-  const { resource: name } = resource
-  return name === 'pods'
-    ? 'pod'
-    : name === 'nodes'
-      ? 'node'
-      : name === 'namespaces'
-        ? 'namespace'
-        : 'workload'
+  return (['pod', 'node', 'namespace'] as const).find(name => resource.resource === `${name}s`) ?? 'workload'
 }
 
 function getScopes({ ref }: Params, subject: Subject): readonly Scope[] {
@@ -74,17 +53,12 @@ function getScopes({ ref }: Params, subject: Subject): readonly Scope[] {
 interface ObjectWatches {
   readonly pods: KindWatch<PodDetail>
   readonly node: KindWatch<NodeResources> | null
-  readonly all: readonly Pick<KindWatch<unknown>, 'syncDiscovery' | 'close'>[]
 }
 
-function startWatches(
-  { ref, labelSelector }: Params,
-  subject: Subject,
-  options: KindWatchOptions,
-): ObjectWatches {
+function startWatches({ ref, labelSelector }: Params, subject: Subject, view: LiveView): ObjectWatches {
   const core = (kind: string) => ({ group: '', kind })
   const namespace = subject === 'namespace' ? ref.name : ref.namespace
-  const pods = new KindWatch(options, {
+  const pods = view.watchKind({
     ...core('Pod'),
     stores: podDetailStores,
     ...(subject === 'node' ? { fieldSelector: `spec.nodeName=${ref.name}` } : { namespace }),
@@ -93,13 +67,13 @@ function startWatches(
   })
   const node =
     subject === 'node'
-      ? new KindWatch(options, {
+      ? view.watchKind({
           ...core('Node'),
           stores: nodeResourceStores,
           fieldSelector: `metadata.name=${ref.name}`,
         })
       : null
-  return { pods, node, all: node ? [pods, node] : [pods] }
+  return { pods, node }
 }
 
 function computeUsage(
@@ -169,9 +143,9 @@ function sumByContainer(list: PodHistories): readonly ContainerResourceUsage[] {
       const used = history?.latestOf(name) ?? unsetCpuMemory
       containers.set(name, {
         type: container.type,
-        used: sum(container.used, used),
-        requests: sum(container.requests, requests),
-        limits: sum(container.limits, limits),
+        used: addCpuMemory(container.used, used),
+        requests: addCpuMemory(container.requests, requests),
+        limits: addCpuMemory(container.limits, limits),
       })
     }
   return [...containers].map(([name, { type, used, requests, limits }]) => ({
@@ -180,11 +154,6 @@ function sumByContainer(list: PodHistories): readonly ContainerResourceUsage[] {
     ...toUsageValues(used, requests, limits),
   }))
 }
-
-const sum = (a: CpuMemory, b: CpuMemory): CpuMemory => ({
-  cpu: addNullable(a.cpu, b.cpu),
-  memory: addNullable(a.memory, b.memory),
-})
 
 /** Sums usage over time for one container, or for all containers if `container` is null. */
 function buildChartLine(
@@ -202,7 +171,7 @@ function buildChartLine(
       if (history === undefined) continue
       const series = container === null ? null : history.containers.get(container)?.series
       if (series === undefined) continue
-      total = sum(
+      total = addCpuMemory(
         total,
         series === null ? history.at(tick) : { cpu: series.cpuAt(tick), memory: series.memoryAt(tick) },
       )

@@ -15,7 +15,7 @@ const debounceMs = 40
 
 export interface UsageSetup {
   readonly api: ApiClient
-  readonly watches: Pick<Watches, 'share'>
+  readonly watches: Watches
   readonly clock: Clock
   readonly feed: MetricsFeed
   readonly notify: () => void

@@ -24,7 +24,6 @@ const sources = {
 
 const selections = (text: string): readonly string[] =>
   createCauseReader(text, '')(sources, {
-    attach: () => () => undefined,
     read: () => ({ lists: [], revisions: [] }),
   }).flatMap(({ targets }) =>
     targets.map(target =>

@@ -7,9 +7,8 @@ import { itemsOf, type ObjectListState } from '#shared/kube/index.ts'
 import { timeoutCause } from './dynamic.ts'
 import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
 
-/** Reads the latest revisions of Helm releases inside a `liveView`. */
+/** Reads the latest revisions of Helm releases inside a `LiveView`. */
 export interface RevisionReader {
-  readonly attach: (onChange: () => void) => () => void
   read(sources: Sources, query: { namespace: string; hasStatus: (status: string) => boolean }): Revisions
 }
 type Revisions = { readonly lists: readonly ObjectListState[]; readonly revisions: readonly HelmRevision[] }

@@ -5,10 +5,9 @@
  */
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { liveViewWithCrdSummaries, type Sources } from '#main/cluster/live/index.ts'
-import { diagnosisSlicer as slicer, type Watches } from '#main/cluster/watch/index.ts'
+import { CrdSummaryWatch, LiveView, type LiveViewOptions, type Sources } from '#main/cluster/live/index.ts'
+import { diagnosisSlicer as slicer } from '#main/cluster/watch/index.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
-import type { Clock } from '#shared/async/index.ts'
 import type { FailureReport, FindingsView, OpenState } from '#shared/ipc/index.ts'
 import { minorOf } from '#shared/kube/index.ts'
 import type { OpenPort } from '../health/certificateProber.ts'
@@ -20,13 +19,9 @@ import { WorkerExpressions } from './workerExpressions.ts'
 
 export { type FindingsResult, findingSteps, WorkerExpressions }
 
-export interface FindingsOptions {
-  readonly api: ApiClient
-  readonly watches: Pick<Watches, 'objects' | 'share'>
-  readonly clock: Clock
+export interface FindingsOptions extends LiveViewOptions {
   /** Compiles and evaluates the cluster's CEL expressions. */
   readonly worker: AdmissionWorker
-  readonly notify: () => void
   readonly decode: (caBundle: string) => CertificateBundle
   /** Flags sources that may be incomplete, such as those of a snapshot. */
   readonly wrapSources: (sources: Sources) => Sources
@@ -48,11 +43,11 @@ const debounceMs = 300
 export function openFindings(
   options: FindingsOptions,
 ): OpenState<FindingsOptIns, { readonly view: FindingsView; readonly report: FailureReport }> {
-  const { api, watches, clock, worker, notify, decode, wrapSources, secretReadOptIns, serverProbeOptIns } =
-    options
-  let onChange: () => void = () => undefined
-  const expressions = new WorkerExpressions(worker, () => onChange())
-  const background = new BackgroundSources(api, worker, clock, () => onChange())
+  const { api, clock, worker, decode, wrapSources, secretReadOptIns, serverProbeOptIns } = options
+  const live = new LiveView({ ...options, debounceMs })
+  const expressions = live.own(new WorkerExpressions(worker, live.onChange))
+  const background = live.own(new BackgroundSources(api, worker, clock, live.onChange))
+  const crds = live.own(new CrdSummaryWatch(live))
   const applyOptIns = ({ readsSecrets, probesServers }: FindingsOptIns): void => {
     if (readsSecrets === true) secretReadOptIns.add(api)
     if (probesServers === true) serverProbeOptIns.add(api)
@@ -60,55 +55,34 @@ export function openFindings(
     if (probesServers) background.probeServers(options.openPort)
   }
   applyOptIns({ readsSecrets: secretReadOptIns.has(api), probesServers: serverProbeOptIns.has(api) })
-  const view = liveViewWithCrdSummaries({
-    api,
-    watches,
-    clock,
-    notify,
-    debounceMs,
-    attach: recompute => {
-      onChange = recompute
-      return () => {
-        expressions.close()
-        background.close()
-      }
-    },
-    async compute(sources) {
-      await slicer.pause()
-      const minor = minorOf(api.session.state.get().serverVersion)
-      const before = {
-        loading: background.loading,
-        done: background.trials.progress.done,
-        completedJobs: expressions.completedJobs,
-      }
-      const { checkInput, ...result } = await slicer.run(
-        findingSteps(wrapSources(sources), { decode, expressions, minor }, background),
-      )
-      const { done, wanted } = background.trials.progress
-      const { metrics, note } = background.calls.metricsPoller
-      const view: FindingsView = {
-        ...result,
-        // Data that arrived during a pause is not part of this result.
-        loading: result.loading || before.loading || expressions.completedJobs - before.completedJobs,
-        trials: { total: wanted, done: Math.min(done, before.done) },
-        readsSecrets: secretReadOptIns.has(api),
-        probesServers: serverProbeOptIns.has(api),
-        webhooks: checkInput.health,
-        policies: checkInput.policies.policies.map(({ id }) => ({
-          id,
-          counts: metrics?.series.get(`policy/${id}`) ?? null,
-        })),
-        metrics: note,
-      }
-      await slicer.pause()
-      return { view, report: admissionFailures(view, checkInput) }
-    },
-  })
-  return {
-    ...view,
-    update(next) {
-      applyOptIns(next)
-      onChange()
-    },
-  }
+  return live.start(async sources => {
+    await slicer.pause()
+    const minor = minorOf(api.session.state.get().serverVersion)
+    const before = {
+      loading: background.loading,
+      done: background.trials.progress.done,
+      completedJobs: expressions.completedJobs,
+    }
+    const { checkInput, ...result } = await slicer.run(
+      findingSteps(wrapSources(crds.apply(sources)), { decode, expressions, minor }, background),
+    )
+    const { done, wanted } = background.trials.progress
+    const { metrics, note } = background.calls.metricsPoller
+    const view: FindingsView = {
+      ...result,
+      // Data that arrived during a pause is not part of this result.
+      loading: result.loading || before.loading || expressions.completedJobs - before.completedJobs,
+      trials: { total: wanted, done: Math.min(done, before.done) },
+      readsSecrets: secretReadOptIns.has(api),
+      probesServers: serverProbeOptIns.has(api),
+      webhooks: checkInput.health,
+      policies: checkInput.policies.policies.map(({ id }) => ({
+        id,
+        counts: metrics?.series.get(`policy/${id}`) ?? null,
+      })),
+      metrics: note,
+    }
+    await slicer.pause()
+    return { view, report: admissionFailures(view, checkInput) }
+  }, applyOptIns)
 }

@@ -4,7 +4,7 @@
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { liveView } from '#main/cluster/live/index.ts'
+import { LiveView } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { type Clock, runSteps } from '#shared/async/index.ts'
@@ -46,7 +46,7 @@ function openImpact(
   planned: PlannedChanges,
   notify: () => void,
 ): OpenState<unknown, Impact> {
-  const { watches, clock, opa } = setup
+  const { watches, clock } = setup
   const { context } = planned
   const api = setup.contexts.get(context)
   const isSnapshot = setup.fromSnapshot(context)
@@ -61,55 +61,35 @@ function openImpact(
   const isAdmissionChange = changes
     .flatMap(({ before, after }) => after ?? before ?? [])
     .some(object => isAdmissionKind(object.kind) || isEngineObject(object))
-  let recompute: () => void = () => undefined
-  const onChange = (): void => recompute()
-  const expressions = new WorkerExpressions(worker, onChange)
-  const owners = new OwnerIndex({ api, watches, clock })
+  const view = new LiveView({ api, watches, clock, notify, debounceMs })
+  const { onChange } = view
+  const expressions = view.own(new WorkerExpressions(worker, onChange))
+  const owners = view.own(new OwnerIndex({ api, watches, clock }))
   const decode = createBundleDecoder()
   const minor = minorOf(api.session.state.get().serverVersion)
   let scope: Scope | null = null
   let audit: AuditSession | null = null
   let findings: FindingChanges | null = null
-  return liveView<Impact>({
-    ...{ api, watches, clock, notify, debounceMs },
-    attach: listener => {
-      recompute = listener
-      return () => {
-        expressions.close()
-        audit?.close()
-        owners.close()
-      }
-    },
-    compute: live => {
-      const sources = setup.sourcesFor(context, live)
-      scope ??= computeScope(changes, sources)
-      if (scope === null) return { ...noImpact, state: isAdmissionChange ? 'running' : 'pending' }
-      const gaps = [...dryRunGaps, ...scope.gaps]
-      if (scope.changes.length === 0)
-        return gaps.length === 0 ? noImpact : { ...noImpact, state: 'done', gaps }
-      audit ??= new AuditSession(
-        {
-          api,
-          watches,
-          clock,
-          opa,
-          isSnapshot,
-          sourcesFor: setup.sourcesFor,
-          onChange,
-          owners,
-          review: { changes: scope.changes, webhooks: scope.webhooks },
-        },
-        {
-          context,
-          namespaces: [...scope.namespaces],
-          ...(scope.policies === null ? {} : { policies: [...scope.policies] }),
-        },
-      )
-      const checks = { decode, minor, expressions: scopedExpressions(scope, expressions) }
-      if (findings === null || findings.isLoading)
-        findings = findingChanges(sources, changes, candidate => runSteps(findingSteps(candidate, checks)))
-      return buildImpact({ ...scope, gaps }, audit, findings)
-    },
+  view.own({ close: () => audit?.close() })
+  return view.start((live): Impact => {
+    const sources = setup.sourcesFor(context, live)
+    scope ??= computeScope(changes, sources)
+    if (scope === null) return { ...noImpact, state: isAdmissionChange ? 'running' : 'pending' }
+    const gaps = [...dryRunGaps, ...scope.gaps]
+    if (scope.changes.length === 0) return gaps.length === 0 ? noImpact : { ...noImpact, state: 'done', gaps }
+    const review = { changes: scope.changes, webhooks: scope.webhooks }
+    audit ??= new AuditSession(
+      { ...setup, api, isSnapshot, onChange, owners, review },
+      {
+        context,
+        namespaces: [...scope.namespaces],
+        ...(scope.policies === null ? {} : { policies: [...scope.policies] }),
+      },
+    )
+    const checks = { decode, minor, expressions: scopedExpressions(scope, expressions) }
+    if (findings === null || findings.isLoading)
+      findings = findingChanges(sources, changes, candidate => runSteps(findingSteps(candidate, checks)))
+    return buildImpact({ ...scope, gaps }, audit, findings)
   })
 }
 

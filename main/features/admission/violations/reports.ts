@@ -75,7 +75,6 @@ export class Reports {
       .get()
       .resources.filter(({ group }) => group === constraintGroup)
       .map(({ group, kind }) => ({ group, kind, stores: constraintStores }))
-    for (const kind of this.#kinds.values()) kind.syncDiscovery()
     for (const options of [...reports, ...constraints]) {
       const key = `${options.group}/${options.kind}`
       if (!this.#kinds.has(key)) this.#kinds.set(key, new KindWatch(this.#setup, options))

@@ -1,5 +1,6 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { isAppError } from '#shared/errors/index.ts'
+import { longRunningWorkloads } from '#shared/kinds/index.ts'
 import { at, formatAge, numberAt, ownersAt, readOwnership, textAt } from '#shared/kube/index.ts'
 import { type Listing, listIfReadable } from '../listing.ts'
 import type { OperationContext, Target } from '../targets.ts'
@@ -98,9 +99,8 @@ export class FinalizerOwners {
   }
 
   async #readWorkloads(): Promise<readonly Target[]> {
-    const kinds = ['Deployment', 'StatefulSet', 'DaemonSet']
     const lists: readonly Listing[] = await Promise.all(
-      kinds.map(kind => listIfReadable(this.#ctx, { group: 'apps', kind }, { limit: 2000 })),
+      longRunningWorkloads.map(kind => listIfReadable(this.#ctx, kind, { limit: 2000 })),
     )
     return lists.flatMap(({ found }) => found)
   }

@@ -1,4 +1,4 @@
-import { type Cause, healthLabel } from '#shared/kinds/index.ts'
+import { type Cause, healthLabel, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import {
@@ -140,7 +140,7 @@ export class Diagnosis implements RuleContext {
       const child = children.find(({ symptom }) => symptom?.type === 'createFailed')
       return (child && this.explain(child)) ?? creationCause(fact, fact.symptom, this)
     }
-    if (!/^(apps\/(StatefulSet|DaemonSet)|batch\/Job)$/.test(fact.kind.key)) return null
+    if (!podCreators.has(fact.kind.key)) return null
     const warning = this.reader.warningOf(fact, 'FailedCreate')
     // A newer Pod shows that creation works again.
     if (warning === null || children.some(({ kind, created }) => kind === podKind && created > warning.since))
@@ -208,3 +208,10 @@ export class Diagnosis implements RuleContext {
     })
   }
 }
+
+/** These kinds report a rejected Pod only in an event. ReplicaSets report it in a condition. */
+const podCreators = new Set(
+  primaryWorkloads
+    .filter(({ owns }) => owns?.includes(kinds.pod))
+    .map(({ group, kind }) => `${group}/${kind}`),
+)

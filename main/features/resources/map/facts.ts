@@ -12,11 +12,11 @@ import {
   healthOf,
   isBuiltInGroup,
   type KindName,
-  kindInfo,
   kinds,
   type LinkedObject,
   ownersOf,
   podSpecOf,
+  podTemplatePath,
   type Reference,
   referencesOf,
   selectorAt,
@@ -195,7 +195,7 @@ export function toFact(
 
 function templateLabels(kind: Kind, object: KubeObject): Labels | null {
   if (at(podSpecOf(object), 'containers') === undefined) return null
-  return textsAt(object, ...(kindInfo(kind).podTemplate ?? ['spec', 'template']), 'metadata', 'labels')
+  return textsAt(object, ...podTemplatePath(kind), 'metadata', 'labels')
 }
 
 function ownerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Link[] {

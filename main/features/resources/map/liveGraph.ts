@@ -48,10 +48,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
       clock,
       setup.evidence,
     )
-    this.#unsubscribe = api.discovery.subscribe(() => {
-      this.#reader.loader.refreshKinds()
-      this.invalidate()
-    })
+    this.#unsubscribe = api.discovery.subscribe(() => this.invalidate())
     this.invalidate()
   }
 

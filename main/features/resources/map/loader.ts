@@ -114,11 +114,6 @@ export class GraphLoader {
     return { staleSince, unreadable: [...unreadable].map(([kind, error]) => ({ kind, error })) }
   }
 
-  /** Call when discovery changes. */
-  refreshKinds(): void {
-    for (const { watcher } of this.#watches.keys()) watcher.syncDiscovery()
-  }
-
   close(): void {
     for (const close of this.#watches.values()) close()
     for (const { unsubscribe } of this.#attached.values()) unsubscribe()

@@ -4,7 +4,7 @@ import { nameSelector } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Coverage } from '#shared/ipc/index.ts'
-import { bindingParameters, kindInfo, kindsIn } from '#shared/kinds/index.ts'
+import { bindingParameters, kindInfo, longRunningWorkloads } from '#shared/kinds/index.ts'
 import { matchesLabels, printLabelSelector } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EvidenceSources, LiveEvidence } from './evidence.ts'
@@ -19,7 +19,7 @@ export interface LookupResult {
 }
 
 /** A selector must also find workloads that have no Pods at the moment. */
-const templateKinds = kindsIn('apps', 'Deployment', 'StatefulSet', 'DaemonSet').map(kindFor)
+const templateKinds = longRunningWorkloads.map(kindFor)
 /** Up to this many custom kinds are watched without checking first whether they have objects. */
 const maxUnscannedKinds = 30
 const maxCustomKinds = 120

@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Revision } from '#shared/ipc/index.ts'
-import { selectorAt } from '#shared/kinds/index.ts'
+import { kindInfo, kindOf, nestPodTemplate, revisionTemplate, selectorAt } from '#shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, printLabelSelector, textAt } from '#shared/kube/index.ts'
 
 export interface RolloutRevision {
@@ -10,14 +10,9 @@ export interface RolloutRevision {
 }
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision'
-const revisionKinds: ReadonlyMap<string, 'ReplicaSet' | 'ControllerRevision'> = new Map([
-  ['Deployment', 'ReplicaSet'],
-  ['StatefulSet', 'ControllerRevision'],
-  ['DaemonSet', 'ControllerRevision'],
-])
 
 export function hasRolloutHistory(object: KubeObject): boolean {
-  return String(object.apiVersion).startsWith('apps/') && revisionKinds.has(object.kind)
+  return kindInfo(kindOf(object)).revisionKind !== undefined
 }
 
 /**
@@ -30,10 +25,10 @@ export async function readRolloutRevisions(
   owner: KubeObject,
   signal: AbortSignal,
 ): Promise<readonly RolloutRevision[]> {
-  const kind = revisionKinds.get(owner.kind)
-  const resource = kind === undefined ? null : api.findKind('apps', kind)
+  const { revisionKind } = kindInfo(kindOf(owner))
+  const resource = revisionKind && api.findKind(revisionKind.group, revisionKind.kind)
   const selector = selectorAt(owner, 'spec', 'selector')
-  if (kind === undefined || resource === null || selector === null) return []
+  if (!resource || selector === null) return []
   const list = await api.list(resource, {
     namespace: owner.metadata.namespace ?? '',
     labelSelector: printLabelSelector(selector),
@@ -43,7 +38,7 @@ export async function readRolloutRevisions(
     .filter(item => item.metadata.ownerReferences?.some(reference => reference.uid === owner.metadata.uid))
     .map(item => ({ item, number: getRevisionNumber(item) }))
     .sort((a, b) => b.number - a.number)
-    .map(({ item, number }) => toRolloutRevision(owner, kind, item, number))
+    .map(({ item, number }) => toRolloutRevision(owner, item, number))
 }
 
 function getRevisionNumber(item: KubeObject): number {
@@ -53,23 +48,21 @@ function getRevisionNumber(item: KubeObject): number {
 
 function toRolloutRevision(
   owner: KubeObject,
-  kind: string,
+
   item: KubeObject,
   number: number,
 ): RolloutRevision {
-  const created = Date.parse(String(item.metadata.creationTimestamp))
-  const template = kind === 'ReplicaSet' ? at(item, 'spec', 'template') : at(item, 'data', 'spec', 'template')
   return {
     revision: {
       id: `kept:${item.metadata.uid ?? item.metadata.name}`,
       origin: 'stored',
       part: 'template',
-      label: `${kind} ${item.metadata.name}, revision ${number}`,
-      at: Number.isNaN(created) ? 0 : created,
+      label: `${item.kind} ${item.metadata.name}, revision ${number}`,
+      at: Date.parse(String(item.metadata.creationTimestamp)) || 0,
       managers: [],
       isStatusOnly: false,
     },
-    object: templateOnly(owner, template),
+    object: templateOnly(owner, revisionTemplate(item, kindOf(owner))),
   }
 }
 
@@ -82,11 +75,11 @@ function templateOnly(owner: KubeObject, template: unknown): KubeObject {
       name: owner.metadata.name,
       ...(owner.metadata.namespace === undefined ? {} : { namespace: owner.metadata.namespace }),
     },
-    spec: { template: withoutHash(template) },
+    ...nestPodTemplate(kindOf(owner), withoutHash(template)),
   }
 }
 
-function withoutHash(template: unknown): unknown {
+function withoutHash(template: unknown): object {
   const labels = at(template, 'metadata', 'labels')
   if (!isMapping(template) || !isMapping(template.metadata) || !isMapping(labels)) return template ?? {}
   const { 'pod-template-hash': _hash, ...rest } = labels

@@ -1,5 +1,6 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import { ComputedState } from '#main/cluster/live/index.ts'
+import { LiveView, perSession } from '#main/cluster/live/index.ts'
+import type { Watches } from '#main/cluster/watch/index.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
@@ -9,7 +10,8 @@ import { readHistory } from './history.ts'
 import { endpointId, type PrometheusEndpoint } from './products.ts'
 import { PrometheusSearch } from './search.ts'
 
-interface PrometheusSetup {
+export interface UsageDependencies {
+  readonly watches: Watches
   readonly contexts: OpenContexts
   readonly clock: Clock
   readonly settings: SettingsStore
@@ -18,40 +20,19 @@ interface PrometheusSetup {
 type PrometheusHandlers = Handlers<'usage.prometheus' | 'usage.approvePrometheus' | 'usage.history'>
 
 /** Handlers for usage history from an in-cluster Prometheus. The user must approve the Service first. */
-export function prometheusHandlers({ contexts, clock, settings }: PrometheusSetup): PrometheusHandlers {
-  const searches = new Map<ApiClient, PrometheusSearch>()
-  const getSearch = (api: ApiClient): PrometheusSearch => {
-    const existing = searches.get(api)
-    if (existing !== undefined) return existing
-    const search = new PrometheusSearch(api, clock)
-    searches.set(api, search)
-    const unsubscribe = api.session.state.subscribe(({ phase }) => {
-      if (phase !== 'closed') return
-      unsubscribe()
-      searches.delete(api)
-      search.close()
-    })
-    return search
-  }
+export function prometheusHandlers(deps: UsageDependencies): PrometheusHandlers {
+  const { contexts, watches, clock, settings } = deps
+  const getSearch = perSession(api => new PrometheusSearch(api, clock))
   const getApprovedId = (api: ApiClient): string | null =>
     ownValue(settings.value.get().prometheus, api.context) ?? null
   return {
     'usage.prometheus': ({ context }, notify) => {
       const api = contexts.get(context)
       const search = getSearch(api)
-      const onChange = (): void => state.invalidate()
-      const subscriptions = [search.subscribe(onChange), settings.value.subscribe(onChange)]
-      const state = new ComputedState<PrometheusState>({
-        clock,
-        notify,
-        debounceMs: 100,
-        compute: () => toPrometheusState(search, getApprovedId(api), api.session.isReadOnly),
-        release: () => {
-          for (const unsubscribe of subscriptions) unsubscribe()
-        },
-      })
-      state.invalidate()
-      return state
+      const view = new LiveView({ api, watches, clock, notify, debounceMs: 100, isLazy: true })
+      view.own({ close: search.subscribe(view.onChange) })
+      view.own({ close: settings.value.subscribe(view.onChange) })
+      return view.start(() => toPrometheusState(search, getApprovedId(api), api.session.isReadOnly))
     },
     'usage.approvePrometheus': async ({ context, service }) => {
       const { [context]: _previous, ...others } = settings.value.get().prometheus

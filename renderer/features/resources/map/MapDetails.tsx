@@ -5,6 +5,7 @@ import { Button, Chip, Icon, type MenuEntry, useDelay } from '#renderer/componen
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { Coverage, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
+import { longRunningWorkloads } from '#shared/kinds/index.ts'
 import { type ContextId, isEqual, type ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { AdmissionProps } from '../admissionSlot.ts'
@@ -39,7 +40,9 @@ export function MapDetails({
   const ref = node?.object?.ref ?? null
   const namespace = node === null ? group.namespace : (node.object?.namespace ?? '')
   const hasAdmission =
-    node?.card !== undefined || /^(Deployment|StatefulSet|DaemonSet|CronJob)$/.test(node?.kind ?? '')
+    node?.card !== undefined ||
+    node?.kind === 'CronJob' ||
+    longRunningWorkloads.some(({ kind }) => kind === node?.kind)
   const caption = [node?.kind ?? groupSource(group), namespace, node?.detail].filter(Boolean).join(' · ')
   return (
     <section className={styles.details} aria-label="Details">

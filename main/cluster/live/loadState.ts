@@ -1,0 +1,46 @@
+import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
+import type { Discovery, OverviewSource, SourcePhase } from '#shared/ipc/index.ts'
+import { type ObjectListState, parseApiVersion } from '#shared/kube/index.ts'
+
+/** How far a watch has loaded. `KindWatch` and `WatchSet` both derive their state from it. */
+type LoadState = Pick<OverviewSource, 'state'> & Partial<OverviewSource>
+
+export function loadStateOf(phase: SourcePhase, isSynced: boolean): LoadState {
+  switch (phase.phase) {
+    case 'waiting':
+      return { state: 'loading' }
+    case 'loading':
+      return { state: 'loading', received: phase.received, expected: phase.total }
+    case 'live':
+      return { state: 'live' }
+    case 'relisting':
+      return phase.reason === undefined
+        ? { state: 'live' }
+        : { state: 'stale', since: phase.since, error: phase.reason }
+    case 'stale':
+      if (!isSynced && phase.reason.status !== undefined) return errorState(phase.reason, false)
+      return { state: 'stale', since: phase.since, error: phase.reason }
+    case 'kindGone':
+      return isNotInSnapshot(phase.error)
+        ? { state: 'unreadable', error: phase.error }
+        : { state: 'notServed' }
+    case 'loginNeeded':
+    case 'denied':
+    case 'failed':
+      return errorState(phase.error, isSynced)
+  }
+}
+
+function errorState(error: AppErrorBody, isSynced: boolean): LoadState {
+  return isSynced ? { state: 'stale', since: 0, error } : { state: 'unreadable', error }
+}
+
+/** The state of a kind that is not in discovery. It is unserved only if its group was read. */
+export function missingKindState(
+  { readAt, failures }: Discovery,
+  group: string,
+): Exclude<ObjectListState, { state: 'known' }> {
+  const failure = failures.find(entry => parseApiVersion(entry.groupVersion).group === group)
+  if (failure !== undefined) return { state: 'unreadable', error: failure.error }
+  return { state: readAt === 0 ? 'loading' : 'notServed' }
+}

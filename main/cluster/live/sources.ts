@@ -1,0 +1,31 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
+import { type ObjectListState, parseApiVersion } from '#shared/kube/index.ts'
+import { missingKindState } from './loadState.ts'
+import type { LiveQuery, WatchSet } from './watchSet.ts'
+
+/** The data available to a live view: discovery and on-demand watches. */
+export interface Sources {
+  readonly served: ServedResources
+  /** Reads the preferred version of a kind. The result is `loading` until discovery completes. */
+  readKind(group: string, kind: string, options?: Omit<LiveQuery, 'info'>): ObjectListState
+  read(query: LiveQuery): ObjectListState
+  readonly now: number
+}
+
+/** Creates `Sources` that register every read with `watchSet`. */
+export function createSources(api: ApiClient, watchSet: WatchSet, now: number): Sources {
+  const discovery = api.discovery.get()
+  const failedGroups = new Set(discovery.failures.map(entry => parseApiVersion(entry.groupVersion).group))
+  const read = (query: LiveQuery) => watchSet.read(query)
+  return {
+    served: { resources: discovery.resources, failedGroups },
+    read,
+    readKind(group, kind, options = {}) {
+      const info = api.findKind(group, kind)
+      if (info !== null) return read({ ...options, info })
+      return discovery.readAt === 0 ? { state: 'loading' } : missingKindState(discovery, group)
+    },
+    now,
+  }
+}
