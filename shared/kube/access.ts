@@ -100,16 +100,28 @@ export function isSet(value: unknown, ...path: readonly string[]): boolean {
   return (at(value, ...path) ?? null) !== null
 }
 
-/** Deep equality of JSON values. The order of fields is ignored. */
-export function isEqual(a: unknown, b: unknown): boolean {
+/** Recursion limit, far beyond any real object. Deeper values are skipped, or copied as null. */
+export const maxJsonDepth = 1000
+
+export const isNumeric = (value: unknown): value is number | bigint =>
+  typeof value === 'number' || typeof value === 'bigint'
+
+export function objectAt(value: unknown, ...path: readonly string[]): JsonObject {
+  return objectOf(at(value, ...path))
+}
+
+/** Deep equality of JSON values. Ignores the order of fields, and compares numbers and bigints by value. */
+export function isEqual(a: unknown, b: unknown, depth = 0): boolean {
   if (a === b) return true
+  if (depth > maxJsonDepth) return false
   if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((item, index) => isEqual(item, b[index]))
-  if (!isMapping(a) || !isMapping(b)) return false
+    return a.length === b.length && a.every((item, index) => isEqual(item, b[index], depth + 1))
+  // biome-ignore lint/suspicious/noDoubleEquals: compares a bigint with a number
+  if (!isMapping(a) || !isMapping(b)) return isNumeric(a) && isNumeric(b) && a == b
   const names = Object.keys(a)
   return (
     names.length === Object.keys(b).length &&
-    names.every(name => Object.hasOwn(b, name) && isEqual(a[name], b[name]))
+    names.every(name => Object.hasOwn(b, name) && isEqual(a[name], b[name], depth + 1))
   )
 }
 

@@ -81,7 +81,7 @@ function toFieldOwner(entry: ManagedFieldsEntry): FieldOwner {
  * Parses a structured-merge-diff path element: `f:<name>`, `k:<JSON key>`, `v:<JSON value>` or `i:<index>`.
  * Returns null for anything else, including `.`.
  */
-function parseElement(text: string): PathElement | null {
+export function parseElement(text: string): PathElement | null {
   const body = text.slice(2)
   if (text.startsWith('f:')) return body
   if (text.startsWith('i:')) return /^\d+$/.test(body) ? Number(body) : null

@@ -3,7 +3,7 @@
 export * from './access.ts'
 export { formatAge, parseAge, parseAgo } from './age.ts'
 export { type FieldSelector, fieldText, matchesFields, parseFieldSelector } from './fieldSelector.ts'
-export { type FieldOwner, ownersAt, readOwnedFields, readOwnership } from './fields.ts'
+export { type FieldOwner, ownersAt, parseElement, readOwnedFields, readOwnership } from './fields.ts'
 export { parseExact, tryParseExact, tryParseJson } from './json.ts'
 export * from './listState.ts'
 export * from './lookups.ts'
@@ -50,6 +50,7 @@ export {
   requirementErrors,
   toLabelSelector,
 } from './selector.ts'
+export * from './stringFormats.ts'
 export * from './users.ts'
 export { knownMinor, minorOf, newestMinor } from './version.ts'
 export { hasHiddenCharacters, hiddenCharacters, hiddenMark, visibleText } from './visible.ts'

@@ -2,6 +2,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import { getListError, type ObjectListState } from './listState.ts'
 import { identityOf } from './meta.ts'
 import type { KubeObject } from './object.ts'
+import type { GroupVersionKind } from './resource.ts'
 
 /** A query for objects. An empty version means the preferred version. */
 export interface ObjectQuery {
@@ -17,12 +18,6 @@ export interface ObjectQuery {
 /** Synchronous access to cluster objects. Objects that are not cached yet are reported as loading. */
 export interface ObjectSource {
   objects(query: ObjectQuery): ObjectListState
-}
-
-export interface LookupKind {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
 }
 
 /** The result of a lookup whose objects are still loading or unreadable. */
@@ -48,7 +43,7 @@ export type ObjectLookup =
   | UnknownLookup
 
 /** Lists a kind's objects in a namespace, sorted by name. Pass `''` for cluster-scoped kinds. */
-export function listObjects(source: ObjectSource, query: LookupKind, namespace: string): ListLookup {
+export function listObjects(source: ObjectSource, query: GroupVersionKind, namespace: string): ListLookup {
   const list = source.objects({ ...query, namespace, name: '' })
   switch (list.state) {
     case 'known': {
@@ -91,7 +86,7 @@ export function checkIncomplete(lookup: ListLookup): UnknownLookup | null {
 
 export function findObject(
   source: ObjectSource,
-  query: LookupKind,
+  query: GroupVersionKind,
   namespace: string,
   name: string,
 ): ObjectLookup {

@@ -118,3 +118,12 @@ export function pathSegmentErrors(text: string): readonly string[] {
 /** Masks the trailing dash allowed in a name prefix. Like upstream, drops one extra character. */
 export const maskTrailingDash = (text: string): string =>
   text.length > 1 && text.endsWith('-') ? `${text.slice(0, -2)}a` : text
+
+export function dns1035LabelErrors(text: string): readonly string[] {
+  const errors = byteLength(text) > 63 ? [tooLong(63)] : []
+  return isLabel(text) && /^[a-z]/.test(text) ? errors : [...errors, dns1035Message]
+}
+
+/** Length limits always count bytes, but some of the API server's messages say characters. */
+export const inCharacters = (errors: readonly string[]): readonly string[] =>
+  errors.map(message => message.replace(/ bytes$/, ' characters'))

@@ -1,4 +1,4 @@
-import { labelValueErrors, qualifiedNameErrors } from './nameValidation.ts'
+import { dnsSubdomainErrors, labelValueErrors, qualifiedNameErrors } from './nameValidation.ts'
 import { type ParsedSelector, SelectorSyntaxError, tryParse } from './selectorSyntax.ts'
 
 /** `=` and `==` are normalized to `in` with one value, and `!=` to `notIn`. */
@@ -189,25 +189,22 @@ function readKey(reader: Reader): string {
   const slash = key.indexOf('/')
   const name = key.slice(slash + 1)
   const prefix = slash < 0 ? null : key.slice(0, slash)
-  if (name.length > 63 || !/^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/.test(name))
+  if (name === '' || labelValueErrors(name).length > 0)
     throw new SelectorSyntaxError(
       `"${name}" is not a valid label name: use up to 63 letters, digits, "-", "_" or ".", starting and ending with a letter or digit`,
       offset,
     )
-  if (prefix !== null && (prefix.length > 253 || !isSubdomain(prefix)))
+  if (prefix !== null && dnsSubdomainErrors(prefix).length > 0)
     throw new SelectorSyntaxError(`"${prefix}" is not a valid label prefix: use a lowercase DNS name`, offset)
   return key
 }
-
-const isSubdomain = (text: string): boolean =>
-  /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(text)
 
 /** A value may be empty: `key=` and `key in (,a)` name the empty label value. */
 function readValue(reader: Reader): string {
   const offset = reader.offset
   if (!isIdentifier(reader.peek())) return ''
   const value = reader.consume()
-  if (value.length > 63 || !/^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/.test(value))
+  if (labelValueErrors(value).length > 0)
     throw new SelectorSyntaxError(
       `"${value}" is not a valid label value: use up to 63 letters, digits, "-", "_" or ".", starting and ending with a letter or digit`,
       offset,

@@ -2,11 +2,11 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import {
   type Fields,
   fieldsOf,
+  type GroupVersionKind,
   identityOf,
   isMapping,
   type KubeObject,
   type ListLookup,
-  type LookupKind,
   listObjects,
   listOf,
   type ObjectSource,
@@ -16,7 +16,11 @@ import {
 import type { AuthorizationLookup, AuthorizationQuery, AuthorizationResult, Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 
-const rbacKind = (kind: string): LookupKind => ({ group: 'rbac.authorization.k8s.io', version: 'v1', kind })
+const rbacKind = (kind: string): GroupVersionKind => ({
+  group: 'rbac.authorization.k8s.io',
+  version: 'v1',
+  kind,
+})
 export const clusterRoleBindings = rbacKind('ClusterRoleBinding')
 export const roleBindings = rbacKind('RoleBinding')
 export const clusterRoles = rbacKind('ClusterRole')

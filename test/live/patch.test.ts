@@ -1,10 +1,11 @@
 /** Compares patching, merging and custom resource validation with the upstream Go libraries. */
+
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import { mergeApplyConfiguration } from '#shared/apiserver/patch/apply.ts'
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
 import { readCustomKind } from '#shared/apiserver/schema/crd.ts'
+import { isEqual } from '#shared/kube/index.ts'
 import { generateValue, mutateValue, randomCrdSchema } from './customRandom.ts'
 import { reportFigure } from './figures.ts'
 import {
@@ -140,7 +141,7 @@ function differences(expected: Result, actual: Result): readonly string[] {
   const mismatches: string[] = []
   if (normalizeMessage(expected.error ?? '') !== normalizeMessage(actual.error ?? ''))
     mismatches.push(`error: wanted ${expected.error}, found ${actual.error}`)
-  if (!sameJson(expected.document ?? null, actual.document ?? null))
+  if (!isEqual(expected.document ?? null, actual.document ?? null))
     mismatches.push(
       `document: wanted ${JSON.stringify(expected.document)}, found ${JSON.stringify(actual.document)}`,
     )

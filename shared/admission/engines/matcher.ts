@@ -4,13 +4,12 @@ import { findNamespace } from '#shared/admission/matching/namespace.ts'
 import {
   describeRequirement,
   type LabelSelector,
-  type Labels,
   selectorMatches,
   unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { once } from '#shared/async/index.ts'
-import { type JsonObject, matchesName, type ObjectRef, textsAt } from '#shared/kube/index.ts'
+import { type JsonObject, type Labels, matchesName, type ObjectRef, textsAt } from '#shared/kube/index.ts'
 
 export interface UserRoles {
   /** As `namespace:name`. */

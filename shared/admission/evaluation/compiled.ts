@@ -1,6 +1,7 @@
 import { LRUCache } from 'lru-cache'
 import { type Binding, type Policy, readBinding, readPolicy } from '#shared/admission/model/policies.ts'
-import { compareUtf8, readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
+import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
+import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import { once } from '#shared/async/index.ts'
 import type { Compiled } from '#shared/cel/index.ts'
 import { type DeclaredVariables, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'

@@ -1,5 +1,5 @@
 import type { MatchCondition } from '#shared/admission/model/conditions.ts'
-import { joinErrors } from '#shared/admission/model/statuses.ts'
+import { joinErrors } from '#shared/apiserver/go/index.ts'
 import type { Evidence, ExpressionTrace } from '#shared/apiserver/request/types.ts'
 import {
   type Compiled,

@@ -4,7 +4,7 @@ import { findCrd } from '#shared/apiserver/request/findCrd.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { convertCustomResource, readCustomKind } from '#shared/apiserver/schema/crd.ts'
-import type { CustomKind } from '#shared/apiserver/schema/customKind.ts'
+import type { CustomKind } from '#shared/apiserver/schema/customResource.ts'
 import { type GroupVersionKind, isMapping, type JsonObject } from '#shared/kube/index.ts'
 
 export type KindLookup =

@@ -1,11 +1,7 @@
 import { type RequestShape, ruleMatches } from '#shared/admission/model/rules.ts'
-import {
-  isEmptySelector,
-  type LabelSelector,
-  type Labels,
-  selectorMatches,
-} from '#shared/admission/model/selectors.ts'
+import { isEmptySelector, type LabelSelector, selectorMatches } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
+import type { Labels } from '#shared/kube/index.ts'
 
 /** The API server's deadline for a mutating request. */
 export const requestLimitSeconds = 34

@@ -9,9 +9,10 @@ import {
   getBundleState,
 } from '#shared/admission/model/certificates.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { isEmptySelector, type Labels, selectorMatches } from '#shared/admission/model/selectors.ts'
+import { isEmptySelector, selectorMatches } from '#shared/admission/model/selectors.ts'
 import { serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
+import type { Labels } from '#shared/kube/index.ts'
 import type { CallPath, ServicePath } from './callPath.ts'
 import { requestLimitSeconds, type SlowChain, webhookMatches } from './chains.ts'
 

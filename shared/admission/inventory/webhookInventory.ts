@@ -7,7 +7,7 @@ import {
   getBundleState,
 } from '#shared/admission/model/certificates.ts'
 import { describeRules } from '#shared/admission/model/format.ts'
-import { isEmptySelector, type Labels } from '#shared/admission/model/selectors.ts'
+import { isEmptySelector } from '#shared/admission/model/selectors.ts'
 import {
   readWebhooks,
   sortByCallOrder,
@@ -19,6 +19,7 @@ import { mapSteps, runSteps, type Steps } from '#shared/async/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import {
   itemsOf,
+  type Labels,
   type ObjectListState,
   type ObjectRef,
   parseApiVersion,

@@ -1,4 +1,10 @@
-import { type RequestShape, type Rule, resourceMatches, ruleMatches } from '#shared/admission/model/rules.ts'
+import {
+  exactOrWildcard,
+  type RequestShape,
+  type Rule,
+  resourceMatches,
+  ruleMatches,
+} from '#shared/admission/model/rules.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import { apiVersionOf, type GroupVersionKind } from '#shared/kube/index.ts'
@@ -93,9 +99,6 @@ interface RuleFieldCheck {
   readonly describe: (request: TraceRequest) => string
 }
 
-const covers = (values: readonly string[], value: string): boolean =>
-  values.includes('*') || values.includes(value)
-
 const formatResource = ({ resource, subresource }: TraceRequest): string =>
   subresource === '' ? resource.resource : `${resource.resource}/${subresource}`
 
@@ -103,7 +106,7 @@ const formatResource = ({ resource, subresource }: TraceRequest): string =>
 const fieldChecks: readonly RuleFieldCheck[] = [
   {
     name: 'apiGroups',
-    matches: (rule, { resource }) => covers(rule.apiGroups, resource.group),
+    matches: (rule, { resource }) => exactOrWildcard(rule.apiGroups, resource.group),
     describe: ({ resource }) => `group ${resource.group || '""'}`,
   },
   {
@@ -114,12 +117,12 @@ const fieldChecks: readonly RuleFieldCheck[] = [
   },
   {
     name: 'apiVersions',
-    matches: (rule, { resource }) => covers(rule.apiVersions, resource.version),
+    matches: (rule, { resource }) => exactOrWildcard(rule.apiVersions, resource.version),
     describe: ({ resource }) => apiVersionOf(resource),
   },
   {
     name: 'operations',
-    matches: (rule, { operation }) => covers(rule.operations, operation),
+    matches: (rule, { operation }) => exactOrWildcard(rule.operations, operation),
     describe: ({ operation }) => operation,
   },
   {

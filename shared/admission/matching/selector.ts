@@ -2,13 +2,12 @@ import {
   describeRequirement,
   isEmptySelector,
   type LabelSelector,
-  type Labels,
   selectorMatches,
   unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
 import { internalError } from '#shared/admission/model/statuses.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
-import { fieldsOf, identityOf, type JsonObject } from '#shared/kube/index.ts'
+import { fieldsOf, identityOf, type JsonObject, type Labels } from '#shared/kube/index.ts'
 import { findNamespace } from './namespace.ts'
 import type { MatchError, SelectorResult } from './result.ts'
 import { selectorError } from './selectorError.ts'

@@ -1,5 +1,5 @@
 import type { LabelRequirement, LabelSelector } from '#shared/admission/model/selectors.ts'
-import { joinErrors } from '#shared/admission/model/statuses.ts'
+import { joinErrors } from '#shared/apiserver/go/index.ts'
 import { invalid } from '#shared/apiserver/schema/problem.ts'
 import { requirementErrors } from '#shared/kube/index.ts'
 

@@ -53,7 +53,7 @@ export function ruleMatches(rule: Rule, request: RequestShape): boolean {
   )
 }
 
-function exactOrWildcard(list: readonly string[], value: string): boolean {
+export function exactOrWildcard(list: readonly string[], value: string): boolean {
   return list.includes('*') || list.includes(value)
 }
 

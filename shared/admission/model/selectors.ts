@@ -2,6 +2,7 @@ import {
   type Fields,
   fieldsOf,
   isMapping,
+  type Labels,
   listOf,
   matchesLabels,
   type LabelSelector as Requirements,
@@ -21,8 +22,6 @@ export interface LabelRequirement {
 export interface LabelSelector {
   readonly requirements: readonly LabelRequirement[]
 }
-
-export type Labels = Readonly<Record<string, string>>
 
 const emptySelector: LabelSelector = { requirements: [] }
 

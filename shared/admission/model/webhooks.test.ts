@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { compareUtf8, getWebhookUrl, readWebhooks, sortByCallOrder } from './webhooks.ts'
+import { compareUtf8 } from '#shared/apiserver/go/index.ts'
+import { getWebhookUrl, readWebhooks, sortByCallOrder } from './webhooks.ts'
 
 const configuration = (
   kind: string,

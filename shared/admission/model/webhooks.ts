@@ -1,3 +1,4 @@
+import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import {
   type Fields,
   fieldsOf,
@@ -175,14 +176,4 @@ export function sortByCallOrder(webhooks: readonly Webhook[]): readonly Webhook[
       compareUtf8(a.configuration, b.configuration) ||
       a.index - b.index,
   )
-}
-
-/** Compares as Go does: by bytes of UTF-8, which is by code point. */
-export function compareUtf8(a: string, b: string): number {
-  const [left, right] = [[...a], [...b]]
-  for (let i = 0; i < Math.min(left.length, right.length); i++) {
-    const difference = (left[i]?.codePointAt(0) ?? 0) - (right[i]?.codePointAt(0) ?? 0)
-    if (difference !== 0) return difference
-  }
-  return left.length - right.length
 }

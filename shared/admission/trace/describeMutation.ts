@@ -1,7 +1,6 @@
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import { type Change, compare, listChanges } from '#shared/diff/index.ts'
-import { formatPath, type JsonObject } from '#shared/kube/index.ts'
+import { formatPath, isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
 const maxListedChanges = 3
@@ -28,4 +27,4 @@ const verbs: Readonly<Record<Change['kind'], string>> = {
 
 /** A number and a bigint with the same value are equal. */
 const isDifference = (change: Change): boolean =>
-  change.kind !== 'changed' || !sameJson(change.before, change.after)
+  change.kind !== 'changed' || !isEqual(change.before, change.after)

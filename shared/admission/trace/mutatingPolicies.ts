@@ -10,10 +10,9 @@ import { mutate } from '#shared/admission/evaluation/mutation.ts'
 import { convertObject, decodeMutated } from '#shared/admission/evaluation/versions.ts'
 import type { Policy } from '#shared/admission/model/policies.ts'
 import { formatGvk, internalError } from '#shared/admission/model/statuses.ts'
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
-import type { JsonObject } from '#shared/kube/index.ts'
+import { isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { describeMutation } from './describeMutation.ts'
 import {
   type ConfigurationError,
@@ -145,7 +144,7 @@ class Pass {
     const last = this.#lastView
     if (last === null) return
     const result = last.isChanged ? this.#toRequestVersion(last.object) : this.#initialObject
-    if (result !== null && !sameJson(run.object, result)) run.change(result)
+    if (result !== null && !isEqual(run.object, result)) run.change(result)
     if ([...this.#views.values()].some(view => view !== last && view.isChanged))
       run.assume(
         'Mutating policies match different API versions of this kind. The API server keeps only the mutations made in the API version that was evaluated last.',
@@ -335,7 +334,7 @@ class Pass {
     { before, view, failures, isCertain }: MutationSummary,
   ): Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep> {
     const run = this.#run
-    const isChanged = !sameJson(before, view.object)
+    const isChanged = !isEqual(before, view.object)
     const change = isChanged ? { change: run.change(this.#toRequestVersion(view.object)) } : {}
     if (isChanged) {
       this.#passes.policies.requireAll()

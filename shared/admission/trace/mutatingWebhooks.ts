@@ -1,12 +1,12 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import { decodeMutated, resolveRequestKind } from '#shared/admission/evaluation/versions.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
-import { internalError, structJson } from '#shared/admission/model/statuses.ts'
+import { internalError } from '#shared/admission/model/statuses.ts'
 import { convertBuiltIn } from '#shared/apiserver/defaults/convert.ts'
-import { sameJson } from '#shared/apiserver/go/index.ts'
+import { structJson } from '#shared/apiserver/go/index.ts'
 import { applyJsonPatch, decodePatch } from '#shared/apiserver/patch/jsonPatch.ts'
 import type { Certainty, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
-import { isJsonObject, type JsonObject } from '#shared/kube/index.ts'
+import { isEqual, isJsonObject, type JsonObject } from '#shared/kube/index.ts'
 import { describeMutation } from './describeMutation.ts'
 import type { Passes } from './reinvocation.ts'
 import type { Run } from './run.ts'
@@ -211,7 +211,7 @@ class WebhookInvocation {
     }
     // Only the result of an engine's patch is predicted, not its operations.
     if (this.#predicted === undefined) this.#annotate('patch', { patch, patchType: 'JSONPatch' })
-    if (sameJson(run.object, converted)) return this.#recordPass(false)
+    if (isEqual(run.object, converted)) return this.#recordPass(false)
     this.#recordMutation(converted)
     return true
   }

@@ -1,6 +1,6 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import type { AdmissionPlugin, PluginResult } from '#shared/apiserver/plugins/admissionPlugin.ts'
 import { authorize } from '#shared/apiserver/plugins/authorization.ts'
+import { isEqual } from '#shared/kube/index.ts'
 import type { Run } from './run.ts'
 
 export function runAuthorization(run: Run): void {
@@ -27,7 +27,7 @@ function recordResult(result: PluginResult, source: string, run: Run, round: 0 |
   const { object, denied } = result
   const isUncertain = run.contentUncertainty !== null
   const change =
-    object !== null && source !== 'authorization' && !sameJson(run.object, object)
+    object !== null && source !== 'authorization' && !isEqual(run.object, object)
       ? { change: run.change(object) }
       : {}
   for (const step of result.steps) {

@@ -1,7 +1,6 @@
 import { resolveRequestKind } from '#shared/admission/evaluation/versions.ts'
 import { badRequest } from '#shared/admission/model/statuses.ts'
-import { sameJson } from '#shared/apiserver/go/index.ts'
-import { fieldsOf, type Json, type JsonObject, stringOf } from '#shared/kube/index.ts'
+import { fieldsOf, isEqual, type Json, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { prepareBuiltIn } from './builtInStrategy.ts'
 import { managedFieldsError } from './requestObject.ts'
 import type { Run } from './run.ts'
@@ -17,7 +16,7 @@ export function prepareObject(run: Run): void {
   if (operation !== 'CREATE' && operation !== 'UPDATE') return
   const named = operation === 'CREATE' && subresource === '' ? withGeneratedName(object, run) : object
   const prepared = prepare(named, run)
-  if (sameJson(object, prepared)) return
+  if (isEqual(object, prepared)) return
   const change = run.change(prepared)
   const reason = 'The API server sets system-managed fields before validation.'
   run.add({ ...schemaStep, kind: request.kind.kind, outcome: 'mutated', reason, change })
@@ -70,7 +69,7 @@ export function storeObject(run: Run): void {
     const reason = `The object cannot be converted to the storage version: ${problem.message}`
     run.add({ ...common, outcome: 'denied', reason, status })
     run.end(status, 'storage conversion')
-  } else if (!sameJson(object, stored)) {
+  } else if (!isEqual(object, stored)) {
     const reason = 'Unknown fields and empty metadata fields are removed before the object is stored.'
     run.add({ ...common, outcome: 'mutated', reason, change: run.change(stored) })
   }

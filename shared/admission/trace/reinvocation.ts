@@ -1,5 +1,4 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
-import type { JsonObject } from '#shared/kube/index.ts'
+import { isEqual, type JsonObject } from '#shared/kube/index.ts'
 
 /**
  * Tracks which webhooks or policies must be reinvoked in the second pass. Source: apiserver,
@@ -27,7 +26,7 @@ export class Reinvocation {
 
   /** Whether the object has changed since `setLastOutput`. */
   isChanged(object: JsonObject | null): boolean {
-    return !sameJson(this.#lastOutput, object)
+    return !isEqual(this.#lastOutput, object)
   }
 
   setLastOutput(object: JsonObject | null): void {

@@ -4,10 +4,9 @@ import { validateAdmissionConfig } from '#shared/admission/validation/validateAd
 import { validateCrd } from '#shared/apiserver/crd/problems.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { defaultsVersion } from '#shared/apiserver/defaults/table.ts'
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import type { SchemaLookup, TraceStep } from '#shared/apiserver/request/types.ts'
 import { type ValidateOptions, validateBuiltInSchema } from '#shared/apiserver/schema/builtIn.ts'
-import type { CustomKind } from '#shared/apiserver/schema/customKind.ts'
+import type { CustomKind } from '#shared/apiserver/schema/customResource.ts'
 import { validateBuiltInMetadata } from '#shared/apiserver/schema/metadata.ts'
 import {
   type FieldProblem,
@@ -17,7 +16,7 @@ import {
 } from '#shared/apiserver/schema/problem.ts'
 import { validateKind } from '#shared/apiserver/validation/kinds.ts'
 import { podWarnings } from '#shared/apiserver/warnings/kinds.ts'
-import { fieldsOf, type JsonObject, stringOf } from '#shared/kube/index.ts'
+import { fieldsOf, isEqual, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { normalizeRequestObject } from './requestObject.ts'
 import type { Run } from './run.ts'
 
@@ -106,7 +105,7 @@ function getValidateOptions({ request, cluster }: Run): ValidateOptions {
 }
 
 function recordDecoded(object: JsonObject, run: Run): void {
-  if (sameJson(run.object, object)) return
+  if (isEqual(run.object, object)) return
   const change = run.change(object)
   run.add(
     createStep(run, {

@@ -10,7 +10,8 @@ import {
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import type { Policy } from '#shared/admission/model/policies.ts'
-import { forbidden, structJson } from '#shared/admission/model/statuses.ts'
+import { structJson } from '#shared/apiserver/go/index.ts'
+import { admissionForbidden } from '#shared/apiserver/plugins/statuses.ts'
 import type { Certainty, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import {
   type ConfigurationError,
@@ -100,7 +101,7 @@ function createDenialStatus(
 ): TraceStatus {
   const bindingSuffix = binding === null ? '' : ` with binding '${binding}'`
   const detail = `ValidatingAdmissionPolicy '${policy.name}'${bindingSuffix} denied request: ${message}`
-  const status = forbidden(run.request, run.object, detail)
+  const status = admissionForbidden(run.request, run.object, detail)
   return { ...status, reason, code: statusCodes.get(reason) ?? 422, causes: [{ message: detail }] }
 }
 

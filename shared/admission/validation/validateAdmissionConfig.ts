@@ -1,7 +1,19 @@
 import type { FieldProblem } from '#shared/apiserver/schema/problem.ts'
-import { validateBinding, validatePolicy } from './policies.ts'
-import type { ValidationInput } from './validationInput.ts'
-import { validateWebhookConfiguration } from './webhooks.ts'
+import { type Field, rootField } from '#shared/apiserver/validation/field.ts'
+import type { ValidationRequest } from '#shared/apiserver/validation/kinds.ts'
+import { type Rule, validate } from '#shared/apiserver/validation/rules.ts'
+import { ownValue } from '#shared/kube/index.ts'
+import { mutatingBinding, mutatingPolicy, validatingBinding, validatingPolicy } from './policies.ts'
+import { webhookConfiguration } from './webhooks.ts'
+
+const rulesByKind: Readonly<Record<string, (object: Field) => Rule>> = {
+  ValidatingWebhookConfiguration: webhookConfiguration,
+  MutatingWebhookConfiguration: webhookConfiguration,
+  ValidatingAdmissionPolicy: validatingPolicy,
+  MutatingAdmissionPolicy: mutatingPolicy,
+  ValidatingAdmissionPolicyBinding: () => validatingBinding,
+  MutatingAdmissionPolicyBinding: () => mutatingBinding,
+}
 
 /**
  * Validates a defaulted admissionregistration.k8s.io object. Other kinds have no errors. Source: kubernetes,
@@ -9,19 +21,8 @@ import { validateWebhookConfiguration } from './webhooks.ts'
  */
 export function validateAdmissionConfig(
   kind: string,
-  { object, old, minor }: ValidationInput,
+  { object, old, minor }: Pick<ValidationRequest, 'object' | 'old' | 'minor'>,
 ): readonly FieldProblem[] {
-  switch (kind) {
-    case 'ValidatingWebhookConfiguration':
-    case 'MutatingWebhookConfiguration':
-      return validateWebhookConfiguration(object, old, minor)
-    case 'ValidatingAdmissionPolicy':
-    case 'MutatingAdmissionPolicy':
-      return validatePolicy({ ...object, kind }, old, minor)
-    case 'ValidatingAdmissionPolicyBinding':
-    case 'MutatingAdmissionPolicyBinding':
-      return validateBinding({ ...object, kind })
-    default:
-      return []
-  }
+  const root = rootField(object, old, minor)
+  return validate(ownValue(rulesByKind, kind)?.(root) ?? [], root)
 }

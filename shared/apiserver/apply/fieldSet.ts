@@ -1,12 +1,4 @@
-import {
-  elementKey,
-  type FieldPath,
-  isMapping,
-  isScalar,
-  type PathElement,
-  parseExact,
-  type Scalar,
-} from '#shared/kube/index.ts'
+import { elementKey, type FieldPath, isMapping, type PathElement, parseElement } from '#shared/kube/index.ts'
 
 interface Node {
   readonly element: PathElement
@@ -179,22 +171,6 @@ export function readFieldSet(fields: unknown): FieldSet {
     })
   }
   return new FieldSet(nodes)
-}
-
-function parseElement(name: string): PathElement | null {
-  const [kind, text] = [name.slice(0, 2), name.slice(2)]
-  if (kind === 'f:') return text
-  if (kind === 'i:') return /^\d+$/.test(text) ? Number(text) : null
-  let value: unknown
-  try {
-    value = kind === 'k:' || kind === 'v:' ? parseExact(text) : undefined
-  } catch {
-    return null
-  }
-  if (kind === 'v:') return isScalar(value) ? { value } : null
-  if (!isMapping(value)) return null
-  const key = Object.entries(value).filter((pair): pair is [string, Scalar] => isScalar(pair[1]))
-  return { key: key.sort(([a], [b]) => (a < b ? -1 : 1)) }
 }
 
 /** Serializes to `fieldsV1`, with keys in the API server's order. */

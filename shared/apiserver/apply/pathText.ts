@@ -1,5 +1,4 @@
-import { assertNever } from '#shared/errors/index.ts'
-import type { FieldPath, PathElement, Scalar } from '#shared/kube/index.ts'
+import { type FieldPath, formatPath, type PathElement } from '#shared/kube/index.ts'
 
 /**
  * Formats a path as in apply conflicts: `.spec.ports[port=80,protocol="TCP"].name`. Source:
@@ -10,17 +9,7 @@ export function formatServerPath(path: FieldPath): string {
 }
 
 function formatElement(element: PathElement): string {
-  switch (typeof element) {
-    case 'string':
-      return `.${element}`
-    case 'number':
-      return `[${element}]`
-    case 'object':
-      if ('value' in element) return `[=${formatValue(element.value)}]`
-      return `[${element.key.map(([name, value]) => `${name}=${formatValue(value)}`).join(',')}]`
-    default:
-      return assertNever(element)
-  }
+  if (typeof element === 'string') return `.${element}`
+  if (typeof element === 'number' || 'value' in element) return formatPath([element])
+  return `[${element.key.map(([name, value]) => `${name}=${JSON.stringify(value)}`).join(',')}]`
 }
-
-const formatValue = (value: Scalar): string => JSON.stringify(value)

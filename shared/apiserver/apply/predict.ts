@@ -1,5 +1,6 @@
 import type { Shape } from '#shared/diff/index.ts'
 import {
+  compareNames,
   type FieldPath,
   isEqual,
   type KubeObject,
@@ -20,8 +21,6 @@ interface Request {
   readonly now: string
   /** Empty for the main resource. */
   readonly subresource?: string
-  /** Fields that this write cannot change. Defaults to `status` for the main resource. */
-  readonly resets?: readonly FieldPath[]
 }
 
 export interface ApplyRequest extends Request {
@@ -154,11 +153,11 @@ function withOwners(content: KubeObject, owners: readonly Owner[]): KubeObject {
     .filter(({ set }) => !set.isEmpty)
     .sort(
       (a, b) =>
-        compareStrings(a.operation, b.operation) ||
-        compareStrings(a.time, b.time) ||
-        compareStrings(a.manager, b.manager) ||
-        compareStrings(a.apiVersion, b.apiVersion) ||
-        compareStrings(a.subresource, b.subresource),
+        compareNames(a.operation, b.operation) ||
+        compareNames(a.time, b.time) ||
+        compareNames(a.manager, b.manager) ||
+        compareNames(a.apiVersion, b.apiVersion) ||
+        compareNames(a.subresource, b.subresource),
     )
     .map(
       ({ set, subresource, time, ...rest }): ManagedFieldsEntry => ({
@@ -171,8 +170,6 @@ function withOwners(content: KubeObject, owners: readonly Owner[]): KubeObject {
     )
   return { ...content, metadata: { ...content.metadata, managedFields: entries } }
 }
-
-const compareStrings = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1)
 
 function findConflicts(others: readonly Owner[], changed: FieldSet): readonly ApplyConflict[] {
   const conflicts = new Map<string, { path: FieldPath; managers: string[] }>()
@@ -208,6 +205,7 @@ function filterOwnable(set: FieldSet, request: Request): FieldSet {
   return omitResetFields(set, request).difference(unowned)
 }
 
-function omitResetFields(set: FieldSet, { resets, subresource = '' }: Request): FieldSet {
-  return set.recursiveDifference(fieldSetFromPaths(resets ?? (subresource === '' ? [['status']] : [])))
+/** A write to the main resource cannot change the status. */
+function omitResetFields(set: FieldSet, { subresource }: Request): FieldSet {
+  return subresource ? set : set.recursiveDifference(fieldSetFromPaths([['status']]))
 }

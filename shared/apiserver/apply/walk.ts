@@ -1,3 +1,4 @@
+import { pairListItems } from '#shared/apiserver/patch/merge.ts'
 import type { Shape } from '#shared/diff/index.ts'
 import {
   elementKey,
@@ -140,52 +141,15 @@ export function mergeApplied(live: unknown, applied: unknown, shape: Shape): unk
   if (Array.isArray(live) && Array.isArray(applied)) {
     const [old, current] = [indexListItems(live, shape), indexListItems(applied, shape)]
     if (old === null || current === null) return applied
-    return mergeItems(old, current, shape)
+    return pairListItems([...old], [...current]).map(([left, right]) =>
+      left && right ? mergeApplied(left.value, right.value, shape.item()) : (right ?? left)?.value,
+    )
   }
   if (!isGranularMap(live, shape) || !isGranularMap(applied, shape)) return applied
   const fields = new Map(Object.entries(live))
   for (const [name, value] of Object.entries(applied))
     fields.set(name, Object.hasOwn(live, name) ? mergeApplied(live[name], value, shape.field(name)) : value)
   return Object.fromEntries(fields)
-}
-
-type Items = ReadonlyMap<string, Item>
-
-/**
- * Uses the applied order. Live-only items stay ahead of the item that they preceded. Source:
- * structured-merge-diff, typed/merge.go, visitListItems.
- */
-function mergeItems(live: Items, applied: Items, shape: Shape): readonly unknown[] {
-  const order: string[] = []
-  const [left, right] = [[...live.keys()], [...applied.keys()]]
-  const shared = right.filter(key => live.has(key))
-  const seen = new Set<string>()
-  let [liveIndex, appliedIndex, sharedIndex] = [0, 0, 0]
-  while (liveIndex < left.length || appliedIndex < right.length) {
-    const [old, current] = [left[liveIndex], right[appliedIndex]]
-    const isOldShared = old !== undefined && applied.has(old)
-    // A shared item that comes later in the applied order.
-    const isOutOfOrder =
-      isOldShared && current !== undefined && sharedIndex < shared.length && shared[sharedIndex] !== old
-    if (old !== undefined && !isOldShared) {
-      order.push(old)
-      liveIndex++
-    } else if (old !== current && isOutOfOrder) liveIndex++
-    else {
-      if (old !== undefined && (old === current || seen.has(old))) liveIndex++
-      if (current === undefined) continue
-      order.push(current)
-      seen.add(current)
-      appliedIndex++
-      if (shared[sharedIndex] === current) sharedIndex++
-    }
-  }
-  return order.map(key => {
-    const [old, current] = [live.get(key), applied.get(key)]
-    return old !== undefined && current !== undefined
-      ? mergeApplied(old.value, current.value, shape.item())
-      : (current ?? old)?.value
-  })
 }
 
 /** Removes the set's fields and items. Source: structured-merge-diff, typed/remove.go. */

@@ -1,13 +1,19 @@
-import { goJson, maxJsonDepth, sameJson } from '#shared/apiserver/go/index.ts'
-import {
-  type FieldProblem,
-  forbidden,
-  invalid,
-  notSupported,
-  required,
-} from '#shared/apiserver/schema/problem.ts'
+import { structJson } from '#shared/apiserver/go/index.ts'
+import { type FieldProblem, forbidden, invalid } from '#shared/apiserver/schema/problem.ts'
+import { rootField } from '#shared/apiserver/validation/field.ts'
+import { singleLine } from '#shared/apiserver/validation/formats.ts'
+import { invalidIf, oneOf, optional, specified, validate } from '#shared/apiserver/validation/rules.ts'
 import { RuleCompiler } from '#shared/cel/kubernetes/index.ts'
-import { type Fields, fieldsOf, isMapping, listOf, numberOf, stringOf } from '#shared/kube/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  isEqual,
+  isMapping,
+  listOf,
+  maxJsonDepth,
+  numberOf,
+  stringOf,
+} from '#shared/kube/index.ts'
 import { estimateCost, maxOccurrences } from './cost.ts'
 
 const ruleCostLimit = 10_000_000
@@ -19,18 +25,13 @@ export function validateCrd(
   minor: number,
   old: Fields | null = null,
 ): readonly FieldProblem[] {
-  return [...nameProblems(object), ...schemaProblems(object, minor, old)]
-}
-
-/** A CRD's name must be `<plural>.<group>`. */
-function nameProblems({ metadata, spec }: Fields): readonly FieldProblem[] {
-  const { names, group } = fieldsOf(spec)
-  const expected = `${stringOf(fieldsOf(names).plural)}.${stringOf(group)}`
-  return ['generateName', 'name'].flatMap(part => {
-    const actual = stringOf(fieldsOf(metadata)[part])
-    const isValid = actual === '' || actual === expected
-    return isValid ? [] : [invalid(`metadata.${part}`, actual, 'must be spec.names.plural+"."+spec.group')]
-  })
+  const root = rootField(object, old, minor)
+  const expected = `${root.get('spec.names.plural').text}.${root.get('spec.group').text}`
+  const name = optional(invalidIf(field => !field.is(expected), 'must be spec.names.plural+"."+spec.group'))
+  return [
+    ...validate({ metadata: { generateName: name, name } }, root),
+    ...schemaProblems(object, minor, old),
+  ]
 }
 
 const schemasOf = (crd: Fields | null): readonly unknown[] =>
@@ -56,13 +57,13 @@ interface Cost {
 function schemaProblems(object: Fields, minor: number, old: Fields | null): readonly FieldProblem[] {
   const schemas = schemasOf(object)
   // If all versions have the same schema, the API server validates it once, under another path.
-  const isShared = schemas.every(schema => sameJson(schema ?? null, schemas[0] ?? null))
+  const isShared = schemas.every(schema => isEqual(schema ?? null, schemas[0] ?? null))
   return (isShared ? schemas.slice(0, 1) : schemas).flatMap((schema, index) => {
     const path = `${isShared ? 'spec.validation' : `spec.versions[${index}].schema`}.openAPIV3Schema`
     const costs: Cost[] = []
     const root = { schema, path, depth: 0, occurrences: 1, uncorrelatedList: null }
     const problems = [...nodeProblems(root, minor, costs)]
-    const isStored = schemasOf(old).some(stored => sameJson(stored, schema))
+    const isStored = schemasOf(old).some(stored => isEqual(stored, schema))
     return isStored ? problems : [...problems, ...costProblems(costs, path)]
   })
 }
@@ -100,10 +101,11 @@ function* ruleProblems(
     isRoot,
     hasOptionalOldSelf: rule.optionalOldSelf === true,
   })
-  const expression = stringOf(rule.rule)
-  if (expression.trim() === '') yield required(`${path}.rule`, 'rule is not specified')
-  else if (/[\r\n]/.test(stringOf(rule.message).trim()))
-    yield invalid(`${path}.message`, rule.message, 'must not contain line breaks')
+  const ruleField = rootField(rule, null, minor).withPath(path)
+  yield* validate(
+    specified('rule', () => singleLine(ruleField.get('message'))),
+    ruleField,
+  )
   for (const name of ['rule', 'messageExpression'] as const) {
     const [source, field] = [stringOf(rule[name]), `${path}.${name}`]
     if (source.trim() === '') continue
@@ -122,9 +124,7 @@ function* ruleProblems(
     if (!compiled.usesOldSelf && rule.optionalOldSelf === true)
       yield invalid(`${path}.optionalOldSelf`, true, 'may not be set if oldSelf is not used in rule')
   }
-  const { reason } = rule
-  if (typeof reason === 'string' && !reasons.includes(reason))
-    yield notSupported(`${path}.reason`, reason, reasons)
+  yield* validate({ reason: oneOf(...reasons) }, ruleField)
 }
 
 function overBudget(field: string, subject: string, factor: number): FieldProblem {
@@ -160,21 +160,13 @@ const compileProblem = (field: string, value: string, error: string): FieldProbl
 })
 
 /** Formats a rule as the API server prints it, with Go field names. */
-function formatRule({
-  rule,
-  message,
-  messageExpression,
-  reason,
-  fieldPath,
-  optionalOldSelf,
-}: Fields): string {
-  const fields: readonly (readonly [string, unknown])[] = [
-    ['Rule', stringOf(rule)],
-    ['Message', stringOf(message)],
-    ['MessageExpression', stringOf(messageExpression)],
-    ['Reason', reason ?? null],
-    ['FieldPath', stringOf(fieldPath)],
-    ['OptionalOldSelf', optionalOldSelf ?? null],
-  ]
-  return `{${fields.map(([name, value]) => `"${name}":${goJson(value)}`).join(',')}}`
+function formatRule(rule: Fields): string {
+  return structJson({
+    Rule: stringOf(rule.rule),
+    Message: stringOf(rule.message),
+    MessageExpression: stringOf(rule.messageExpression),
+    Reason: rule.reason ?? null,
+    FieldPath: stringOf(rule.fieldPath),
+    OptionalOldSelf: rule.optionalOldSelf ?? null,
+  })
 }

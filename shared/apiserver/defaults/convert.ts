@@ -1,5 +1,4 @@
-import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
-import { apiVersionOf } from './decode.ts'
+import { apiVersionOf, type GroupVersionKind, type JsonObject } from '#shared/kube/index.ts'
 import { DecodeError, type Fields, readStruct } from './read.ts'
 import { convertHpaToV1, convertHpaToV2 } from './rules/index.ts'
 import { findStructName, type GoType, getStruct } from './table.ts'

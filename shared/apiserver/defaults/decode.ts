@@ -1,4 +1,4 @@
-import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
+import { apiVersionOf, type GroupVersionKind, type JsonObject } from '#shared/kube/index.ts'
 import { DecodeError, readStruct } from './read.ts'
 import { findStructName, getStruct } from './table.ts'
 import { writeStruct } from './write.ts'
@@ -11,9 +11,6 @@ export interface DefaultingResult {
   /** The decoding error. If set, `object` is the unchanged input. */
   readonly problem?: string
 }
-
-export const apiVersionOf = ({ group, version }: GroupVersionKind): string =>
-  group === '' ? version : `${group}/${version}`
 
 /** Whether the API server decodes objects of the kind into a Go type, with defaults. */
 export const isBuiltIn = (kind: GroupVersionKind): boolean =>

@@ -1,5 +1,5 @@
-import { getBase64Error } from '#shared/apiserver/go/index.ts'
-import type { Json, JsonObject } from '#shared/kube/index.ts'
+import { getBase64Error, unmarshalError } from '#shared/apiserver/go/index.ts'
+import { isNumeric, type Json, type JsonObject } from '#shared/kube/index.ts'
 import { parseQuantity, roundToMilli } from '#shared/quantity/parse.ts'
 import { printQuantity } from '#shared/quantity/quantity.ts'
 import { type GoType, getStruct, type Struct } from './table.ts'
@@ -54,18 +54,8 @@ function goName(type: GoType): string {
 const versionOf = (name: string): string => name.split('/')[1] ?? 'v1'
 const goNameOfStruct = (name: string): string => name.split('@')[0] ?? name
 
-const jsonName = (value: Json): string => {
-  if (value === null) return 'null'
-  if (Array.isArray(value)) return 'array'
-  if (typeof value === 'boolean') return 'bool'
-  return typeof value === 'number' || typeof value === 'bigint' ? 'number' : typeof value
-}
-
 function throwTypeError(value: Json, type: GoType, { struct, path }: FieldLocation): never {
-  const number = typeof value === 'number' || typeof value === 'bigint' ? ` ${value}` : ''
-  const jsonType = number !== '' && type.kind.startsWith('int') ? `number${number}` : jsonName(value)
-  const target = struct === '' ? 'Go value' : `Go struct field ${goNameOfStruct(struct)}.${path}`
-  throw new DecodeError(`json: cannot unmarshal ${jsonType} into ${target} of type ${goName(type)}`)
+  throw new DecodeError(unmarshalError(value, goName(type), struct && `${goNameOfStruct(struct)}.${path}`))
 }
 
 const bounds: Readonly<Record<string, readonly [bigint, bigint]>> = {
@@ -79,18 +69,6 @@ function readInteger(value: Json, type: GoType, location: FieldLocation): number
   const isInteger = typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value))
   if (!isInteger || value < min || value > max) return throwTypeError(value, type, location)
   return typeof value === 'bigint' && Number.isSafeInteger(Number(value)) ? Number(value) : value
-}
-
-/** Returns padded base64 as Go would re-encode it. */
-function canonicalBytes(text: string): string {
-  const stripped = text.replaceAll(/[\r\n]/g, '')
-  const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-  const padding = stripped.endsWith('==') ? 2 : stripped.endsWith('=') ? 1 : 0
-  if (padding === 0) return stripped
-  // Re-encoding clears the unused bits after the last byte.
-  const last = alphabet.indexOf(stripped.charAt(stripped.length - padding - 1))
-  const clean = alphabet.charAt(last & (padding === 2 ? 0b110000 : 0b111100))
-  return `${stripped.slice(0, -padding - 1)}${clean}${'='.repeat(padding)}`
 }
 
 function readTime(value: Json, micro: boolean, type: GoType, location: FieldLocation): string | null {
@@ -156,9 +134,7 @@ export function readValue(value: Json, type: GoType, location: FieldLocation): V
     case 'uint8':
       return readInteger(value, type, location)
     case 'float':
-      return typeof value === 'number' || typeof value === 'bigint'
-        ? Number(value)
-        : throwTypeError(value, type, location)
+      return isNumeric(value) ? Number(value) : throwTypeError(value, type, location)
     case 'bytes':
       return readBytes(value, type, location)
     case 'time':
@@ -195,7 +171,9 @@ function readBytes(value: Json, type: GoType, location: FieldLocation): string {
   if (typeof value !== 'string') return throwTypeError(value, type, location)
   const error = getBase64Error(value)
   if (error !== null) throw new DecodeError(error)
-  return canonicalBytes(value)
+  // Re-encoding clears the unused bits after the last byte.
+  const text = value.replaceAll(/[\r\n]/g, '')
+  return text.slice(0, -4) + btoa(atob(text.slice(-4)))
 }
 
 const schema: GoType = { kind: 'struct', name: 'JSONSchemaProps' }

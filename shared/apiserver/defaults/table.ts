@@ -90,14 +90,14 @@ function readType(text: string): GoType {
   if (head === '(') return { kind: 'struct', name: text.slice(1, -1) }
   if (text.startsWith('s:')) return { kind: 'string', named: text.slice(2) }
   const scalar = typeCodes[text]
-  if (scalar === undefined) throw new Error(`a type is written ${text}`)
+  if (scalar === undefined) throw new Error(`invalid type ${text}`)
   return scalar
 }
 
 function readField(text: string): Field {
   const separator = text.search(/[?~=]/)
   const omitted = omitCodes[text.charAt(separator)]
-  if (omitted === undefined) throw new Error(`a field is written ${text}`)
+  if (omitted === undefined) throw new Error(`invalid field ${text}`)
   const path = text.slice(0, separator)
   return {
     name: path.slice(path.lastIndexOf('.') + 1),
@@ -129,7 +129,7 @@ export function getStruct(name: string): Struct {
   const cached = structs.get(name)
   if (cached !== undefined) return cached
   const text = Object.hasOwn(table.types, name) ? table.types[name] : undefined
-  if (text === undefined) throw new Error(`there is no type ${name}`)
+  if (text === undefined) throw new Error(`unknown type ${name}`)
   const fields = text === '' ? [] : text.split(' ').map(readField)
   const defaults = table.defaults[name] ?? {}
   const struct: Struct = {

@@ -10,19 +10,7 @@ const rfc3339Pattern =
 export function canonicalTime(text: string, micro: boolean): string | null | undefined {
   const match = rfc3339Pattern.exec(text)
   if (match === null) return undefined
-  const [
-    ,
-    year = '',
-    month = '',
-    day = '',
-    hour = '',
-    minute = '',
-    second = '',
-    fraction,
-    sign,
-    offsetHours,
-    offsetMinutes,
-  ] = match
+  const [year, month, day, hour, minute, second, fraction, sign, offsetHours, offsetMinutes] = match.slice(1)
   if (micro && fraction?.length !== 6) return undefined
   if (Number(hour) > 23 || Number(minute) > 59 || Number(second) > 59) return undefined
   if (Number(offsetHours ?? 0) > 24 || Number(offsetMinutes ?? 0) > 60) return undefined

@@ -1,3 +1,4 @@
+import { structJson } from '#shared/apiserver/go/index.ts'
 import type { Json, JsonObject } from '#shared/kube/index.ts'
 import { emptyFields, type Fields, isObject, readValue, type Value, zeroValue } from './read.ts'
 import { rules } from './rules/index.ts'
@@ -37,13 +38,7 @@ function getStaticDefaults(struct: Struct): Struct['defaults'] {
 
 /** A value as encoding/json writes it, without defaults. */
 export function writeJson(value: Value, type: GoType): string {
-  const json = JSON.stringify(
-    writeValue(value, type, { withDefaults: false, assumptions: new Set(), sortKeys: true }),
-  )
-  return json.replaceAll(
-    /[<>&\u2028\u2029]/g,
-    character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
+  return structJson(writeValue(value, type, { withDefaults: false, assumptions: new Set(), sortKeys: true }))
 }
 
 function applyDefaults(fields: Fields, struct: Struct, options: WriteOptions): void {

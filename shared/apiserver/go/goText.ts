@@ -1,7 +1,6 @@
 import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
-import { isMapping, ownValue } from '#shared/kube/index.ts'
+import { byteLength, isMapping, isNumeric, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
-import { maxJsonDepth } from './json.ts'
 
 /** Formats values as Go does, to reproduce the API server's messages. */
 
@@ -70,20 +69,39 @@ export function compareUtf8(a: string, b: string): number {
 export function goJson(value: unknown, depth = 0): string {
   if (depth > maxJsonDepth) return 'null'
   if (value === undefined || value === null) return 'null'
-  if (typeof value === 'string') return jsonString(value)
-  if (typeof value === 'bigint') return String(value)
-  if (typeof value === 'number') return jsonNumber(value)
+  if (typeof value === 'string') return structJson(value)
+
   if (Array.isArray(value)) return `[${value.map(item => goJson(item, depth + 1)).join(',')}]`
   if (!isMapping(value)) return String(value)
   const fields = Object.keys(value).sort(compareUtf8)
-  return `{${fields.map(name => `${jsonString(name)}:${goJson(ownValue(value, name), depth + 1)}`).join(',')}}`
+  return `{${fields.map(name => `${structJson(name)}:${goJson(ownValue(value, name), depth + 1)}`).join(',')}}`
 }
 
-const jsonString = (text: string): string =>
-  JSON.stringify(text).replace(
+/** Serializes like a Go struct: fields keep their order and HTML characters are escaped. */
+export const structJson = (value: unknown): string =>
+  (JSON.stringify(value) ?? 'null').replace(
     /[<>&\u2028\u2029]/g,
     character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
 
-/** Go and JavaScript format exponents the same way: `1e+21`, `1e-7`. */
-const jsonNumber = (value: number): string => String(value)
+/** The size of the value as compact JSON, encoded as Go does. */
+export const jsonByteSize = (value: Json): number => byteLength(structJson(value))
+
+/** The error of Go's JSON decoder for a value of the wrong type. `field` is `Struct.path`, if there is one. */
+export function unmarshalError(value: unknown, type: string, field = ''): string {
+  const actual = isNumeric(value) && /^u?int\d/.test(type) ? `number ${value}` : jsonKind(value)
+  return `json: cannot unmarshal ${actual} into Go ${field ? `struct field ${field}` : 'value'} of type ${type}`
+}
+
+function jsonKind(value: unknown): string {
+  if (value === null) return 'null'
+  if (Array.isArray(value)) return 'array'
+  if (typeof value === 'boolean') return 'bool'
+  return isNumeric(value) ? 'number' : typeof value
+}
+
+/** Joins errors in the API server's aggregate format, removing duplicates. */
+export function joinErrors(messages: readonly string[]): string {
+  const distinct = [...new Set(messages)]
+  return distinct.length === 1 ? (distinct[0] ?? '') : `[${distinct.join(', ')}]`
+}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { sameJson } from '#shared/apiserver/go/index.ts'
+import { isEqual } from '#shared/kube/index.ts'
 import { mergeApplyConfiguration } from './apply.ts'
 import { applyJsonPatch } from './jsonPatch.ts'
 
@@ -187,7 +187,7 @@ describe('deeply nested objects', () => {
     expect(applyJsonPatch(live, [{ op: 'copy', from: '/spec', path: '/copied' }]).type).toBe('patched')
     const schema = { root: 'Deployment', schemas }
     expect(mergeApplyConfiguration(live, { spec: { free: deep } } as never, schema)).toBeDefined()
-    expect(sameJson({ a: deep }, { a: JSON.parse('{"a":1}') })).toBe(false)
+    expect(isEqual({ a: deep }, { a: JSON.parse('{"a":1}') })).toBe(false)
   })
 })
 
@@ -200,6 +200,6 @@ describe('JSON equality', () => {
     [{ toString: 1 }, {}, false],
     [null, {}, false],
   ])('%j and %j: %s', (a, b, isSame) => {
-    expect(sameJson(a, b)).toBe(isSame)
+    expect(isEqual(a, b)).toBe(isSame)
   })
 })

@@ -1,7 +1,6 @@
-import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import type { GoFields, GoValue } from '#shared/cel/kubernetes/index.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { isMapping, type JsonObject, ownValue } from '#shared/kube/index.ts'
+import { isMapping, type JsonObject, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { mergeValues } from './merge.ts'
 import type { MergeResult } from './result.ts'
 import { type Shape, Shapes } from './shapes.ts'

@@ -1,6 +1,6 @@
-import { compareUtf8, formatGoNumber, goJson, maxJsonDepth } from '#shared/apiserver/go/index.ts'
+import { compareUtf8, formatGoNumber, goJson } from '#shared/apiserver/go/index.ts'
 import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
-import { isMapping, ownValue } from '#shared/kube/index.ts'
+import { isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
 import type { ListShape } from './shapes.ts'
 

@@ -1,5 +1,5 @@
-import { jsonByteSize, sameJson } from '#shared/apiserver/go/index.ts'
-import { type Json, textAt } from '#shared/kube/index.ts'
+import { jsonByteSize, unmarshalError } from '#shared/apiserver/go/index.ts'
+import { isEqual, type Json, textAt } from '#shared/kube/index.ts'
 import {
   cloneNode,
   isPatchError,
@@ -47,9 +47,7 @@ export function decodePatch(
   if (Array.isArray(patch)) return patch
   try {
     const value: unknown = JSON.parse(textAt(patch, 'text')) ?? []
-    return Array.isArray(value)
-      ? value
-      : `json: cannot unmarshal ${jsonType(value)} into Go value of type jsonpatch.Patch`
+    return Array.isArray(value) ? value : unmarshalError(value, 'jsonpatch.Patch')
   } catch {
     return 'the patch is not valid JSON'
   }
@@ -61,14 +59,8 @@ type Operation = ReadonlyMap<string, unknown>
 function readOperation(element: unknown): Operation | string {
   if (element === null || element === undefined) return new Map()
   if (typeof element !== 'object' || Array.isArray(element))
-    return `json: cannot unmarshal ${jsonType(element)} into Go value of type jsonpatch.Operation`
+    return unmarshalError(element, 'jsonpatch.Operation')
   return new Map(Object.entries(element))
-}
-
-function jsonType(value: unknown): string {
-  if (Array.isArray(value)) return 'array'
-  if (typeof value === 'boolean') return 'bool'
-  return typeof value === 'string' ? 'string' : typeof value === 'object' ? 'object' : 'number'
 }
 
 const missingValue = 'missing value'
@@ -101,19 +93,13 @@ class Patcher {
 
   #add(operation: Operation): void {
     const path = readPointer(operation, 'path', `add operation failed to decode path: ${missingValue}`)
-    const location = this.#resolve(
-      path,
-      `add operation does not apply: doc is missing path: "${path}": ${missingValue}`,
-    )
+    const location = this.#resolve('add', path, `doc is missing path: "${path}"`)
     withErrorPrefix(`error in add for path: '${path}'`, () => location.add(readValue(operation)))
   }
 
   #remove(operation: Operation): void {
     const path = readPointer(operation, 'path', `remove operation failed to decode path: ${missingValue}`)
-    const location = this.#resolve(
-      path,
-      `remove operation does not apply: doc is missing path: "${path}": ${missingValue}`,
-    )
+    const location = this.#resolve('remove', path, `doc is missing path: "${path}"`)
     withErrorPrefix(`error in remove for path: '${path}'`, () => location.remove())
   }
 
@@ -123,10 +109,7 @@ class Patcher {
       this.#replaceRoot(operation)
       return
     }
-    const location = this.#resolve(
-      path,
-      `replace operation does not apply: doc is missing path: ${path}: ${missingValue}`,
-    )
+    const location = this.#resolve('replace', path, `doc is missing path: ${path}`)
     if (location.getIndexError() !== null)
       throw new PatchError(`replace operation does not apply: doc is missing key: ${path}: ${missingValue}`)
     location.set(readValue(operation))
@@ -143,35 +126,23 @@ class Patcher {
 
   #move(operation: Operation): void {
     const from = readPointer(operation, 'from', 'move operation failed to decode from: ')
-    const source = this.#resolve(
-      from,
-      `move operation does not apply: doc is missing from path: ${from}: ${missingValue}`,
-    )
+    const source = this.#resolve('move', from, `doc is missing from path: ${from}`)
     const value = withErrorPrefix(`error in move for path: '${source.key}'`, () => {
       const moved = source.get()
       source.remove()
       return moved
     })
     const path = readPointer(operation, 'path', 'move operation failed to decode path: ')
-    const location = this.#resolve(
-      path,
-      `move operation does not apply: doc is missing destination path: ${path}: ${missingValue}`,
-    )
+    const location = this.#resolve('move', path, `doc is missing destination path: ${path}`)
     withErrorPrefix(`error in move for path: '${path}'`, () => location.add(value ?? null))
   }
 
   #copy(operation: Operation): void {
     const from = readPointer(operation, 'from', 'copy operation failed to decode from: ')
-    const source = this.#resolve(
-      from,
-      `copy operation does not apply: doc is missing from path: ${from}: ${missingValue}`,
-    )
+    const source = this.#resolve('copy', from, `doc is missing from path: ${from}`)
     const value = withErrorPrefix(`error in copy for from: '${from}'`, () => source.get()) ?? null
     const path = readPointer(operation, 'path', `copy operation failed to decode path: ${missingValue}`)
-    const location = this.#resolve(
-      path,
-      `copy operation does not apply: doc is missing destination path: ${path}: ${missingValue}`,
-    )
+    const location = this.#resolve('copy', path, `doc is missing destination path: ${path}`)
     if (value !== null) this.#copiedBytes += jsonByteSize(value)
     if (this.#copiedBytes > maxCopyBytes)
       throw new PatchError(
@@ -185,25 +156,23 @@ class Patcher {
     const testError = new PatchError(`testing value ${path} failed: test failed`, true)
     const expected = operation.get('value')
     if (path === '') {
-      if (!sameJson(this.#document, expected)) throw testError
+      if (!isEqual(this.#document, expected)) throw testError
       return
     }
-    const location = this.#resolve(
-      path,
-      `test operation does not apply: is missing path: ${path}: ${missingValue}`,
-    )
+    const location = this.#resolve('test', path, `is missing path: ${path}`)
     const actual = withErrorPrefix(`error in test for path: '${path}'`, () => location.get())
     // A policy's null never equals a null or missing field, while a webhook's null does.
     const expectsAbsent = expected === undefined || (expected === null && !this.#nullIsValue)
     if (
-      actual === undefined || actual === null ? !expectsAbsent : expectsAbsent || !sameJson(actual, expected)
+      actual === undefined || actual === null ? !expectsAbsent : expectsAbsent || !isEqual(actual, expected)
     )
       throw testError
   }
 
-  #resolve(path: string, errorMessage: string): PatchLocation {
+  #resolve(kind: string, path: string, detail: string): PatchLocation {
     const location = resolvePointer(this.#document, path)
-    if (location === null) throw new PatchError(errorMessage)
+    if (location === null)
+      throw new PatchError(`${kind} operation does not apply: ${detail}: ${missingValue}`)
     return location
   }
 }
@@ -216,7 +185,7 @@ function readPointer(operation: Operation, name: 'path' | 'from', errorMessage: 
   const reason =
     value === undefined || value === null
       ? `operation${comma} missing ${name} field: ${missingValue}`
-      : `json: cannot unmarshal ${jsonType(value)} into Go value of type string`
+      : unmarshalError(value, 'string')
   throw new PatchError(errorMessage.endsWith(' ') ? errorMessage + reason : errorMessage)
 }
 

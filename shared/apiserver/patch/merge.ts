@@ -1,6 +1,5 @@
-import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
-import { isMapping, type Json, ownValue } from '#shared/kube/index.ts'
-import { type ElementKey, getElementKey } from './elements.ts'
+import { isMapping, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
+import { getElementKey } from './elements.ts'
 import type { ListShape, MapShape, Shape } from './shapes.ts'
 import { narrowShape } from './validateShape.ts'
 
@@ -40,91 +39,44 @@ const getField = (fields: Readonly<Record<string, unknown>>, name: string): Merg
 function mergeLists(list: ListShape, lhs: MergeValue, rhs: MergeValue, depth: number): MergeValue {
   const [left, right] = [Array.isArray(lhs) ? lhs : [], Array.isArray(rhs) ? rhs : []]
   if (list.isAtomic || (left.length === 0 && right.length === 0)) return preferRight(lhs, rhs)
-  const result = new ListMerge(list, left, right, depth).merge()
+  const result = pairListItems(withKeys(list, left), withKeys(list, right))
+    .map(([live, applied]) => mergeValues(list.element(), live, applied, depth))
+    .filter(value => value !== undefined)
   return result.length === 0 ? undefined : result
 }
 
-interface Item {
-  readonly name: ElementKey
-  readonly value: Json
-}
+type KeyedItems<Item> = readonly (readonly [key: string, item: Item])[]
 
-/** Merges associative lists, keeping the left order unless the right side reorders elements. */
-class ListMerge {
-  readonly #shape: Shape | null
-  readonly #left: readonly Item[]
-  readonly #right: readonly Item[]
-  /** Keyed by identity. A duplicated element is stored as null. */
-  readonly #leftValues: ReadonlyMap<string, Json>
-  readonly #rightValues: ReadonlyMap<string, Json>
-  readonly #depth: number
-  /** Pending identities that occur on both sides, in right-side order. */
-  readonly #shared: string[]
-  readonly #merged = new Set<string>()
-  readonly #result: Json[] = []
-
-  constructor(list: ListShape, left: readonly Json[], right: readonly Json[], depth: number) {
-    this.#shape = list.element()
-    this.#left = toItems(list, left)
-    this.#right = toItems(list, right)
-    this.#leftValues = indexValues(this.#left)
-    this.#rightValues = indexValues(this.#right)
-    this.#depth = depth
-    this.#shared = this.#right.map(item => item.name.identity).filter(id => this.#leftValues.has(id))
-  }
-
-  merge(): readonly Json[] {
-    let [l, r] = [0, 0]
-    while (l < this.#left.length || r < this.#right.length) {
-      const [left, right] = [this.#left[l], this.#right[r]]
-      const id = left?.name.identity
-      if (left !== undefined && right !== undefined && id === right.name.identity) {
-        this.#mergeItem(right)
-        this.#shared.shift()
-        l += 1
-        r += 1
-      } else if (left !== undefined && right !== undefined && this.#isOutOfOrder(left)) l += 1
-      else if (left !== undefined && !this.#rightValues.has(left.name.identity)) {
-        this.#append(left.value, undefined)
-        l += 1
-      } else {
-        if (left !== undefined && this.#merged.has(left.name.identity)) l += 1
-        if (right === undefined) continue
-        this.#mergeItem(right)
-        r += 1
-        if (this.#shared[0] === right.name.identity) this.#shared.shift()
-      }
-    }
-    return this.#result
-  }
-
-  /** Whether the item is on both sides but is not the next shared item. */
-  #isOutOfOrder(left: Item): boolean {
-    const { identity } = left.name
-    const next = this.#shared[0]
-    return next !== undefined && next !== identity && this.#rightValues.has(identity)
-  }
-
-  #mergeItem({ name, value }: Item): void {
-    this.#merged.add(name.identity)
-    this.#append(this.#leftValues.get(name.identity), value)
-  }
-
-  #append(lhs: MergeValue, rhs: MergeValue): void {
-    const value = mergeValues(this.#shape, lhs, rhs, this.#depth)
-    if (value !== undefined) this.#result.push(value)
-  }
-}
-
-function toItems(list: ListShape, elements: readonly Json[]): readonly Item[] {
+function withKeys(list: ListShape, elements: readonly Json[]): KeyedItems<Json> {
   return elements.flatMap(value => {
-    const name = getElementKey(list, value)
-    return typeof name === 'string' ? [] : [{ name, value }]
+    const key = getElementKey(list, value)
+    return typeof key === 'string' ? [] : [[key.identity, value] as const]
   })
 }
 
-function indexValues(items: readonly Item[]): ReadonlyMap<string, Json> {
-  const values = new Map<string, Json>()
-  for (const { name, value } of items) values.set(name.identity, values.has(name.identity) ? null : value)
-  return values
+/**
+ * Pairs the items of two associative lists, in the applied order. Live-only items stay ahead of the item that
+ * they preceded, and duplicated live items pair as null. Source: structured-merge-diff, visitListItems.
+ */
+export function pairListItems<Item>(live: KeyedItems<Item>, applied: KeyedItems<Item>) {
+  const liveItems = new Map<string, Item | null>()
+  for (const [key, item] of live) liveItems.set(key, liveItems.has(key) ? null : item)
+  const appliedKeys = new Set(applied.map(([key]) => key))
+  const shared = [...appliedKeys].filter(key => liveItems.has(key))
+  const pairs: [live: Item | null | undefined, applied?: Item][] = []
+  let [next, nextShared] = [0, 0]
+  const takeAppliedThrough = (lastKey?: string): void => {
+    for (let entry = applied[next++]; entry !== undefined; entry = applied[next++]) {
+      pairs.push([liveItems.get(entry[0]), entry[1]])
+      if (entry[0] === lastKey) return
+    }
+  }
+  for (const [key, item] of live) {
+    if (!appliedKeys.has(key)) pairs.push([item])
+    else if (key === shared[nextShared]) takeAppliedThrough(shared[nextShared++])
+    // A duplicate after the last shared item lets one more applied item through.
+    else if (nextShared === shared.length) takeAppliedThrough(applied[next]?.[0])
+  }
+  takeAppliedThrough()
+  return pairs
 }

@@ -1,5 +1,4 @@
-import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
-import { isMapping } from '#shared/kube/index.ts'
+import { isMapping, isScalar, maxJsonDepth } from '#shared/kube/index.ts'
 
 export class PatchError extends Error {
   /** Whether the error is a failed `test` operation. */
@@ -29,15 +28,7 @@ export function cloneNode(value: unknown, depth = 0): JsonNode {
     for (const [name, field] of Object.entries(value)) copy[name] = cloneNode(field, depth + 1)
     return copy
   }
-  switch (typeof value) {
-    case 'boolean':
-    case 'string':
-    case 'number':
-    case 'bigint':
-      return value
-    default:
-      return null
-  }
+  return isScalar(value) ? value : null
 }
 
 /** An object key or array index that a JSON pointer refers to. */

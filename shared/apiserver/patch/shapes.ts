@@ -1,5 +1,5 @@
 import { once } from '#shared/async/index.ts'
-import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
+import { at, type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
 
 /** The kinds of values that a type allows. Corresponds to structured-merge-diff's `Atom`. */
 export interface Shape {
@@ -149,8 +149,8 @@ export class Shapes {
 
   /** Resolves a reference, applying the referring schema's `x-kubernetes-map-type` override. */
   #resolve(schema: Fields, preserveUnknown: boolean): Shape | null {
-    const name = getReferenceName(schema)
-    if (name === null) return this.#read(schema, preserveUnknown)
+    const name = referenceOf(schema)?.split('/').at(-1)
+    if (!name) return this.#read(schema, preserveUnknown)
     const shape = this.get(name)
     const relationship = ownValue(schema, 'x-kubernetes-map-type')
     if (shape === null || (relationship !== 'atomic' && relationship !== 'granular')) return shape
@@ -158,17 +158,6 @@ export class Shapes {
     if (shape.map !== null) return { ...shape, map: { ...shape.map, isAtomic } }
     return shape.list === null ? null : { ...shape, list: { ...shape.list, isAtomic } }
   }
-}
-
-/** Returns the schema name in `$ref`, or in a single-element `allOf`. */
-function getReferenceName(schema: Fields): string | null {
-  const allOf = ownValue(schema, 'allOf')
-  const [soleSchema] = Array.isArray(allOf) && allOf.length === 1 ? allOf : []
-  const reference =
-    ownValue(schema, '$ref') ?? (isMapping(soleSchema) ? ownValue(soleSchema, '$ref') : undefined)
-  if (typeof reference !== 'string') return null
-  const name = reference.slice(reference.lastIndexOf('/') + 1)
-  return name === '' ? null : name
 }
 
 function listRelationship(schema: Fields): Pick<ListShape, 'isAtomic' | 'keys'> {
@@ -183,4 +172,10 @@ function listRelationship(schema: Fields): Pick<ListShape, 'isAtomic' | 'keys'> 
   if (strategy !== 'merge' && strategy !== 'merge,retainKeys') return { isAtomic: true, keys: [] }
   const key = ownValue(schema, 'x-kubernetes-patch-merge-key')
   return { isAtomic: false, keys: typeof key === 'string' ? [key] : [] }
+}
+
+/** The `$ref` of a schema, or of its single-element `allOf`. */
+export function referenceOf({ $ref, allOf }: Fields): string | null {
+  const reference = $ref ?? (Array.isArray(allOf) && allOf.length === 1 ? at(allOf[0], '$ref') : null)
+  return typeof reference === 'string' ? reference : null
 }

@@ -1,6 +1,6 @@
-import { formatGoLiteral, formatGoType, formatGoValue, maxJsonDepth } from '#shared/apiserver/go/index.ts'
+import { formatGoLiteral, formatGoType, formatGoValue } from '#shared/apiserver/go/index.ts'
 import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
-import { isMapping } from '#shared/kube/index.ts'
+import { isMapping, maxJsonDepth } from '#shared/kube/index.ts'
 import { getElementKey } from './elements.ts'
 import type { ListShape, MapShape, Scalar, Shape } from './shapes.ts'
 

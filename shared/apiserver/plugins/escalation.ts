@@ -1,6 +1,14 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
-import { fieldsOf, isSet, type JsonObject, objectOf, ownValue, stringOf, textAt } from '#shared/kube/index.ts'
+import {
+  fieldsOf,
+  isEqual,
+  isSet,
+  type JsonObject,
+  objectOf,
+  ownValue,
+  stringOf,
+  textAt,
+} from '#shared/kube/index.ts'
 import type { AuthorizationQuery } from '#shared/rbac/request.ts'
 import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
 import {
@@ -65,7 +73,7 @@ function isOnlyMutatingGcFields(object: JsonObject, old: JsonObject): boolean {
       )
       return Object.fromEntries(entries)
     })
-  return sameJson(omitGcFields(object), omitGcFields(old))
+  return isEqual(omitGcFields(object), omitGcFields(old))
 }
 
 function checkRole(request: TraceRequest, object: JsonObject, cluster: ClusterState): PluginResult {

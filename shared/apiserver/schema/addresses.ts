@@ -1,32 +1,14 @@
+import { parseAddress } from '#shared/ip/address.ts'
+
 /** Validates addresses like Go's `net` package, whose older versions allowed leading zeros. */
 
-function isIpv4(text: string, allowLeadingZeros: boolean): boolean {
-  const parts = text.split('.')
-  return (
-    parts.length === 4 &&
-    parts.every(
-      part =>
-        /^\d+$/.test(part) && Number(part) <= 255 && (allowLeadingZeros || part === String(Number(part))),
-    )
-  )
+export function isIpAddress(text: string, allowLeadingZeros: boolean): boolean {
+  const normalized = allowLeadingZeros
+    ? text.replace(/(?<=^|:)\d+(\.\d+){3}$/, ipv4 => ipv4.split('.').map(Number).join('.'))
+    : text
+  const address = parseAddress(normalized)
+  return typeof address !== 'string' && address.zone === ''
 }
-
-function isIpv6(text: string, allowLeadingZeros: boolean): boolean {
-  const halves = text.split('::')
-  if (halves.length > 2 || text === '') return false
-  const groups = halves.map(half => (half === '' ? [] : half.split(':')))
-  const allGroups = groups.flat()
-  const last = allGroups.at(-1) ?? ''
-  const hasIpv4Suffix = last.includes('.')
-  if (hasIpv4Suffix && (!isIpv4(last, allowLeadingZeros) || text.endsWith('::'))) return false
-  const hexGroups = hasIpv4Suffix ? allGroups.slice(0, -1) : allGroups
-  if (!hexGroups.every(group => /^[0-9a-fA-F]{1,4}$/.test(group))) return false
-  const count = hexGroups.length + (hasIpv4Suffix ? 2 : 0)
-  return halves.length === 2 ? count < 8 : count === 8
-}
-
-export const isIpAddress = (text: string, allowLeadingZeros: boolean): boolean =>
-  text.includes(':') ? isIpv6(text, allowLeadingZeros) : isIpv4(text, allowLeadingZeros)
 
 export function isCidr(text: string): boolean {
   const slash = text.indexOf('/')

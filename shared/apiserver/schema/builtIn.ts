@@ -1,14 +1,19 @@
-import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { type Fields, isMapping, type JsonObject, ownValue } from '#shared/kube/index.ts'
-import { Correlation } from './correlation.ts'
+import {
+  at,
+  type Fields,
+  isMapping,
+  type JsonObject,
+  maxJsonDepth,
+  ownValue,
+  stringsOf,
+} from '#shared/kube/index.ts'
 import { findDecodeErrors } from './decode.ts'
-import { childPath } from './fieldPath.ts'
 import { validateBuiltInMetadata } from './metadata.ts'
 import { type FieldProblem, notSupported, required } from './problem.ts'
 import { evaluateRules } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
-import { readStructural, type Structural } from './structural.ts'
+import { childPath, readStructural, resolveIn, type Structural } from './structural.ts'
 
 export interface ValidateOptions {
   readonly isUpdate: boolean
@@ -29,14 +34,14 @@ export function validateBuiltInSchema(
   object: JsonObject,
   { isUpdate, old = null, subresource = '', minor = 36 }: ValidateOptions,
 ): readonly FieldProblem[] {
-  const decodeErrors = findDecodeErrors(schemas, root, object)
-  if (decodeErrors.some(({ stage }) => stage === 'decode')) return decodeErrors
   const { schema, rules } = compileSchema({ root, schemas }, minor)
+  const decodeErrors = findDecodeErrors(schema, object)
+  if (decodeErrors.some(({ stage }) => stage === 'decode')) return decodeErrors
   return [
     ...decodeErrors,
     ...validateBuiltInMetadata(object, isUpdate ? old : null),
     ...validateFields(schema, object, subresource === 'status' ? 'spec' : 'status'),
-    ...(rules === null ? [] : validateRules(rules, schema, object, isUpdate ? old : null)),
+    ...evaluateRules(rules, object, isUpdate ? old : null).errors,
   ]
 }
 
@@ -92,12 +97,9 @@ const alwaysSerializedFields: ReadonlySet<string> = new Set([
 ])
 
 function* missingFields(schema: Fields, value: Fields, path: string): Generator<FieldProblem> {
-  const names = ownValue(schema, 'required')
-  const properties = ownValue(schema, 'properties')
-  for (const name of Array.isArray(names) ? names : []) {
-    if (typeof name !== 'string' || alwaysSerializedFields.has(name)) continue
-    const member = isMapping(properties) ? ownValue(properties, name) : undefined
-    const type = isMapping(member) ? ownValue(member, 'type') : undefined
+  for (const name of stringsOf(schema.required)) {
+    if (alwaysSerializedFields.has(name)) continue
+    const type = at(schema.properties, name, 'type')
     // A missing number or boolean decodes to zero or false, which may be valid.
     if (type === 'integer' || type === 'number' || type === 'boolean') continue
     const field = ownValue(value, name)
@@ -105,16 +107,6 @@ function* missingFields(schema: Fields, value: Fields, path: string): Generator<
       field === undefined || field === null || field === '' || (Array.isArray(field) && field.length === 0)
     if (isMissing) yield required(childPath(path, name))
   }
-}
-
-function validateRules(
-  rules: RuleTree,
-  schema: Structural,
-  object: JsonObject,
-  old: JsonObject | null,
-): readonly FieldProblem[] {
-  const correlation = old === null ? null : new Correlation(object, old, schema)
-  return evaluateRules(rules, object, old ?? undefined, correlation).errors
 }
 
 interface CompiledSchema {
@@ -132,8 +124,7 @@ function compileSchema({ root, schemas }: SchemaSet, minor: number): CompiledSch
   const key = `${minor}/${root}`
   const cached = roots.get(key)
   if (cached !== undefined) return cached
-  const resolve = (reference: string): unknown =>
-    ownValue(schemas, reference.slice(reference.lastIndexOf('/') + 1))
+  const resolve = resolveIn(schemas)
   // Load through a `$ref` so that the schema keeps its name.
   const schema = readStructural({ $ref: `#/components/schemas/${root}` }, resolve)
   const rules = hasRules(schema) ? new RuleTree(schema, schema, true, { minor, resolve }) : null

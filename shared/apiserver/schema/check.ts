@@ -1,5 +1,5 @@
-import { isInt64, maxJsonDepth, sameJson } from '#shared/apiserver/go/index.ts'
-import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
+import { isInt64 } from '#shared/apiserver/go/index.ts'
+import { type Fields, isEqual, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { checkCombinations } from './combinations.ts'
 import type { Correlation } from './correlation.ts'
 import {
@@ -249,9 +249,9 @@ function isEnumValue(value: unknown, option: unknown): boolean {
     return isInt64(option) ? Math.trunc(value) === option : value === option
   if (typeof value === 'number' && typeof option === 'string')
     return isInt64(value) && value >= 0 && value <= 0x10ffff && String.fromCodePoint(value) === option
-  return sameJson(value, option)
+  return isEqual(value, option)
 }
 
 function hasDuplicates(list: readonly unknown[]): boolean {
-  return list.some((element, index) => list.slice(0, index).some(previous => sameJson(previous, element)))
+  return list.some((element, index) => list.slice(0, index).some(previous => isEqual(previous, element)))
 }

@@ -1,9 +1,7 @@
-import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
-import { isMapping, type Json, ownValue } from '#shared/kube/index.ts'
-import { childPath } from './fieldPath.ts'
+import { isMapping, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { decodeMetadata, normalizeMetadata } from './objectMeta.ts'
 import { type FieldProblem, invalid, undecodable, unknownField } from './problem.ts'
-import type { Structural } from './structural.ts'
+import { childPath, type Structural } from './structural.ts'
 
 export interface CoerceResult {
   readonly value: Json

@@ -1,5 +1,5 @@
-import { isInt64, maxJsonDepth, sameJson } from '#shared/apiserver/go/index.ts'
-import { isMapping, ownValue } from '#shared/kube/index.ts'
+import { isInt64 } from '#shared/apiserver/go/index.ts'
+import { isEqual, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import type { Structural } from './structural.ts'
 
 /** Pairs a value with its old value for ratcheting. Source: `pkg/cel/common/equality.go`. */
@@ -32,14 +32,14 @@ export class Correlation {
     if (this.#depth > maxJsonDepth) return false
     if (Array.isArray(value) && Array.isArray(old)) {
       if (value.length !== old.length) return false
-      if (this.#schema.listType !== 'map') return sameJson(value, old)
+      if (this.#schema.listType !== 'map') return isEqual(value, old)
       return value.every((_, index) => this.index(index)?.isSame === true)
     }
     if (isMapping(value) && isMapping(old)) {
       const names = Object.keys(value)
       return names.length === Object.keys(old).length && names.every(name => this.key(name)?.isSame === true)
     }
-    return sameJson(value, old)
+    return isEqual(value, old)
   }
 
   /** Returns null unless both values have the field. */

@@ -1,9 +1,22 @@
-import { type GroupVersionKind, isMapping, type Json, type JsonObject, ownValue } from '#shared/kube/index.ts'
+import {
+  apiVersionOf,
+  at,
+  type Fields,
+  type GroupVersionKind,
+  isMapping,
+  type Json,
+  type JsonObject,
+  objectOf,
+  objectsAt,
+  stringOf,
+  stringsOf,
+  textAt,
+} from '#shared/kube/index.ts'
 import { checkSchema } from './check.ts'
-import { coerceEmbedded } from './coerce.ts'
+import { type CoerceResult, coerceEmbedded } from './coerce.ts'
 import { Correlation } from './correlation.ts'
-import type { Conversion, CustomKind, RoundTripResult } from './customKind.ts'
 import { withoutNulls, withSchemaDefaults } from './defaults.ts'
+import { getDeprecationWarning } from './deprecation.ts'
 import { validateEmbeddedResources } from './embedded.ts'
 import { validateListTypes } from './listTypes.ts'
 import { finalizerWarnings, validateMetadata, validateMetadataUpdate } from './metadata.ts'
@@ -12,25 +25,9 @@ import { type FieldProblem, invalid, unknownField } from './problem.ts'
 import { prune } from './prune.ts'
 import { evaluateRules, type RuleOutcome } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
-import { type ScalePaths, validateScalePaths } from './scale.ts'
+import { validateScalePaths } from './scale.ts'
 import { prepareWrite } from './strategy.ts'
-import type { Structural } from './structural.ts'
-
-export interface CustomResourceOptions {
-  readonly kind: GroupVersionKind
-  readonly isNamespaced: boolean
-  readonly hasStatus: boolean
-  readonly scale: ScalePaths | null
-  readonly conversion: Conversion
-  readonly versions: readonly string[]
-  readonly deprecation: string | null
-  readonly schema: Structural
-  /** The storage version's schema. Null if this is the storage version or a webhook converts it. */
-  readonly storage: Structural | null
-  /** Set for legacy CRDs that were created without pruning. */
-  readonly preservesUnknown: boolean
-  readonly minor: number
-}
+import { readStructural, type Structural } from './structural.ts'
 
 /** Error types that make the API server skip CEL rules. */
 const blockingReasons: ReadonlySet<FieldProblem['reason']> = new Set([
@@ -44,49 +41,56 @@ const blockingReasons: ReadonlySet<FieldProblem['reason']> = new Set([
 const rulesSkippedMessage =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
 
-/** Decodes, prepares and validates custom resources. Source: `registry/customresource`. */
-export class CustomResource implements CustomKind {
-  readonly #options: CustomResourceOptions
+const readSchema = (version: Fields): Structural => readStructural(at(version, 'schema', 'openAPIV3Schema'))
+
+/** Decodes, prepares and validates the objects of one CRD version. Source: `registry/customresource`. */
+export class CustomKind {
+  readonly kind: GroupVersionKind
+  readonly isNamespaced: boolean
+  readonly hasStatus: boolean
+  readonly conversion: 'None' | 'Webhook'
+  /** Names of all versions, served or not. */
+  readonly versions: readonly string[]
+  /** The deprecation warning for this version, or null. */
+  readonly deprecation: string | null
+  readonly #schema: Structural
+  /** The storage version's schema. Null if this is the storage version or a webhook converts it. */
+  readonly #storage: Structural | null
+  /** Set for legacy CRDs that were created without pruning. */
+  readonly #preservesUnknown: boolean
+  readonly #scale: unknown
+  readonly #minor: number
   readonly #rules: RuleTree | null
 
-  constructor(options: CustomResourceOptions) {
-    this.#options = options
-    const { schema, minor } = options
-    const treeOptions = { minor, resolve: () => undefined }
-    this.#rules = hasRules(schema) ? new RuleTree(schema, schema, true, treeOptions) : null
+  constructor(spec: Fields, version: Fields, minor: number) {
+    const versions = objectsAt(spec, 'versions')
+    const storage = versions.find(item => item.storage === true) ?? version
+    const schema = readSchema(version)
+    this.kind = {
+      group: stringOf(spec.group),
+      version: stringOf(version.name),
+      kind: textAt(spec.names, 'kind'),
+    }
+    this.isNamespaced = spec.scope === 'Namespaced'
+    this.hasStatus = isMapping(at(version.subresources, 'status'))
+    this.conversion = at(spec.conversion, 'strategy') === 'Webhook' ? 'Webhook' : 'None'
+    this.versions = stringsOf(versions.map(({ name }) => name))
+    this.deprecation = getDeprecationWarning(this.kind, version, versions)
+    this.#schema = schema
+    this.#storage = storage === version || this.conversion === 'Webhook' ? null : readSchema(storage)
+    this.#preservesUnknown = spec.preserveUnknownFields === true
+    this.#scale = at(version.subresources, 'scale')
+    this.#minor = minor
+    this.#rules = hasRules(schema)
+      ? new RuleTree(schema, schema, true, { minor, resolve: () => undefined })
+      : null
   }
 
-  get kind(): GroupVersionKind {
-    return this.#options.kind
-  }
-
-  get isNamespaced(): boolean {
-    return this.#options.isNamespaced
-  }
-
-  get hasStatus(): boolean {
-    return this.#options.hasStatus
-  }
-
-  get conversion(): Conversion {
-    return this.#options.conversion
-  }
-
-  get versions(): readonly string[] {
-    return this.#options.versions
-  }
-
-  get deprecation(): string | null {
-    return this.#options.deprecation
-  }
-
-  pruneAndDefault(object: JsonObject): {
-    readonly object: JsonObject
-    readonly problems: readonly FieldProblem[]
-  } {
-    const metadata = ownValue(object, 'metadata') as Json | undefined
-    const { value, problems } = this.#prune(object, this.#options.schema)
-    const defaulted = this.withDefaults(fieldsOf(value))
+  /** Decodes a request body: prunes unknown fields and applies defaults. */
+  pruneAndDefault(object: JsonObject): { object: JsonObject; problems: readonly FieldProblem[] } {
+    const { metadata } = object
+    const { value, problems } = this.#prune(object, this.#schema)
+    const defaulted = this.withDefaults(objectOf(value))
     if (metadata === undefined) return { object: defaulted, problems }
     return {
       object: { ...defaulted, metadata: normalizeMetadata(metadata) },
@@ -94,121 +98,79 @@ export class CustomResource implements CustomKind {
     }
   }
 
-  #prune(
-    object: Json,
-    schema: Structural,
-  ): { readonly value: Json; readonly problems: readonly FieldProblem[] } {
-    if (this.#options.preservesUnknown) return coerceEmbedded(object, schema)
+  #prune(object: Json, schema: Structural): CoerceResult {
+    if (this.#preservesUnknown) return coerceEmbedded(object, schema)
     const pruned = prune(object, schema)
     const coerced = coerceEmbedded(withoutNulls(pruned.value, schema), schema)
     return { value: coerced.value, problems: [...pruned.unknown.map(unknownField), ...coerced.problems] }
   }
 
+  /** Applies defaults without pruning, as the API server does after a mutation. */
   withDefaults(object: JsonObject): JsonObject {
-    return fieldsOf(withSchemaDefaults(object, this.#options.schema))
+    return objectOf(withSchemaDefaults(object, this.#schema))
   }
 
-  roundTrip(object: JsonObject): RoundTripResult {
-    const { schema, storage } = this.#options
-    const metadata = ownValue(object, 'metadata') as Json | undefined
-    const malformed = metadata === undefined ? undefined : decodeMetadata(metadata).find(isMalformed)
+  /**
+   * Simulates writing to and reading from storage, which drops malformed metadata and fields that the storage
+   * version lacks. Reports a problem if conversion fails.
+   */
+  roundTrip(object: JsonObject): { readonly object: JsonObject; readonly problem?: FieldProblem } {
+    const { metadata } = object
+    const problem = decodeMetadata(metadata).find(({ stage }) => stage === 'decode')
     // Without conversion, malformed metadata is stored and then dropped on read.
-    if (malformed !== undefined && storage !== null) return { object, problem: malformed }
-    const persisted = withSchemaDefaults(this.#prune(object, storage ?? schema).value, storage ?? schema)
-    const restored = fieldsOf(storage === null ? persisted : this.#prune(persisted, schema).value)
-    return {
-      object:
-        metadata === undefined
-          ? restored
-          : { ...restored, metadata: normalizeMetadata(dropMalformedMetadata(metadata)) },
-    }
+    if (problem !== undefined && this.#storage !== null) return { object, problem }
+    const storage = this.#storage ?? this.#schema
+    const persisted = withSchemaDefaults(this.#prune(object, storage).value, storage)
+    const restored = objectOf(this.#storage === null ? persisted : this.#prune(persisted, this.#schema).value)
+    if (metadata === undefined) return { object: restored }
+    return { object: { ...restored, metadata: normalizeMetadata(dropMalformedMetadata(metadata)) } }
   }
 
   prepare(object: JsonObject, old: JsonObject | null, subresource: string): JsonObject {
-    return prepareWrite(object, old, { subresource, hasStatus: this.#options.hasStatus })
+    return prepareWrite(object, old, { subresource, hasStatus: this.hasStatus })
   }
 
+  /** Validates metadata, schema and list types, but not CEL rules. */
   validate(object: JsonObject, old: JsonObject | null, subresource = ''): RuleOutcome {
-    const { schema, isNamespaced, scale } = this.#options
-    const typeErrors = this.#validateTypeMeta(object)
+    const typeErrors = Object.entries({ kind: this.kind.kind, apiVersion: apiVersionOf(this.kind) })
+      .filter(([name, expected]) => object[name] !== expected)
+      .map(([name, expected]) => invalid(name, object[name] ?? '', `must be ${expected}`))
     if (typeErrors.length > 0) return { errors: typeErrors, warnings: [] }
-    if (subresource === 'status' && old !== null)
-      return { errors: this.#validateStatus(object, old), warnings: [] }
-    const rules = { isNamespaced, nameFormat: 'subdomain' } as const
+    const schema = this.#schema
+    const isStatus = subresource === 'status' && old !== null
+    const rules = { isNamespaced: this.isNamespaced, nameFormat: 'subdomain' } as const
     const errors = [
       ...(old === null ? validateMetadata(object, rules) : validateMetadataUpdate(object, old)),
-      ...this.#validateSchema(schema, object, old === null ? null : new Correlation(object, old, schema), ''),
-      ...(scale === null ? [] : validateScalePaths(scale, object, true)),
-      ...validateEmbeddedResources(object, schema),
-      ...this.#validateLists(object, old),
+      ...this.#validateSchema(object, old, isStatus ? 'status' : ''),
+      ...validateScalePaths(this.#scale, object, !isStatus),
+      ...(isStatus ? [] : validateEmbeddedResources(object, schema)),
+      // List errors are ignored if the old object already had any.
+      ...(validateListTypes(old, schema).length > 0 ? [] : validateListTypes(object, schema)),
     ]
-    return { errors, warnings: finalizerWarnings(object, old) }
+    return { errors, warnings: isStatus ? [] : finalizerWarnings(object, old) }
   }
 
-  #validateStatus(object: JsonObject, old: JsonObject): readonly FieldProblem[] {
-    const { schema, scale } = this.#options
-    const status = schema.properties.get('status')
-    const value = ownValue(object, 'status')
-    const isChecked = status !== undefined && value !== undefined
-    return [
-      ...validateMetadataUpdate(object, old),
-      ...(isChecked
-        ? this.#validateSchema(
-            status,
-            value,
-            new Correlation(value, ownValue(old, 'status'), status),
-            'status',
-          )
-        : []),
-      ...(scale === null ? [] : validateScalePaths(scale, object, false)),
-      ...this.#validateLists(object, old),
-    ]
+  /** @param field Empty for the whole object. */
+  #validateSchema(object: JsonObject, old: JsonObject | null, field: string): readonly FieldProblem[] {
+    const schema = field ? this.#schema.properties.get(field) : this.#schema
+    const value = field ? object[field] : object
+    if (schema === undefined || value === undefined) return []
+    const correlation = old && new Correlation(value, field ? old[field] : old, schema)
+    const { failures } = checkSchema(schema.json, value, '', { minor: this.#minor }, correlation)
+    return failures.map(({ toProblem }) => toProblem(field))
   }
 
-  /** List errors are ignored if the old object already had any. */
-  #validateLists(object: JsonObject, old: JsonObject | null): readonly FieldProblem[] {
-    const { schema } = this.#options
-    return old !== null && validateListTypes(old, schema).length > 0 ? [] : validateListTypes(object, schema)
-  }
-
-  #validateSchema(
-    schema: Structural,
-    value: unknown,
-    correlation: Correlation | null,
-    root: string,
-  ): readonly FieldProblem[] {
-    const { failures } = checkSchema(schema.json, value, '', { minor: this.#options.minor }, correlation)
-    return failures.map(({ toProblem }) => toProblem(root))
-  }
-
-  #validateTypeMeta(object: JsonObject): readonly FieldProblem[] {
-    const { group, version, kind } = this.#options.kind
-    const expected: readonly (readonly [name: string, value: string])[] = [
-      ['kind', kind],
-      ['apiVersion', `${group}/${version}`],
-    ]
-    return expected.flatMap(([name, value]) => {
-      const actual = ownValue(object, name) ?? ''
-      return actual === value ? [] : [invalid(name, actual, `must be ${value}`)]
-    })
-  }
-
+  /** Evaluates `x-kubernetes-validations` rules. */
   validateRules(object: JsonObject, old: JsonObject | null): RuleOutcome {
-    if (this.#rules === null) return { errors: [], warnings: [] }
-    const correlation = old === null ? null : new Correlation(object, old, this.#options.schema)
-    return evaluateRules(this.#rules, object, old ?? undefined, correlation)
+    return evaluateRules(this.#rules, object, old)
   }
 
+  /** Runs `validate`, then `validateRules` unless there are blocking errors. */
   validateAll(object: JsonObject, old: JsonObject | null, subresource = ''): RuleOutcome {
     const { errors, warnings } = this.validate(object, old, subresource)
-    if (this.#rules === null) return { errors, warnings }
-    if (errors.some(({ reason }) => blockingReasons.has(reason)))
+    if (this.#rules !== null && errors.some(({ reason }) => blockingReasons.has(reason)))
       return { errors: [...errors, invalid('', null, rulesSkippedMessage)], warnings }
     const rules = this.validateRules(object, old)
     return { errors: [...errors, ...rules.errors], warnings: [...rules.warnings, ...warnings] }
   }
 }
-
-const isMalformed = ({ stage }: FieldProblem): boolean => stage === 'decode'
-
-const fieldsOf = (value: Json): JsonObject => (isMapping(value) ? (value as JsonObject) : {})

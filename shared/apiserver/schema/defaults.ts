@@ -1,5 +1,4 @@
-import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
-import { isMapping, type Json } from '#shared/kube/index.ts'
+import { isMapping, type Json, maxJsonDepth } from '#shared/kube/index.ts'
 import type { Structural } from './structural.ts'
 
 /** Recursively defaults absent fields and disallowed nulls. Source: `schema/defaulting/algorithm.go`. */

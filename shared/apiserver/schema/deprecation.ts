@@ -1,20 +1,14 @@
-import { type Fields, ownValue } from '#shared/kube/index.ts'
+import { type Fields, type GroupVersionKind, ownValue, stringOf } from '#shared/kube/index.ts'
 
 /**
  * Returns the warning for a deprecated CRD version, or null. Source: apiextensions-apiserver,
  * pkg/apiserver/customresource_handler.go.
  */
-export function getDeprecationWarning({
-  group,
-  kind,
-  crdVersion,
-  versions,
-}: {
-  readonly group: string
-  readonly kind: string
-  readonly crdVersion: Fields
-  readonly versions: readonly Fields[]
-}): string | null {
+export function getDeprecationWarning(
+  { group, kind }: GroupVersionKind,
+  crdVersion: Fields,
+  versions: readonly Fields[],
+): string | null {
   if (ownValue(crdVersion, 'deprecated') !== true) return null
   const customWarning = ownValue(crdVersion, 'deprecationWarning')
   if (typeof customWarning === 'string') return customWarning
@@ -28,10 +22,7 @@ export function getDeprecationWarning({
   return `${group}/${name} ${kind} is deprecated${advice}`
 }
 
-function nameOf(version: Fields): string {
-  const name = ownValue(version, 'name')
-  return typeof name === 'string' ? name : ''
-}
+const nameOf = (version: Fields): string => stringOf(version.name)
 
 const stages = ['alpha', 'beta', '']
 

@@ -1,31 +1,14 @@
-import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import { dns1035Message, type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
 import { validateMetadata } from './metadata.ts'
 import { decodeMetadata, metadataOf } from './objectMeta.ts'
 import { type FieldProblem, invalid, required } from './problem.ts'
-import type { Structural } from './structural.ts'
+import { checkCollections, type Structural } from './structural.ts'
 
 /** Validates embedded resources. Source: `schema/objectmeta/validation.go`. */
-export function validateEmbeddedResources(
-  value: unknown,
-  schema: Structural | null | undefined,
-  path = '',
-  depth = 0,
-): readonly FieldProblem[] {
-  if (schema === null || schema === undefined || depth > maxJsonDepth) return []
-  if (Array.isArray(value))
-    return value.flatMap((element, index) =>
-      validateEmbeddedResources(element, schema.items, `${path}[${index}]`, depth + 1),
-    )
-  if (!isMapping(value)) return []
-  const errors = schema.isEmbeddedResource ? [...validateResource(value, path)] : []
-  for (const [name, field] of Object.entries(value)) {
-    const property = schema.properties.get(name)
-    const childPath = property === undefined ? `${path}[${name}]` : path === '' ? name : `${path}.${name}`
-    errors.push(...validateEmbeddedResources(field, property ?? schema.additional, childPath, depth + 1))
-  }
-  return errors
-}
+export const validateEmbeddedResources = (object: unknown, root: Structural): readonly FieldProblem[] =>
+  checkCollections(object, root, (value, schema, path) =>
+    schema.isEmbeddedResource && isMapping(value) ? validateResource(value, path) : [],
+  )
 
 function* validateResource(resource: Fields, path: string): Generator<FieldProblem> {
   for (const name of ['apiVersion', 'kind'])

@@ -1,4 +1,11 @@
-import { byteLength } from '#shared/kube/index.ts'
+import {
+  byteLength,
+  dnsLabelErrors,
+  dnsSubdomainErrors,
+  isBase64,
+  isDate,
+  isDateTime,
+} from '#shared/kube/index.ts'
 import { isCidr, isHardwareAddress, isIpAddress } from './addresses.ts'
 import { matchesPattern } from './patterns.ts'
 
@@ -23,13 +30,13 @@ const stringFormats: ReadonlyMap<string, (text: string) => boolean> = new Map([
   ['ssn', text => /^\d{3}[- ]?\d{2}[- ]?\d{4}$/.test(text)],
   ['hexcolor', text => /^#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})$/.test(text)],
   ['rgbcolor', isRgbColor],
-  ['byte', text => text.length > 0 && text.length % 4 === 0 && /^[A-Za-z0-9+/]+={0,2}$/.test(text)],
+  ['byte', isBase64],
   ['password', () => true],
   ['date', isDate],
   ['duration', isDuration],
   ['datetime', isDateTime],
-  ['k8sshortname', text => text.length <= 63 && isDnsName(text, false)],
-  ['k8slongname', text => text.length <= 253 && isDnsName(text, true)],
+  ['k8sshortname', text => dnsLabelErrors(text).length === 0],
+  ['k8slongname', text => dnsSubdomainErrors(text).length === 0],
 ])
 
 /** The Kubernetes-specific formats were added in 1.34 and take effect in 1.35. */
@@ -59,11 +66,6 @@ export function matchesFormat(format: string, text: string): boolean | null {
 function isUuid(text: string, version: string, variant: string): boolean {
   const pattern = `^[0-9a-f]{8}-?[0-9a-f]{4}-?${version}[0-9a-f]{3}-?${variant}[0-9a-f]{3}-?[0-9a-f]{12}$`
   return new RegExp(pattern, 'i').test(text)
-}
-
-function isDnsName(text: string, allowDots: boolean): boolean {
-  const parts = allowDots ? text.split('.') : [text]
-  return parts.every(part => /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(part))
 }
 
 const hostnamePattern =
@@ -137,22 +139,6 @@ function isCreditCard(text: string): boolean {
 function isRgbColor(text: string): boolean {
   const part = '(0|[1-9]\\d?|1\\d\\d?|2[0-4]\\d|25[0-5])'
   return new RegExp(`^rgb\\(\\s*${part}\\s*,\\s*${part}\\s*,\\s*${part}\\s*\\)$`).test(text)
-}
-
-export function isDate(text: string): boolean {
-  const [, year, month, day] = /^(\d{4})-(\d{2})-(\d{2})$/.exec(text) ?? []
-  if (day === undefined || month === '00' || day === '00' || Number(month) > 12) return false
-  const last = new Date(0)
-  last.setUTCFullYear(Number(year), Number(month), 0)
-  return Number(day) <= last.getUTCDate()
-}
-
-function isDateTime(text: string): boolean {
-  const [date = '', time] = text.toLowerCase().split('t')
-  if (time === undefined || !isDate(date)) return false
-  const [, hours = '', minutes = '', seconds = ''] =
-    /^([0-9]{2}):([0-9]{2}):([0-9]{2})(.[0-9]+)?(z|([+-][0-9]{2}:[0-9]{2}))$/.exec(time) ?? []
-  return hours !== '' && hours <= '23' && minutes <= '59' && seconds <= '59'
 }
 
 const units: readonly (readonly string[])[] = [

@@ -1,18 +1,7 @@
-import { isInt64 } from '#shared/apiserver/go/index.ts'
-import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
+import { getBase64Error, isInt64, unmarshalError } from '#shared/apiserver/go/index.ts'
+import { isDate, isMapping, isNumeric, ownValue } from '#shared/kube/index.ts'
 import { parseQuantity } from '#shared/quantity/parse.ts'
-import { isDate } from './formats.ts'
-
-/** The Go representation of a schema's values. */
-export type GoKind =
-  | { readonly kind: 'struct'; readonly name: string; readonly type: string }
-  | {
-      readonly kind: 'map' | 'list' | 'text' | 'number' | 'integer' | 'boolean' | 'bytes'
-      readonly type: string
-    }
-  /** The type has a custom JSON decoder. */
-  | { readonly kind: 'own'; readonly decode: (value: unknown) => string | null }
-  | { readonly kind: 'anything' }
+import type { Structural } from './structural.ts'
 
 /** Keyed by the last two segments of the schema name. */
 const customDecoders: ReadonlyMap<string, (value: unknown) => string | null> = new Map([
@@ -30,63 +19,57 @@ const customDecoders: ReadonlyMap<string, (value: unknown) => string | null> = n
 ])
 
 /** Shortens `io.k8s.api.core.v1.Container` to `v1.Container`. */
-export const goName = (schemaName: string): string => schemaName.split('.').slice(-2).join('.')
+const goName = ({ name }: Structural): string => name.split('.').slice(-2).join('.')
 
-/** @param schemaName The referenced schema's name, or empty for an inline schema. */
-export function goKind(schema: Fields, schemaName: string, itemType: (schema: Fields) => string): GoKind {
-  const name = goName(schemaName)
-  const decode = schemaName === '' ? undefined : customDecoders.get(name)
-  if (decode !== undefined) return { kind: 'own', decode }
-  const [type, format] = [ownValue(schema, 'type'), ownValue(schema, 'format')]
-  switch (type) {
-    case 'object': {
-      if (isMapping(ownValue(schema, 'properties')))
-        return { kind: 'struct', name: name.split('.').at(-1) ?? '', type: name }
-      const additional = ownValue(schema, 'additionalProperties')
-      if (schemaName !== '')
-        return isMapping(additional)
-          ? { kind: 'map', type: name }
-          : { kind: 'struct', name: name.split('.').at(-1) ?? '', type: name }
-      return {
-        kind: 'map',
-        type: `map[string]${isMapping(additional) ? itemType(additional) : 'interface {}'}`,
-      }
-    }
-    case 'array': {
-      const items = ownValue(schema, 'items')
-      return { kind: 'list', type: `[]${isMapping(items) ? itemType(items) : 'interface {}'}` }
-    }
+export const findCustomDecoder = (schema: Structural) =>
+  customDecoders.get(schema.json.format === 'date-time' ? 'v1.Time' : goName(schema))
+
+function goTypeOf(schema: Structural | null | undefined): string {
+  if (schema && findCustomDecoder(schema)) return goName(schema)
+  switch (schema?.type) {
+    case 'object':
+      return schema.name || schema.json.properties
+        ? goName(schema)
+        : `map[string]${goTypeOf(schema.additional)}`
+    case 'array':
+      return `[]${goTypeOf(schema.items)}`
     case 'string':
-      if (format === 'byte') return { kind: 'bytes', type: '[]uint8' }
-      if (format === 'date-time') return { kind: 'own', decode: decodeTime }
-      return { kind: 'text', type: schemaName === '' ? 'string' : name }
+      return schema.json.format === 'byte' ? '[]uint8' : goName(schema) || 'string'
     case 'integer':
-      return { kind: 'integer', type: format === 'int32' ? 'int32' : 'int64' }
+      return schema.json.format === 'int32' ? 'int32' : 'int64'
     case 'number':
-      return { kind: 'number', type: 'float64' }
+      return 'float64'
     case 'boolean':
-      return { kind: 'boolean', type: 'bool' }
+      return 'bool'
     default:
-      return { kind: 'anything' }
+      return 'interface {}'
   }
 }
 
-/** Returns the type name that Go's JSON decoder uses in errors. */
-export function jsonKind(value: unknown): string {
-  if (typeof value === 'string') return 'string'
-  if (typeof value === 'boolean') return 'bool'
-  if (Array.isArray(value)) return 'array'
-  return typeof value === 'object' ? 'object' : 'number'
+function isInteger(value: unknown, format: unknown): boolean {
+  if (typeof value === 'bigint') return format !== 'int32' && value === BigInt.asIntN(64, value)
+  return typeof value === 'number' && (format === 'int32' ? value === (value | 0) : isInt64(value))
 }
 
-const unmarshalError = (value: unknown, type: string): string =>
-  `json: cannot unmarshal ${jsonKind(value)} into Go value of type ${type}`
+const typeChecks: Readonly<Record<string, (value: unknown, format: unknown) => boolean>> = {
+  object: isMapping,
+  array: Array.isArray,
+  string: value => typeof value === 'string',
+  boolean: value => typeof value === 'boolean',
+  number: isNumeric,
+  integer: isInteger,
+}
+
+/** Null if the value has the schema's type. Does not check children. */
+export function getTypeError(schema: Structural, value: unknown, field: string): string | null {
+  const { type, json } = schema
+  if (ownValue(typeChecks, type)?.(value, json.format) === false)
+    return unmarshalError(value, goTypeOf(schema), field)
+  return type === 'string' && json.format === 'byte' ? getBase64Error(String(value)) : null
+}
 
 function decodeIntOrString(value: unknown): string | null {
-  if (typeof value === 'string') return null
-  if (typeof value !== 'number') return unmarshalError(value, 'int32')
-  const isValid = isInt64(value) && value >= -(2 ** 31) && value < 2 ** 31
-  return isValid ? null : `json: cannot unmarshal number ${value} into Go value of type int32`
+  return typeof value === 'string' || isInteger(value, 'int32') ? null : unmarshalError(value, 'int32')
 }
 
 const invalidQuantityMessage =

@@ -1,33 +1,13 @@
-import { goJson, maxJsonDepth } from '#shared/apiserver/go/index.ts'
+import { goJson } from '#shared/apiserver/go/index.ts'
 import { isMapping, ownValue } from '#shared/kube/index.ts'
 import { duplicate, type FieldProblem, invalid } from './problem.ts'
-import type { Structural } from './structural.ts'
+import { checkCollections, type Structural } from './structural.ts'
 
 /** Finds duplicates in lists of type `set` or `map`. Source: `schema/listtype/validation.go`. */
-export function validateListTypes(
-  value: unknown,
-  schema: Structural | null,
-  path = '',
-  depth = 0,
-): readonly FieldProblem[] {
-  if (schema === null || depth > maxJsonDepth) return []
-  if (Array.isArray(value)) {
-    const errors = [...validateList(value, schema, path)]
-    for (const [index, element] of value.entries())
-      errors.push(...validateListTypes(element, schema.items, `${path}[${index}]`, depth + 1))
-    return errors
-  }
-  if (!isMapping(value)) return []
-  const errors: FieldProblem[] = []
-  for (const [name, field] of Object.entries(value)) {
-    if (schema.additional)
-      errors.push(...validateListTypes(field, schema.additional, `${path}[${name}]`, depth + 1))
-    const property = schema.properties.get(name)
-    const childPath = path === '' ? name : `${path}.${name}`
-    if (property !== undefined) errors.push(...validateListTypes(field, property, childPath, depth + 1))
-  }
-  return errors
-}
+export const validateListTypes = (object: unknown, root: Structural): readonly FieldProblem[] =>
+  checkCollections(object, root, (value, schema, path) =>
+    Array.isArray(value) ? validateList(value, schema, path) : [],
+  )
 
 function validateList(list: readonly unknown[], schema: Structural, path: string): readonly FieldProblem[] {
   if (schema.listType === 'set')

@@ -1,15 +1,18 @@
-import { compareUtf8, sameJson } from '#shared/apiserver/go/index.ts'
+import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import {
   byteLength,
   dnsLabelErrors,
   dnsSubdomainErrors,
   type Fields,
+  isEqual,
   isMapping,
   labelValueErrors,
   maskTrailingDash,
   ownValue,
   pathSegmentErrors,
   qualifiedNameErrors,
+  stringsOf,
+  textAt,
 } from '#shared/kube/index.ts'
 import { metadataOf } from './objectMeta.ts'
 import { type FieldProblem, forbidden, invalid, required, tooLong } from './problem.ts'
@@ -19,28 +22,16 @@ export interface MetadataRules {
   readonly nameFormat: 'subdomain' | 'pathSegment'
 }
 
-const getString = (fields: Fields, name: string): string => {
-  const value = ownValue(fields, name)
-  return typeof value === 'string' ? value : ''
-}
-
 /** Validates metadata on create. Source: apimachinery, `api/validation/objectmeta.go`. */
-export function validateMetadata(
+export function* validateMetadata(
   object: unknown,
   { isNamespaced, nameFormat }: MetadataRules,
-): readonly FieldProblem[] {
-  return [...validateCreate(metadataOf(object), isNamespaced, nameFormat, 'metadata')]
-}
-
-function* validateCreate(
-  metadata: Fields,
-  isNamespaced: boolean,
-  nameFormat: MetadataRules['nameFormat'],
-  path: string,
 ): Generator<FieldProblem> {
+  const metadata = metadataOf(object)
+  const path = 'metadata'
   const validateName = nameFormat === 'subdomain' ? dnsSubdomainErrors : pathSegmentErrors
   const [name, generateName, namespace] = ['name', 'generateName', 'namespace'].map(item =>
-    getString(metadata, item),
+    textAt(metadata, item),
   )
   if (generateName !== undefined && generateName !== '')
     for (const message of validateName(
@@ -82,7 +73,7 @@ const immutableFields = [
 ]
 
 function* validateUpdate(metadata: Fields, old: Fields): Generator<FieldProblem> {
-  if (getString(old, 'deletionTimestamp') !== '') {
+  if (textAt(old, 'deletionTimestamp') !== '') {
     const previous = new Set(getStrings(old, 'finalizers'))
     const added = [...new Set(getStrings(metadata, 'finalizers'))]
       .filter(item => !previous.has(item))
@@ -95,7 +86,7 @@ function* validateUpdate(metadata: Fields, old: Fields): Generator<FieldProblem>
   }
   for (const name of immutableFields) {
     const [value, previous] = [ownValue(metadata, name) ?? null, ownValue(old, name) ?? null]
-    if (!sameJson(value, previous)) yield invalid(`metadata.${name}`, value ?? '', 'field is immutable')
+    if (!isEqual(value, previous)) yield invalid(`metadata.${name}`, value ?? '', 'field is immutable')
   }
   yield* validateCommonFields(metadata, 'metadata')
   yield* validateManagedFields(metadata, 'metadata.managedFields')
@@ -130,7 +121,7 @@ function* validateOwnerReferences(metadata: Fields, path: string): Generator<Fie
   for (const owner of Array.isArray(entries) ? entries : []) {
     if (!isMapping(owner)) continue
     const [apiVersion, kind, name, uid] = ['apiVersion', 'kind', 'name', 'uid'].map(item =>
-      getString(owner, item),
+      textAt(owner, item),
     )
     const hasVersion = apiVersion !== '' && /^[^/]*(\/[^/]*)?$/.test(apiVersion ?? '')
     if (!hasVersion) yield invalid(`${path}.apiVersion`, apiVersion, 'version must not be empty')
@@ -163,7 +154,7 @@ function* validateManagedFields(metadata: Fields, path: string): Generator<Field
   const entries = ownValue(metadata, 'managedFields')
   for (const [index, entry] of (Array.isArray(entries) ? entries : []).entries()) {
     if (!isMapping(entry)) continue
-    const [operation, fieldsType] = [getString(entry, 'operation'), getString(entry, 'fieldsType')]
+    const [operation, fieldsType] = [textAt(entry, 'operation'), textAt(entry, 'fieldsType')]
     if (operation !== 'Apply' && operation !== 'Update')
       yield invalid(`${path}[${index}].operation`, operation, 'must be `Apply` or `Update`')
     if (fieldsType !== '' && fieldsType !== 'FieldsV1')
@@ -188,10 +179,7 @@ export function finalizerWarnings(object: unknown, old: unknown): readonly strin
 
 const standardFinalizers: ReadonlySet<string> = new Set(['orphan', 'foregroundDeletion', 'kubernetes'])
 
-function getStrings(fields: Fields, name: string): readonly string[] {
-  const value = ownValue(fields, name)
-  return Array.isArray(value) ? value.filter(item => typeof item === 'string') : []
-}
+const getStrings = (fields: Fields, name: string): readonly string[] => stringsOf(fields[name])
 
 function sortedStringEntries(value: unknown): readonly (readonly [string, string])[] {
   if (!isMapping(value)) return []
@@ -231,9 +219,9 @@ export function validateBuiltInMetadata(object: unknown, old: unknown): readonly
     ]
   const kind = isMapping(object) ? ownValue(object, 'kind') : ''
   if (typeof kind !== 'string' || kind.endsWith('Review')) return []
-  const namespace = getString(metadataOf(object), 'namespace')
+  const namespace = textAt(metadataOf(object), 'namespace')
   // The API server generates a name for a LimitRange that has none.
-  const isNamedByServer = kind === 'LimitRange' && getString(metadataOf(object), 'name') === ''
+  const isNamedByServer = kind === 'LimitRange' && textAt(metadataOf(object), 'name') === ''
   const errors = [
     ...validateMetadata(object, { isNamespaced: namespace !== '', nameFormat: 'subdomain' }),
     ...validateFinalizerNames(object),
@@ -256,7 +244,7 @@ const lenientFinalizerGroups: ReadonlySet<string> = new Set([
 
 /** Source: kubernetes, pkg/apis/core/validation, `ValidateFinalizerName`. */
 function validateFinalizerNames(object: unknown): readonly FieldProblem[] {
-  const apiVersion = isMapping(object) ? getString(object, 'apiVersion') : ''
+  const apiVersion = isMapping(object) ? textAt(object, 'apiVersion') : ''
   if (lenientFinalizerGroups.has(apiVersion.split('/')[0] ?? '')) return []
   return getStrings(metadataOf(object), 'finalizers').flatMap((finalizer, index) =>
     finalizer.includes('/') || standardFinalizers.has(finalizer)

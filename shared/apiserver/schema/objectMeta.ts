@@ -1,6 +1,7 @@
 import { at, type Fields, fieldsOf, isMapping, type Json } from '#shared/kube/index.ts'
 import { findDecodeErrors } from './decode.ts'
-import type { FieldProblem } from './problem.ts'
+import { type FieldProblem, unknownField } from './problem.ts'
+import { readStructural, resolveIn } from './structural.ts'
 
 const prefix = 'io.k8s.apimachinery.pkg.apis.meta.v1'
 const stringSchema = { type: 'string' }
@@ -65,19 +66,13 @@ const schemas: Fields = {
   },
 }
 
+const objectMeta = readStructural({ $ref: `${prefix}.ObjectMeta` }, resolveIn(schemas))
+
 /** Returns the decoding errors in an object's metadata. */
 export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {
   // The decoder sees only the metadata, so its paths lack the `metadata.` prefix.
-  const errors = findDecodeErrors(schemas, `${prefix}.ObjectMeta`, metadata)
-  return errors.map(problem =>
-    problem.stage === 'strict'
-      ? {
-          ...problem,
-          field: `metadata.${problem.field}`,
-          message: `unknown field "metadata.${problem.field}"`,
-        }
-      : problem,
-  )
+  const errors = findDecodeErrors(objectMeta, metadata)
+  return errors.map(error => (error.stage === 'strict' ? unknownField(`metadata.${error.field}`) : error))
 }
 
 export function dropMalformedMetadata(metadata: Json): Json {
@@ -87,16 +82,12 @@ export function dropMalformedMetadata(metadata: Json): Json {
   return Object.fromEntries((Object.entries(metadata) as [string, Json][]).filter(isDecodable))
 }
 
-const knownFields: ReadonlySet<string> = new Set(
-  Object.keys((schemas[`${prefix}.ObjectMeta`] as { readonly properties: object }).properties),
-)
-
 /** Drops unknown and empty fields, as re-encoding in Go does. */
 export function normalizeMetadata(metadata: Json): Json {
   if (!isMapping(metadata)) return metadata
   const result: Record<string, Json> = Object.create(null)
   for (const [name, value] of Object.entries(metadata) as [string, Json][])
-    if (knownFields.has(name) && !isEmpty(value)) result[name] = value
+    if (objectMeta.properties.get(name) && !isEmpty(value)) result[name] = value
   return result
 }
 

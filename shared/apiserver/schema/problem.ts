@@ -1,4 +1,4 @@
-import { formatGoNumber, goJson } from '#shared/apiserver/go/index.ts'
+import { formatGoNumber, goJson, joinErrors } from '#shared/apiserver/go/index.ts'
 import type { StatusCause, TraceStatus } from '#shared/apiserver/request/types.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
 
@@ -6,17 +6,7 @@ import { quoteGo as quote } from '#shared/text/index.ts'
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore'
 
 /** The `reason` of a status cause. */
-export type ProblemReason =
-  | 'FieldValueRequired'
-  | 'FieldValueInvalid'
-  | 'FieldValueTypeInvalid'
-  | 'FieldValueNotFound'
-  | 'FieldValueNotSupported'
-  | 'FieldValueTooLong'
-  | 'FieldValueTooMany'
-  | 'FieldValueDuplicate'
-  | 'FieldValueForbidden'
-  | 'InternalError'
+export type ProblemReason = keyof typeof reasonLabels
 
 export interface FieldProblem {
   /**
@@ -35,7 +25,7 @@ export interface FieldProblem {
 /** Pass as the value to leave it out of the message. */
 export const omitted: unique symbol = Symbol('omitted')
 
-const reasonLabels: Readonly<Record<ProblemReason, string>> = {
+const reasonLabels = {
   FieldValueRequired: 'Required value',
   FieldValueInvalid: 'Invalid value',
   FieldValueTypeInvalid: 'Invalid value',
@@ -50,12 +40,7 @@ const reasonLabels: Readonly<Record<ProblemReason, string>> = {
 
 /** @param field Empty for the root, which the API server prints as `<nil>`. */
 export function problem(reason: ProblemReason, field: string, value: unknown, detail: string): FieldProblem {
-  const hasValue =
-    reason !== 'FieldValueRequired' &&
-    reason !== 'FieldValueForbidden' &&
-    reason !== 'FieldValueTooLong' &&
-    reason !== 'InternalError' &&
-    value !== omitted
+  const hasValue = value !== omitted
   const body =
     reasonLabels[reason] + (hasValue ? `: ${formatValue(value)}` : '') + (detail === '' ? '' : `: ${detail}`)
   const path = field === '' ? '<nil>' : field
@@ -69,16 +54,16 @@ function formatValue(value: unknown): string {
 }
 
 export const required = (field: string, detail = ''): FieldProblem =>
-  problem('FieldValueRequired', field, '', detail)
+  problem('FieldValueRequired', field, omitted, detail)
 
 export const invalid = (field: string, value: unknown, detail: string): FieldProblem =>
   problem('FieldValueInvalid', field, value, detail)
 
 export const forbidden = (field: string, detail: string): FieldProblem =>
-  problem('FieldValueForbidden', field, '', detail)
+  problem('FieldValueForbidden', field, omitted, detail)
 
 export const internal = (field: string, detail: string): FieldProblem =>
-  problem('InternalError', field, '', detail)
+  problem('InternalError', field, omitted, detail)
 
 export const duplicate = (field: string, value: unknown): FieldProblem =>
   problem('FieldValueDuplicate', field, value, '')
@@ -95,7 +80,7 @@ export function tooLong(field: string, maxBytes: number): FieldProblem {
   return problem(
     'FieldValueTooLong',
     field,
-    '',
+    omitted,
     `may not be more than ${maxBytes} ${maxBytes === 1 ? 'byte' : 'bytes'}`,
   )
 }
@@ -154,7 +139,7 @@ export function toErrorStatus(
   return {
     code: 422,
     reason: 'Invalid',
-    message: `${qualified} ${quote(name)} is invalid: ${messages.length === 1 ? messages[0] : `[${messages.join(', ')}]`}`,
+    message: `${qualified} ${quote(name)} is invalid: ${joinErrors(messages)}`,
     causes: validationErrors.map(toStatusCause),
   }
 }

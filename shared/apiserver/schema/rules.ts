@@ -1,13 +1,11 @@
-import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
 import { CelError } from '#shared/cel/index.ts'
 import { rulesBudget } from '#shared/cel/kubernetes/index.ts'
-import { byteLength, isMapping, ownValue } from '#shared/kube/index.ts'
+import { byteLength, isMapping, type JsonObject, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
-import { type Correlation, indexByKey, keyOf } from './correlation.ts'
-import { childPath } from './fieldPath.ts'
+import { Correlation, indexByKey, keyOf } from './correlation.ts'
 import { duplicate, type FieldProblem, forbidden, invalid, omitted, required } from './problem.ts'
 import type { CompiledRule, RuleTree } from './ruleTree.ts'
-import type { Structural, ValidationRule } from './structural.ts'
+import { childPath, type Structural, type ValidationRule } from './structural.ts'
 
 export interface RuleOutcome {
   readonly errors: readonly FieldProblem[]
@@ -16,20 +14,11 @@ export interface RuleOutcome {
 }
 
 /** Evaluates `x-kubernetes-validations` rules. Source: `schema/cel/validation.go`. */
-export function evaluateRules(
-  tree: RuleTree,
-  object: unknown,
-  old: unknown,
-  correlation: Correlation | null,
-): RuleOutcome {
+export function evaluateRules(tree: RuleTree | null, value: JsonObject, old: JsonObject | null): RuleOutcome {
+  if (tree === null) return { errors: [], warnings: [] }
   const evaluator = new RuleEvaluator()
-  evaluator.visit(tree, {
-    value: object,
-    old,
-    path: '',
-    ratchet: { current: correlation, parent: null },
-    depth: 0,
-  })
+  const current = old && new Correlation(value, old, tree.schema)
+  evaluator.visit(tree, { value, old, path: '', ratchet: { current, parent: null }, depth: 0 })
   return { errors: evaluator.errors, warnings: evaluator.warnings }
 }
 

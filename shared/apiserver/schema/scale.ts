@@ -1,37 +1,14 @@
 import { formatGoType, formatGoValue, isInt64 } from '#shared/apiserver/go/index.ts'
-import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
+import { isMapping, ownValue, stringOf } from '#shared/kube/index.ts'
 import { type FieldProblem, invalid } from './problem.ts'
 
-/** The JSON paths from a CRD's `subresources.scale`. */
-export interface ScalePaths {
-  readonly spec: string
-  readonly status: string
-  readonly selector: string
-}
-
-export function readScale(subresources: Fields): ScalePaths | null {
-  const scale = ownValue(subresources, 'scale')
-  if (!isMapping(scale)) return null
-  const getString = (name: string): string => {
-    const value = ownValue(scale, name)
-    return typeof value === 'string' ? value : ''
-  }
-  return {
-    spec: getString('specReplicasPath'),
-    status: getString('statusReplicasPath'),
-    selector: getString('labelSelectorPath'),
-  }
-}
-
 /** Validates the fields behind the scale subresource. Source: `customresource/validator.go`. */
-export function validateScalePaths(
-  { spec, status, selector }: ScalePaths,
-  object: unknown,
-  includeSpec: boolean,
-): readonly FieldProblem[] {
+export function validateScalePaths(scale: unknown, object: unknown, includeSpec: boolean): FieldProblem[] {
+  if (!isMapping(scale)) return []
+  const selector = stringOf(scale.labelSelectorPath)
   return [
-    ...(includeSpec ? validateReplicas(spec, object) : []),
-    ...validateReplicas(status, object),
+    ...(includeSpec ? validateReplicas(stringOf(scale.specReplicasPath), object) : []),
+    ...validateReplicas(stringOf(scale.statusReplicasPath), object),
     ...(selector === '' ? [] : validateSelector(selector, object)),
   ]
 }
@@ -57,12 +34,7 @@ function validateSelector(path: string, object: unknown): readonly FieldProblem[
 const formatTypeError = (path: string, value: unknown, expected: string): string =>
   `${path} accessor error: ${formatGoValue(value)} is of the type ${formatGoType(value)}, expected ${expected}`
 
-class AccessorError {
-  readonly message: string
-  constructor(message: string) {
-    this.message = message
-  }
-}
+class AccessorError extends Error {}
 
 function getNestedField(path: string, object: unknown): unknown {
   let current = object

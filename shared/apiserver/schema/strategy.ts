@@ -1,5 +1,4 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
-import { type Json, type JsonObject, ownValue } from '#shared/kube/index.ts'
+import { isEqual, type Json, type JsonObject, ownValue } from '#shared/kube/index.ts'
 import { metadataOf } from './objectMeta.ts'
 
 export interface WriteOptions {
@@ -61,7 +60,7 @@ function prepareUpdateMetadata(object: JsonObject, old: JsonObject): JsonObject 
   const withoutMetadata = (value: JsonObject): JsonObject => ({ ...value, metadata: null })
   const generation = ownValue(oldMetadata, 'generation')
   const current = typeof generation === 'number' ? generation : 0
-  metadata.generation = sameJson(withoutMetadata(object), withoutMetadata(old)) ? current : current + 1
+  metadata.generation = isEqual(withoutMetadata(object), withoutMetadata(old)) ? current : current + 1
   if (metadata.generation === 0) delete metadata.generation
   return metadata
 }

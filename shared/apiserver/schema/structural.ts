@@ -1,32 +1,16 @@
-import { type Fields, isMapping, type Json, ownValue } from '#shared/kube/index.ts'
-
-/** A structural schema node for pruning, defaulting and validation. Children are parsed lazily. */
-export interface Structural {
-  readonly json: Fields
-  /** The referenced schema's name, or empty for an inline schema. */
-  readonly name: string
-  readonly type: string
-  readonly isNullable: boolean
-  readonly isIntOrString: boolean
-  readonly preservesUnknown: boolean
-  readonly isEmbeddedResource: boolean
-  readonly listType: string
-  readonly listKeys: readonly string[]
-  readonly mapType: string
-  /** A null default counts as no default. */
-  readonly default: Json | undefined
-  readonly properties: PropertySchemas
-  /** Undefined if `additionalProperties` is unset, and null if it is a boolean. */
-  readonly additional: Structural | null | undefined
-  readonly items: Structural | null
-  readonly rules: readonly ValidationRule[]
-  readonly allOf: readonly Structural[]
-}
-
-export interface PropertySchemas {
-  readonly names: readonly string[]
-  get(name: string): Structural | undefined
-}
+import { referenceOf } from '#shared/apiserver/patch/shapes.ts'
+import {
+  type Fields,
+  fieldsOf,
+  isMapping,
+  type Json,
+  listOf,
+  maxJsonDepth,
+  ownValue,
+  stringOf,
+  stringsOf,
+} from '#shared/kube/index.ts'
+import type { FieldProblem } from './problem.ts'
 
 /** A rule of `x-kubernetes-validations`. */
 export interface ValidationRule {
@@ -41,169 +25,113 @@ export type Resolve = (reference: string) => unknown
 
 /** Parses a CRD schema, or an OpenAPI schema if `resolve` is given. Tolerates malformed input. */
 export function readStructural(json: unknown, resolve: Resolve = () => undefined): Structural {
-  const { fields, name } = followReferences(isMapping(json) ? json : {}, resolve)
-  return new Node(fields, name, resolve)
-}
-
-/** Follows a chain of references to the final schema. */
-function followReferences(
-  json: Fields,
-  resolve: Resolve,
-): { readonly fields: Fields; readonly name: string } {
-  let fields = json
+  let fields = fieldsOf(json)
   let name = ''
   for (let steps = 0; steps < 10; steps += 1) {
     const reference = referenceOf(fields)
-    if (reference === null) return { fields, name }
+    if (reference === null) break
     const target = resolve(reference)
-    if (!isMapping(target)) return { fields: {}, name }
-    fields = target
-    name = reference.slice(reference.lastIndexOf('/') + 1)
+    fields = fieldsOf(target)
+    name = isMapping(target) ? lastSegment(reference) : ''
   }
-  return { fields, name }
+  return new Structural(fields, name, resolve)
 }
 
-export function referenceOf(json: Fields): string | null {
-  const allOf = ownValue(json, 'allOf')
-  const [soleSchema] = Array.isArray(allOf) && allOf.length === 1 ? allOf : []
-  const reference =
-    ownValue(json, '$ref') ?? (isMapping(soleSchema) ? ownValue(soleSchema, '$ref') : undefined)
-  return typeof reference === 'string' ? reference : null
-}
+const lastSegment = (reference: string): string => reference.slice(reference.lastIndexOf('/') + 1)
 
-class Node implements Structural {
+export const resolveIn =
+  (schemas: Fields): Resolve =>
+  reference =>
+    ownValue(schemas, lastSegment(reference))
+
+/** A structural schema node for decoding, pruning, defaulting and validation. Children are parsed lazily. */
+export class Structural {
   readonly json: Fields
+  /** The referenced schema's name, or empty for an inline schema. */
   readonly name: string
+  readonly type: string
+  readonly isNullable: boolean
+  readonly preservesUnknown: boolean
+  readonly isEmbeddedResource: boolean
+  readonly listType: string
+  readonly listKeys: readonly string[]
+  readonly mapType: string
+  /** A null default counts as no default. */
+  readonly default: Json | undefined
+  readonly properties: { readonly names: readonly string[]; get(name: string): Structural | undefined }
   readonly #resolve: Resolve
-  #properties: PropertySchemas | undefined
-  #additional: { readonly value: Structural | null | undefined } | undefined
-  #items: { readonly value: Structural | null } | undefined
-  #rules: readonly ValidationRule[] | undefined
-  #allOf: readonly Structural[] | undefined
+  readonly #children = new Map<Fields, Structural>()
 
   constructor(json: Fields, name: string, resolve: Resolve) {
     this.json = json
     this.name = name
     this.#resolve = resolve
+    this.type = stringOf(json.type)
+    this.isNullable = json.nullable === true
+    this.preservesUnknown = json['x-kubernetes-preserve-unknown-fields'] === true
+    this.isEmbeddedResource = json['x-kubernetes-embedded-resource'] === true
+    this.listType = stringOf(json['x-kubernetes-list-type'])
+    this.listKeys = stringsOf(json['x-kubernetes-list-map-keys'])
+    this.mapType = stringOf(json['x-kubernetes-map-type'])
+    this.default = (json.default ?? undefined) as Json | undefined
+    const declared = fieldsOf(json.properties)
+    this.properties = { names: Object.keys(declared), get: field => this.#child(ownValue(declared, field)) }
   }
 
-  #getString(name: string): string {
-    const value = ownValue(this.json, name)
-    return typeof value === 'string' ? value : ''
-  }
-
-  #isSet(name: string): boolean {
-    return ownValue(this.json, name) === true
-  }
-
-  #read(json: unknown): Structural {
-    return readStructural(json, this.#resolve)
-  }
-
-  get type(): string {
-    return this.#getString('type')
-  }
-
-  get isNullable(): boolean {
-    return this.#isSet('nullable')
-  }
-
-  get isIntOrString(): boolean {
-    return this.#isSet('x-kubernetes-int-or-string')
-  }
-
-  get preservesUnknown(): boolean {
-    return this.#isSet('x-kubernetes-preserve-unknown-fields')
-  }
-
-  get isEmbeddedResource(): boolean {
-    return this.#isSet('x-kubernetes-embedded-resource')
-  }
-
-  get listType(): string {
-    return this.#getString('x-kubernetes-list-type')
-  }
-
-  get listKeys(): readonly string[] {
-    const keys = ownValue(this.json, 'x-kubernetes-list-map-keys')
-    return Array.isArray(keys) ? keys.filter(key => typeof key === 'string') : []
-  }
-
-  get mapType(): string {
-    return this.#getString('x-kubernetes-map-type')
-  }
-
-  get default(): Json | undefined {
-    return (ownValue(this.json, 'default') ?? undefined) as Json | undefined
-  }
-
-  get properties(): PropertySchemas {
-    this.#properties ??= this.#readProperties()
-    return this.#properties
-  }
-
-  #readProperties(): PropertySchemas {
-    const properties = ownValue(this.json, 'properties')
-    const declared = isMapping(properties) ? properties : {}
-    const cache = new Map<string, Structural | undefined>()
-    const read = (name: string): Structural | undefined => {
-      const json = ownValue(declared, name)
-      return isMapping(json) ? this.#read(json) : undefined
-    }
-    return {
-      names: Object.keys(declared),
-      get: name => {
-        if (!cache.has(name)) cache.set(name, read(name))
-        return cache.get(name)
-      },
-    }
-  }
-
+  /** Undefined if `additionalProperties` is unset, and null if it is a boolean. */
   get additional(): Structural | null | undefined {
-    if (this.#additional === undefined) {
-      const json = ownValue(this.json, 'additionalProperties')
-      const value = isMapping(json) ? this.#read(json) : json === true || json === false ? null : undefined
-      this.#additional = { value }
-    }
-    return this.#additional.value
+    const json = this.json.additionalProperties
+    return typeof json === 'boolean' ? null : this.#child(json)
   }
 
   get items(): Structural | null {
-    if (this.#items === undefined) {
-      const json = ownValue(this.json, 'items')
-      this.#items = { value: isMapping(json) ? this.#read(json) : null }
-    }
-    return this.#items.value
-  }
-
-  get rules(): readonly ValidationRule[] {
-    this.#rules ??= readRules(ownValue(this.json, 'x-kubernetes-validations'))
-    return this.#rules
+    return this.#child(this.json.items) ?? null
   }
 
   get allOf(): readonly Structural[] {
-    if (this.#allOf === undefined) {
-      const allOf = ownValue(this.json, 'allOf')
-      this.#allOf = Array.isArray(allOf) ? allOf.filter(isMapping).map(json => this.#read(json)) : []
-    }
-    return this.#allOf
+    return listOf(this.json.allOf).flatMap(json => this.#child(json) ?? [])
+  }
+
+  get rules(): readonly ValidationRule[] {
+    return listOf(this.json['x-kubernetes-validations']).filter(isMapping).map(readRule)
+  }
+
+  #child(json: unknown): Structural | undefined {
+    if (!isMapping(json)) return undefined
+    if (!this.#children.has(json)) this.#children.set(json, readStructural(json, this.#resolve))
+    return this.#children.get(json)
   }
 }
 
-function readRules(json: unknown): readonly ValidationRule[] {
-  if (!Array.isArray(json)) return []
-  return json.filter(isMapping).map(fields => {
-    const getString = (name: string): string => {
-      const value = ownValue(fields, name)
-      return typeof value === 'string' ? value : ''
+const readRule = (rule: Fields): ValidationRule => ({
+  rule: stringOf(rule.rule),
+  message: stringOf(rule.message),
+  messageExpression: stringOf(rule.messageExpression),
+  reason: stringOf(rule.reason),
+  fieldPath: stringOf(rule.fieldPath),
+  hasOptionalOldSelf: rule.optionalOldSelf === true,
+})
+
+/** The root path is the empty string. */
+export const childPath = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`)
+
+/** Runs a check on every list and object that has a schema, parents first. */
+export function checkCollections(
+  root: unknown,
+  rootSchema: Structural,
+  check: (value: object, schema: Structural, path: string) => Iterable<FieldProblem>,
+): readonly FieldProblem[] {
+  const problems: FieldProblem[] = []
+  const visit = (value: unknown, schema: Structural | null | undefined, path: string, depth: number) => {
+    if (!schema || depth > maxJsonDepth || typeof value !== 'object' || value === null) return
+    for (const problem of check(value, schema, path)) problems.push(problem)
+    const isList = Array.isArray(value)
+    for (const [key, child] of Object.entries(value)) {
+      const property = isList ? undefined : schema.properties.get(key)
+      if (property) visit(child, property, childPath(path, key), depth + 1)
+      else visit(child, isList ? schema.items : schema.additional, `${path}[${key}]`, depth + 1)
     }
-    return {
-      rule: getString('rule'),
-      message: getString('message'),
-      messageExpression: getString('messageExpression'),
-      reason: getString('reason'),
-      fieldPath: getString('fieldPath'),
-      hasOptionalOldSelf: ownValue(fields, 'optionalOldSelf') === true,
-    }
-  })
+  }
+  visit(root, rootSchema, '', 0)
+  return problems
 }

@@ -1,6 +1,5 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import { tooLong } from '#shared/apiserver/schema/problem.ts'
-import { byteLength, isMapping } from '#shared/kube/index.ts'
+import { byteLength, isEqual, isMapping } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
 import { configKey } from './formats.ts'
 import { type Check, entries, immutable, type Result, type Rule, required, validate } from './rules.ts'
@@ -22,7 +21,7 @@ const frozen: Check = object =>
     .map(name => object.get(name))
     .map(
       field =>
-        !sameJson(field.value ?? {}, field.old ?? {}) &&
+        !isEqual(field.value ?? {}, field.old ?? {}) &&
         field.forbidden('field is immutable when `immutable` is set'),
     )
 

@@ -122,3 +122,7 @@ export class Field {
     return new Field(value, old, path, this.context, this)
   }
 }
+
+/** @param old The stored object, or null for a create. */
+export const rootField = (object: unknown, old: unknown, minor: number): Field =>
+  new Field(object, old, '', { minor, isUpdate: old !== null, isDryRun: false, assumptions: new Set() })

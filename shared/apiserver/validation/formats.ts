@@ -6,6 +6,7 @@ import {
   dns1035Message,
   dnsLabelErrors,
   dnsSubdomainErrors,
+  inCharacters,
   labelValueErrors,
   pathSegmentErrors,
   qualifiedNameErrors,
@@ -16,14 +17,16 @@ import {
   between,
   type Check,
   compareQuantities,
+  each,
   invalidIf,
   nonNegative,
   oneOf,
+  type Result,
   type Rule,
   since,
   when,
+  withDefault,
 } from './rules.ts'
-import { validateLabelSelector } from './selectors.ts'
 
 /** Creates a check from a function that returns a string's error messages. */
 export const format =
@@ -34,12 +37,8 @@ export const format =
 export const matching = (pattern: RegExp, detail: string): Check =>
   invalidIf(field => !pattern.test(field.text), detail)
 
-/** Built-in kinds report these length limits in characters, not bytes. */
-const inCharacters = (getErrors: (text: string) => readonly string[]): Check =>
-  format(text => getErrors(text).map(message => message.replace(/ bytes$/, ' characters')))
-
-export const dnsLabel: Check = inCharacters(dnsLabelErrors)
-export const dnsSubdomain: Check = inCharacters(dnsSubdomainErrors)
+export const dnsLabel: Check = format(text => inCharacters(dnsLabelErrors(text)))
+export const dnsSubdomain: Check = format(text => inCharacters(dnsSubdomainErrors(text)))
 export const qualifiedName: Check = format(qualifiedNameErrors)
 export const labelValue: Check = format(labelValueErrors)
 export const pathSegment: Check = format(pathSegmentErrors)
@@ -47,7 +46,28 @@ export const configKey: Check = format(configKeyErrors)
 
 export const labels: Check = field => [...validateLabels(field.value, field.path)]
 export const annotations: Check = field => [...validateAnnotations(field.value, field.path)]
-export const labelSelector: Check = field => validateLabelSelector(field.value, field.path)
+
+export const singleLine = invalidIf(({ text }) => /[\n\r]/.test(text.trim()), 'must not contain line breaks')
+
+export function selectorOperator(requirement: Field): Result {
+  const [operator, values] = [requirement.get('operator'), requirement.get('values')]
+  if (operator.is('In', 'NotIn'))
+    return values.isEmpty && values.required("must be specified when `operator` is 'In' or 'NotIn'")
+  if (!operator.is('Exists', 'DoesNotExist'))
+    return operator.invalid('not a valid selector operator', operator.text)
+  return (
+    !values.isEmpty && values.forbidden("may not be specified when `operator` is 'Exists' or 'DoesNotExist'")
+  )
+}
+
+export const labelSelector: Rule = {
+  matchLabels: map =>
+    map.keys.map(key => [qualifiedName(map.withValue(key)), labelValue(map.withValue(map.key(key).value))]),
+  matchExpressions: each([
+    selectorOperator,
+    { key: withDefault('', qualifiedName), values: each(labelValue) },
+  ]),
+}
 
 export const serviceName: Check = since(36, dnsLabel, [
   assuming(

@@ -34,7 +34,7 @@ export function validate(rule: Rule, field: Field): FieldProblem[] {
   return problems
 }
 
-const evenIfAbsent = (check: Check): Check => Object.assign(check, { runsIfAbsent: true as const })
+export const evenIfAbsent = (check: Check): Check => Object.assign(check, { runsIfAbsent: true as const })
 
 /** The field must not be empty. `rule` applies if it is not. */
 export const required = (rule: Rule = [], detail = ''): Check =>
@@ -164,3 +164,22 @@ export const ifChanged = (check: Check, ignored: readonly string[] = []): Check 
   evenIfAbsent(field => field.context.isUpdate && !isSame(field.value, field.old, ignored) && check(field))
 
 export const immutable: Check = ifChanged(field => field.invalid('field is immutable'))
+
+/** The named field must contain more than whitespace. */
+export const specified =
+  (name: string, rule: Rule): Check =>
+  parent => {
+    const field = parent.get(name)
+    return field.text.trim() === '' ? field.required(`${name} is not specified`) : validate(rule, field)
+  }
+
+export const duplicated: Check = field => field.duplicate()
+
+/** Like `each`, and also applies `ifRepeated` to an item that repeats an earlier item, or its `key` field. */
+export const eachDistinct =
+  (rule: Rule, ifRepeated: Rule = duplicated, key?: string): Check =>
+  list => {
+    const seen = new Set<string>()
+    const isRepeated = (item: Field) => seen.size === seen.add((key ? item.get(key) : item).text).size
+    return each([rule, when(isRepeated, ifRepeated)])(list)
+  }

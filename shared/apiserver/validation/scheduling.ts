@@ -1,6 +1,6 @@
 import { labelValueErrors } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
-import { dnsLabel, labelSelector, labelValue, qualifiedName } from './formats.ts'
+import { dnsLabel, labelSelector, labelValue, qualifiedName, selectorOperator } from './formats.ts'
 import {
   atLeast,
   between,
@@ -19,20 +19,12 @@ import {
 } from './rules.ts'
 
 function nodeRequirement(requirement: Field): Result {
-  const [operator, values] = [requirement.get('operator'), requirement.get('values')]
-  if (operator.is('In', 'NotIn'))
-    return values.isEmpty && values.required("must be specified when `operator` is 'In' or 'NotIn'")
-  if (operator.is('Exists', 'DoesNotExist'))
-    return (
-      !values.isEmpty &&
-      values.forbidden("may not be specified when `operator` is 'Exists' or 'DoesNotExist'")
-    )
-  if (operator.is('Gt', 'Lt'))
-    return (
-      values.items.length !== 1 &&
-      values.required("must be specified single value when `operator` is 'Lt' or 'Gt'")
-    )
-  return operator.invalid('not a valid selector operator')
+  if (!requirement.get('operator').is('Gt', 'Lt')) return selectorOperator(requirement)
+  const values = requirement.get('values')
+  return (
+    values.items.length !== 1 &&
+    values.required("must be specified single value when `operator` is 'Lt' or 'Gt'")
+  )
 }
 
 const nodeTerm = (values: Rule): Rule => ({

@@ -1,5 +1,4 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
-import { type Fields, fieldsOf, listOf, ownValue, stringOf } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, isEqual, listOf, ownValue, stringOf } from '#shared/kube/index.ts'
 import { type ContainerWithPath, portWarnings } from './ports.ts'
 import { fractionWarnings } from './quantities.ts'
 
@@ -49,7 +48,7 @@ function profileWarnings(
     (context.appArmorProfile ?? null) === null &&
     stringOf(fieldsOf(spec.os).name) !== 'windows' &&
     Object.hasOwn(annotations, appArmor) &&
-    !sameJson(
+    !isEqual(
       fieldsOf(spec.securityContext).appArmorProfile ?? null,
       parseAppArmorAnnotation(ownValue(annotations, appArmor)),
     )

@@ -1,6 +1,5 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import { kindInfo } from '#shared/kinds/index.ts'
-import { dnsLabelErrors, fieldsOf, type JsonObject, numberOf, stringOf } from '#shared/kube/index.ts'
+import { dnsLabelErrors, fieldsOf, isEqual, type JsonObject, numberOf, stringOf } from '#shared/kube/index.ts'
 import { storageWarnings } from './quantities.ts'
 import { specWarnings } from './spec.ts'
 
@@ -81,8 +80,8 @@ function isNewGeneration({ kind, object, old }: PodWarningInput): boolean {
   const annotations = (value: JsonObject | null): unknown =>
     fieldsOf(fieldsOf(value).metadata).annotations ?? {}
   const field = kind === '/PodTemplate' ? 'template' : 'spec'
-  if (!sameJson(object[field] ?? null, old?.[field] ?? null)) return true
-  return kind === 'apps/Deployment' && !sameJson(annotations(object), annotations(old))
+  if (!isEqual(object[field] ?? null, old?.[field] ?? null)) return true
+  return kind === 'apps/Deployment' && !isEqual(annotations(object), annotations(old))
 }
 
 const maxCompletions = 100_000

@@ -1,4 +1,9 @@
-import { serviceAccountGroups, serviceAccountUsername } from '#shared/kube/index.ts'
+import {
+  dnsLabelErrors,
+  dnsSubdomainErrors,
+  serviceAccountGroups,
+  serviceAccountUsername,
+} from '#shared/kube/index.ts'
 import type {
   AuthorizationLookup,
   AuthorizationQuery,
@@ -12,7 +17,6 @@ import { traversalFactor } from '../run/sizes.ts'
 import { CelError, OpaqueValue, type Result, type Value } from '../values/value.ts'
 import { plainSize, unitCost } from './costs.ts'
 import { member } from './define.ts'
-import { validateDnsLabel, validateDnsSubdomain } from './formats.ts'
 
 /** Aborts an evaluation that needs a missing decision. Resolve the query and evaluate again. */
 export class PendingAuthorizationError extends Error {
@@ -121,8 +125,8 @@ function runCheck({ lookUp }: AuthorizerValue, query: AuthorizationQuery): Resul
 }
 
 function serviceAccount({ lookUp }: AuthorizerValue, namespace: string, name: string): Result {
-  if (validateDnsSubdomain(name).length > 0) return new CelError('Invalid service account name')
-  if (validateDnsLabel(namespace).length > 0) return new CelError('Invalid service account namespace')
+  if (dnsSubdomainErrors(name).length > 0) return new CelError('Invalid service account name')
+  if (dnsLabelErrors(namespace).length > 0) return new CelError('Invalid service account namespace')
   const user = { username: serviceAccountUsername(namespace, name), groups: serviceAccountGroups(namespace) }
   return new AuthorizerValue(user, lookUp)
 }

@@ -1,13 +1,13 @@
 /** Pod Security Admission, as configured by namespace labels. */
 
 import type { Rule } from '#shared/admission/model/rules.ts'
-import type { Labels } from '#shared/admission/model/selectors.ts'
 import {
   formatLevel,
   type LevelVersion,
   labelPrefix,
   readPolicy,
 } from '#shared/apiserver/plugins/podSecurity/levels.ts'
+import type { Labels } from '#shared/kube/index.ts'
 import type { CatalogBinding, CatalogNamespace, CatalogPolicy, Outcome, PolicyAction } from './types.ts'
 
 const modes = { enforce: 'Deny', warn: 'Warn', audit: 'Audit' } as const satisfies Record<

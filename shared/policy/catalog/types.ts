@@ -1,8 +1,8 @@
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
-import type { Labels, NamespaceCondition } from '#shared/admission/model/selectors.ts'
+import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import type { TypeWarning } from '#shared/admission/model/typeChecking.ts'
-import type { ObjectRef, SourceNote } from '#shared/kube/index.ts'
+import type { Labels, ObjectRef, SourceNote } from '#shared/kube/index.ts'
 
 /** `Call` is for webhooks, whose response is not known in advance. */
 export type PolicyAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete' | 'Call'

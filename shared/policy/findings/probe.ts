@@ -1,7 +1,7 @@
 import { webhookMatches } from '#shared/admission/inventory/chains.ts'
-import { isEmptySelector, type Labels, selectorMatches } from '#shared/admission/model/selectors.ts'
+import { isEmptySelector, selectorMatches } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
-import { identityOf, itemsOf } from '#shared/kube/index.ts'
+import { identityOf, itemsOf, type Labels } from '#shared/kube/index.ts'
 import type { FindingSources } from './checkInput.ts'
 import type { Probe } from './probedRequest.ts'
 

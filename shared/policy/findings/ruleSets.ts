@@ -1,4 +1,4 @@
-import type { Rule } from '#shared/admission/model/rules.ts'
+import { exactOrWildcard, type Rule } from '#shared/admission/model/rules.ts'
 
 /** Whether `rule` matches every request that `other` matches. Versions are compared literally. */
 export function covers(rule: Rule, other: Rule): boolean {
@@ -32,10 +32,6 @@ export function rulesOverlap(a: Rule, b: Rule): boolean {
 
 function every(list: readonly string[], predicate: (value: string) => boolean): boolean {
   return list.length > 0 && list.every(predicate)
-}
-
-function exactOrWildcard(list: readonly string[], value: string): boolean {
-  return list.includes('*') || list.includes(value)
 }
 
 function hasAllOperations(operations: readonly string[]): boolean {

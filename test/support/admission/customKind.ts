@@ -1,5 +1,5 @@
 import { readCustomKind } from '#shared/apiserver/schema/crd.ts'
-import type { CustomKind } from '#shared/apiserver/schema/customKind.ts'
+import type { CustomKind } from '#shared/apiserver/schema/customResource.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 
 /** Creates a CRD for `Thing` in the group `example.com`. */

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import type { Clock } from '#shared/async/index.ts'
-import { at, fieldsOf, type KubeObject, type OwnerReference } from '#shared/kube/index.ts'
+import { at, fieldsOf, isEqual, type KubeObject, type OwnerReference } from '#shared/kube/index.ts'
 import type { Catalog } from '../catalog/catalog.ts'
 import { applyDeletion, formatTimestamp, isDeletionComplete } from '../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../store/index.ts'
@@ -105,7 +104,7 @@ export class Cluster {
   /** Merges fields into the spec and increments the generation if it changed. */
   setSpec(resource: StoredResource, object: KubeObject, fields: object): KubeObject {
     const spec = { ...fieldsOf(object.spec), ...fields }
-    if (sameJson(spec as never, object.spec as never)) return object
+    if (isEqual(spec as never, object.spec as never)) return object
     const generation = (object.metadata.generation ?? 0) + 1
     return this.store.put(resource, { ...object, metadata: { ...object.metadata, generation }, spec })
   }
@@ -192,5 +191,5 @@ export const maxPods = 500
 
 function isSameObject(a: KubeObject, b: KubeObject): boolean {
   const toJson = (item: KubeObject): never => JSON.parse(JSON.stringify(item)) as never
-  return sameJson(toJson(a), toJson(b))
+  return isEqual(toJson(a), toJson(b))
 }

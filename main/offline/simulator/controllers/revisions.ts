@@ -1,5 +1,4 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
-import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
+import { at, fieldsOf, isEqual, type KubeObject } from '#shared/kube/index.ts'
 import { integer, text } from '../tables/index.ts'
 import { type Cluster, newControllerRef, resourceTypes, specNumber } from './cluster.ts'
 import { normalizePodTemplate } from './templates.ts'
@@ -10,7 +9,7 @@ export function ensureCurrentRevision(cluster: Cluster, owner: KubeObject): Kube
   const all = cluster.listControlled(resourceTypes.revisions, owner)
   const newest = Math.max(0, ...all.map(item => integer(item.revision)))
   const existing = all.find(item =>
-    sameJson(normalizePodTemplate(at(item, 'data', 'spec', 'template')), template),
+    isEqual(normalizePodTemplate(at(item, 'data', 'spec', 'template')), template),
   )
   if (existing === undefined) return addRevision(cluster, owner, template, newest + 1)
   // A rollback makes the old revision the newest.

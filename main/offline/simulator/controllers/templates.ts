@@ -1,6 +1,5 @@
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
-import { sameJson } from '#shared/apiserver/go/index.ts'
-import { at, fieldsOf, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
+import { at, fieldsOf, isEqual, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 
 const generatedLabels = new Set(['pod-template-hash'])
 
@@ -23,5 +22,5 @@ export function normalizePodTemplate(template: unknown): JsonObject {
 }
 
 export function hasTemplate(object: KubeObject, template: JsonObject): boolean {
-  return sameJson(normalizePodTemplate(at(object, 'spec', 'template')), template)
+  return isEqual(normalizePodTemplate(at(object, 'spec', 'template')), template)
 }

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http'
-import { maxJsonDepth } from '#shared/apiserver/go/index.ts'
+import { maxJsonDepth } from '#shared/kube/index.ts'
 import { badRequest, StatusError } from './status.ts'
 
 /** The real API server's request size limit, in bytes. */

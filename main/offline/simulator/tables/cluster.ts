@@ -1,6 +1,6 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, formatAge, type KubeObject, listOf } from '#shared/kube/index.ts'
 import { countKeys, integer, text } from './cells.ts'
-import { ageCell, humanDuration } from './duration.ts'
+import { ageCell } from './duration.ts'
 import { accessModesCell, createdAt, type Printer } from './print.ts'
 
 const age = (object: KubeObject, now: number): string => ageCell(object.metadata.creationTimestamp, now)
@@ -137,7 +137,7 @@ const printSigningRequest: Printer = (object, now) => {
     age(object, now),
     text(at(object, 'spec', 'signerName'), '<none>'),
     text(at(object, 'spec', 'username')),
-    seconds === 0 ? '<none>' : humanDuration(seconds * 1000),
+    seconds === 0 ? '<none>' : formatAge(seconds * 1000),
     states.join(','),
   ]
 }

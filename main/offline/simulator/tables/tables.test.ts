@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '#shared/kube/index.ts'
+import { formatAge, type KubeObject } from '#shared/kube/index.ts'
 import { Catalog } from '../catalog/catalog.ts'
 import { SnapshotStore } from '../store/index.ts'
 import { buildCustomTable } from './custom.ts'
-import { humanDuration } from './duration.ts'
 
 const second = 1000
 const minute = 60 * second
@@ -31,7 +30,7 @@ it.each([
   [800 * day, '2y70d'],
   [8 * 365 * day, '8y'],
 ])('formats %d ms as %s', (milliseconds, expected) => {
-  expect(humanDuration(milliseconds)).toBe(expected)
+  expect(formatAge(milliseconds)).toBe(expected)
 })
 
 describe('printer column JSONPath', () => {

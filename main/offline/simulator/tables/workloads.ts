@@ -1,7 +1,7 @@
 import { jobStatus } from '#shared/kinds/index.ts'
-import { at, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, formatAge, type KubeObject, listOf } from '#shared/kube/index.ts'
 import { integer, text } from './cells.ts'
-import { ageCell, humanDuration } from './duration.ts'
+import { ageCell } from './duration.ts'
 import { booleanCell, containerCells, labelsCell, type Printer, selectorCell } from './print.ts'
 
 const age = (object: KubeObject, now: number): string => ageCell(object.metadata.creationTimestamp, now)
@@ -56,7 +56,7 @@ function jobDuration(job: KubeObject, now: number): string {
   const started = Date.parse(text(at(job, 'status', 'startTime')))
   if (Number.isNaN(started)) return ''
   const completed = Date.parse(text(at(job, 'status', 'completionTime')))
-  return humanDuration((Number.isNaN(completed) ? now : completed) - started)
+  return formatAge((Number.isNaN(completed) ? now : completed) - started)
 }
 
 const printJob: Printer = (object, now) => [

@@ -1,3 +1,4 @@
+import { pluralize } from '#shared/text/index.ts'
 import type { SnapshotLoadProgress } from '../workerProtocol.ts'
 import { checkArchiveLimits } from './archiveTotals.ts'
 import { FileReader, type ReadStats } from './fileReader.ts'
@@ -82,9 +83,6 @@ export async function readSnapshot(
     warnings,
   }
 }
-
-const pluralize = (number: number, singular: string, plural: string): string =>
-  `${number.toLocaleString('en')} ${number === 1 ? singular : plural}`
 
 function buildWarnings(kustomizations: number): readonly string[] {
   if (kustomizations === 0) return []

@@ -1,6 +1,6 @@
 /** `match` and `exclude` of Kyverno's legacy kinds. Source: kyverno, pkg/engine/utils/match.go. */
 
-import { type Labels, type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
+import { type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   apiVersionOf,
@@ -8,6 +8,7 @@ import {
   type Fields,
   fieldsOf,
   isMapping,
+  type Labels,
   listAt,
   listOf,
   stringOf,

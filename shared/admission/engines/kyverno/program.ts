@@ -1,4 +1,5 @@
 /** Compiles and runs CEL in Kyverno's dialect. Source: kyverno, pkg/cel/policies/{vpol,mpol}/compiler. */
+
 import { LRUCache } from 'lru-cache'
 import type { PolicyExpressions } from '#shared/admission/evaluation/compiled.ts'
 import {
@@ -22,9 +23,9 @@ import {
 import {
   type Fields,
   findObject,
+  type GroupVersionKind,
   getListError,
   itemsOf,
-  type LookupKind,
   parseApiVersion,
 } from '#shared/kube/index.ts'
 import type { EngineContext, Outcome } from '../model.ts'
@@ -99,7 +100,7 @@ function compile(spec: Fields, type: Program['type']): Program {
 class MissingDataError extends Error {}
 
 function createHost({ cluster, images, point, policy }: EngineContext, allowances: Allowances): KyvernoHost {
-  const resolveKind = (apiVersion: string, resource: string, namespace: string): LookupKind => {
+  const resolveKind = (apiVersion: string, resource: string, namespace: string): GroupVersionKind => {
     const { group, version } = parseApiVersion(apiVersion)
     const info = cluster.served.resources.find(
       candidate => candidate.group === group && candidate.resource === resource,

@@ -1,6 +1,7 @@
+import { stringOf } from '#shared/kube/index.ts'
 import { parseQuantity } from '#shared/quantity/parse.ts'
 import { emptyFields, type Fields, type Value } from '../read.ts'
-import { asString, getChild } from './rule.ts'
+import { getChild } from './rule.ts'
 
 /** Converts HPA metric specs and statuses between autoscaling/v1 and v2. */
 
@@ -16,9 +17,9 @@ export function createFields(fields: Readonly<Record<string, Value | undefined>>
 }
 
 const identifier = (source: Fields, selector = 'selector'): Fields =>
-  createFields({ name: asString(source.metricName), selector: source[selector] })
+  createFields({ name: stringOf(source.metricName), selector: source[selector] })
 const isZeroQuantity = (quantity: Value | undefined): boolean =>
-  quantity === undefined || parseQuantity(asString(quantity))?.unscaled === 0n
+  quantity === undefined || parseQuantity(stringOf(quantity))?.unscaled === 0n
 
 export const specToV2: MetricConverters = {
   object: source => {

@@ -1,6 +1,6 @@
-import { emptyFields, type Fields, isZero } from '../read.ts'
+import { stringOf } from '#shared/kube/index.ts'
+import { type Fields, isZero } from '../read.ts'
 import {
-  asString,
   copyMap,
   defaultedByParent,
   ensureChild,
@@ -18,15 +18,11 @@ function defaultSessionAffinity(spec: Fields): void {
   if (spec.sessionAffinity !== 'ClientIP') return
   const seconds = getChild(getChild(spec, 'sessionAffinityConfig'), 'clientIP')?.timeoutSeconds
   if (seconds !== undefined) return
-  const clientIP = emptyFields()
-  clientIP.timeoutSeconds = affinitySeconds
-  const config = emptyFields()
-  config.clientIP = clientIP
-  spec.sessionAffinityConfig = config
+  spec.sessionAffinityConfig = { clientIP: { timeoutSeconds: affinitySeconds } }
 }
 
 function defaultTrafficPolicies(spec: Fields): void {
-  const type = asString(spec.type)
+  const type = stringOf(spec.type)
   const externalAddresses = spec.externalIPs
   const isExternal =
     type === 'LoadBalancer' ||
@@ -49,7 +45,7 @@ const service: Rule = {
     if (spec.type !== 'LoadBalancer') return
     setDefault(spec, 'allocateLoadBalancerNodePorts', true)
     for (const ingress of getChildren(getChild(getChild(fields, 'status'), 'loadBalancer'), 'ingress')) {
-      if (asString(ingress.ip) !== '') setDefault(ingress, 'ipMode', 'VIP')
+      if (stringOf(ingress.ip) !== '') setDefault(ingress, 'ipMode', 'VIP')
     }
   },
 }
@@ -63,7 +59,7 @@ const nodeStatus: Rule = {
 
 const nodeSpec: Rule = {
   apply: fields => {
-    const cidr = asString(fields.podCIDR)
+    const cidr = stringOf(fields.podCIDR)
     const cidrs = Array.isArray(fields.podCIDRs) ? fields.podCIDRs : []
     if (cidr !== '' && cidrs[0] !== cidr) fields.podCIDRs = [cidr]
     else if (typeof cidrs[0] === 'string' && cidrs[0] !== '') fields.podCIDR = cidrs[0]
@@ -73,7 +69,7 @@ const nodeSpec: Rule = {
 const nameLabel = 'kubernetes.io/metadata.name'
 const namespace: Rule = {
   apply: fields => {
-    const name = asString(getChild(fields, 'metadata')?.name)
+    const name = stringOf(getChild(fields, 'metadata')?.name)
     if (name !== '') ensureChild(ensureChild(fields, 'metadata'), 'labels')[nameLabel] = name
   },
 }
@@ -90,7 +86,7 @@ const secret: Rule = {
     delete fields.stringData
     if (stringData === undefined || Object.keys(stringData).length === 0) return
     const bytes = ensureChild(fields, 'data')
-    for (const [name, content] of Object.entries(stringData)) bytes[name] = base64(asString(content))
+    for (const [name, content] of Object.entries(stringData)) bytes[name] = base64(stringOf(content))
   },
 }
 
@@ -120,7 +116,7 @@ const alphaSubject: Rule = {
     if (fields.kind === 'ServiceAccount') fields.apiVersion = 'v1'
     else if (fields.kind === 'User' || fields.kind === 'Group') fields.apiVersion = rbacV1alpha1
     else {
-      const [group = '', ...rest] = asString(fields.apiVersion).split('/')
+      const [group = '', ...rest] = stringOf(fields.apiVersion).split('/')
       delete fields.apiVersion
       if (rest.length === 1 && group !== '') fields.apiVersion = `${group}/`
     }
@@ -140,7 +136,7 @@ const customResourceDefinition: Rule = {
   apply: fields => {
     const spec = ensureChild(fields, 'spec')
     const names = ensureChild(spec, 'names')
-    const kind = asString(names.kind)
+    const kind = stringOf(names.kind)
     if (kind !== '') {
       setDefault(names, 'singular', kind.toLowerCase())
       setDefault(names, 'listKind', `${kind}List`)
@@ -148,7 +144,7 @@ const customResourceDefinition: Rule = {
     const status = ensureChild(fields, 'status')
     if (Array.isArray(status.storedVersions) && status.storedVersions.length > 0) return
     const storageVersion = getChildren(spec, 'versions').find(({ storage }) => storage === true)
-    if (storageVersion !== undefined) status.storedVersions = [asString(storageVersion.name)]
+    if (storageVersion !== undefined) status.storedVersions = [stringOf(storageVersion.name)]
   },
 }
 
@@ -171,7 +167,7 @@ const exactCount: Rule = {
 /** In v1beta1, a request without a device class lists alternatives and has no count. */
 const flatDeviceRequest: Rule = {
   apply: fields => {
-    if (asString(fields.deviceClassName) === '') return
+    if (stringOf(fields.deviceClassName) === '') return
     setDefault(fields, 'allocationMode', 'ExactCount')
     if (fields.allocationMode === 'ExactCount') setDefault(fields, 'count', 1)
   },

@@ -1,15 +1,8 @@
+import { stringOf } from '#shared/kube/index.ts'
 import { type Fields, isObject } from '../read.ts'
 import { getDefaultPullPolicy } from './image.ts'
 import { defaultPodResources, defaultRequestsFromLimits } from './podResources.ts'
-import {
-  asString,
-  dropAnnotations,
-  ensureChild,
-  getChild,
-  getChildren,
-  type Rule,
-  setDefault,
-} from './rule.ts'
+import { dropAnnotations, ensureChild, getChild, getChildren, type Rule, setDefault } from './rule.ts'
 
 const initContainerAnnotations = [
   'pod.beta.kubernetes.io/init-containers',
@@ -20,7 +13,7 @@ const initContainerAnnotations = [
 
 const container: Rule = {
   overrides: ['imagePullPolicy'],
-  apply: fields => setDefault(fields, 'imagePullPolicy', getDefaultPullPolicy(asString(fields.image))),
+  apply: fields => setDefault(fields, 'imagePullPolicy', getDefaultPullPolicy(stringOf(fields.image))),
 }
 
 /** A volume without a source defaults to emptyDir. */
@@ -33,7 +26,7 @@ const volume: Rule = {
 
 const podSpec: Rule = {
   apply: fields => {
-    const account = asString(fields.serviceAccountName) || asString(fields.serviceAccount)
+    const account = stringOf(fields.serviceAccountName) || stringOf(fields.serviceAccount)
     if (account === '') return
     fields.serviceAccountName = account
     fields.serviceAccount = account
@@ -66,8 +59,8 @@ const podTemplate: Rule = { apply: fields => dropAnnotations(fields, initContain
 
 const podStatus: Rule = {
   apply: fields => {
-    const address = asString(fields.podIP)
-    const first = asString(getChildren(fields, 'podIPs')[0]?.ip)
+    const address = stringOf(fields.podIP)
+    const first = stringOf(getChildren(fields, 'podIPs')[0]?.ip)
     const hasList = Array.isArray(fields.podIPs) && fields.podIPs.length > 0
     if (address !== '' && first !== address) fields.podIPs = [{ ip: address }]
     else if (hasList && first !== '') fields.podIP = first
@@ -76,7 +69,7 @@ const podStatus: Rule = {
 
 const image: Rule = {
   overrides: ['pullPolicy'],
-  apply: fields => setDefault(fields, 'pullPolicy', getDefaultPullPolicy(asString(fields.reference))),
+  apply: fields => setDefault(fields, 'pullPolicy', getDefaultPullPolicy(stringOf(fields.reference))),
 }
 
 /** `default` falls back to `max`. `defaultRequest` falls back to `default`, then `min`. */

@@ -32,8 +32,6 @@ export function getChildren(fields: Fields | undefined, name: string): readonly 
   return Array.isArray(value) ? (value as readonly Value[]).filter(isObject) : []
 }
 
-export const asString = (value: Value | undefined): string => (typeof value === 'string' ? value : '')
-
 export const isEmpty = (map: Fields | undefined): boolean =>
   map === undefined || Object.keys(map).length === 0
 
@@ -41,11 +39,7 @@ export function setDefault(fields: Fields, name: string, value: Value): void {
   fields[name] ??= value
 }
 
-export function copyMap(map: Fields): Fields {
-  const copy = emptyFields()
-  for (const key of Object.keys(map)) copy[key] = map[key] ?? null
-  return copy
-}
+export const copyMap = (map: Fields): Fields => Object.assign(emptyFields(), map)
 
 /** Removes annotations that the server's internal types store elsewhere. */
 export function dropAnnotations(fields: Fields, names: readonly string[]): void {

@@ -1,7 +1,7 @@
+import { stringOf } from '#shared/kube/index.ts'
 import { DecodeError, type Fields } from '../read.ts'
 import { templateLabels } from './pods.ts'
 import {
-  asString,
   copyMap,
   defaultedByParent,
   dropAnnotations,
@@ -58,7 +58,7 @@ const deployment: Rule = {
   apply: fields => {
     const annotations = getChild(getChild(fields, 'metadata'), 'annotations')
     if (annotations?.[rollbackAnnotation] === undefined) return
-    const revision = asString(annotations[rollbackAnnotation])
+    const revision = stringOf(annotations[rollbackAnnotation])
     if (revision === '') dropAnnotations(fields, [rollbackAnnotation])
     else annotations[rollbackAnnotation] = normalizeInt64(revision)
   },
@@ -69,7 +69,7 @@ const daemonSet: Rule = {
   apply: fields => {
     const annotations = ensureChild(ensureChild(fields, 'metadata'), 'annotations')
     const value = annotations[generationAnnotation]
-    annotations[generationAnnotation] = value === undefined ? '0' : normalizeInt64(asString(value))
+    annotations[generationAnnotation] = value === undefined ? '0' : normalizeInt64(stringOf(value))
   },
 }
 

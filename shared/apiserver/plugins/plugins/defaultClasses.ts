@@ -3,11 +3,11 @@ import {
   checkIncomplete,
   compareNames,
   fieldsOf,
+  type GroupVersionKind,
   identityOf,
   isSet,
   type JsonObject,
   type KubeObject,
-  type LookupKind,
   listObjects,
   objectOf,
   ownValue,
@@ -26,7 +26,7 @@ import {
 
 interface DefaultClassConfig {
   readonly plugin: string
-  readonly classKind: LookupKind
+  readonly classKind: GroupVersionKind
   /** Annotations that mark a class as the default. */
   readonly defaultAnnotations: readonly string[]
   /** Field of `spec` that names the class. */

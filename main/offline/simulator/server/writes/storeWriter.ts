@@ -1,5 +1,4 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
-import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
+import { fieldsOf, isEqual, type KubeObject } from '#shared/kube/index.ts'
 import { isDeletionComplete } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../../store/index.ts'
 
@@ -28,7 +27,7 @@ export class StoreWriter {
 
   /** Skips the write if only managedFields timestamps changed, like the API server. */
   update(resource: StoredResource, before: KubeObject, object: KubeObject): KubeObject {
-    if (sameJson(toComparable(before), toComparable(object))) return before
+    if (isEqual(toComparable(before), toComparable(object))) return before
     if (isDeletionComplete(object as never, resource)) {
       this.remove(resource, before)
       return object

@@ -1,6 +1,5 @@
-import { sameJson } from '#shared/apiserver/go/index.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { at, isMapping, type Json, type JsonObject, ownValue } from '#shared/kube/index.ts'
+import { at, isEqual, isMapping, type Json, type JsonObject, ownValue } from '#shared/kube/index.ts'
 import { text } from '../../tables/index.ts'
 import { badRequest } from '../status.ts'
 
@@ -85,7 +84,7 @@ class Merger {
       const value = isMapping(element) ? ownValue(element, key) : undefined
       if (!isMapping(element) || value === undefined)
         throw badRequest(`map: ${JSON.stringify(element)} does not contain declared merge key: ${key}`)
-      const index = result.findIndex(item => isMapping(item) && sameJson(ownValue(item, key), value))
+      const index = result.findIndex(item => isMapping(item) && isEqual(ownValue(item, key), value))
       const existing = result[index]
       const directive = ownValue(element, '$patch')
       if (directive === 'delete') {
@@ -114,7 +113,7 @@ const mergeKeyOf = (schema: unknown): string => text(at(schema, 'x-kubernetes-pa
 
 const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [])
 
-const includes = (values: readonly Json[], value: Json): boolean => values.some(item => sameJson(item, value))
+const includes = (values: readonly Json[], value: Json): boolean => values.some(item => isEqual(item, value))
 
 function unknownDirective(directive: unknown): Error {
   return badRequest(`Unknown patch type: ${JSON.stringify(directive)}`)
@@ -134,7 +133,7 @@ function withoutDirectives(patch: JsonObject): JsonObject {
 /** Sorts elements into the given order. An unlisted element stays before its next listed neighbor. */
 function applyElementOrder(elements: readonly Json[], order: readonly Json[], key: string): readonly Json[] {
   const keyOf = (element: Json): unknown => (isMapping(element) ? ownValue(element, key) : element)
-  const rankOf = (element: Json): number => order.findIndex(item => sameJson(keyOf(item), keyOf(element)))
+  const rankOf = (element: Json): number => order.findIndex(item => isEqual(keyOf(item), keyOf(element)))
   let next = Number.POSITIVE_INFINITY
   const ranked = elements.map(element => ({ element, rank: rankOf(element) }))
   const ranks: number[] = []
