@@ -42,7 +42,7 @@ export function ContextSwitcher({ context, onOpen }: ContextSwitcherProps): Reac
       trigger={
         <Button variant="quiet">
           <span className={styles.title} title={visibleText(current?.name ?? context)}>
-            <strong className={styles.name}>{current?.shortName ?? context}</strong>
+            <strong className="ellipsis card-title primary-text">{current?.shortName ?? context}</strong>
             <span className={styles.subtitle}>{current?.subtitle}</span>
           </span>
           <Icon name="chevronDown" />

@@ -75,7 +75,7 @@ export function Shell() {
             {context !== null && <ClusterNav context={context} address={address} />}
             <ContextOpener value={backgroundOpener.open}>
               <div className="pane">
-                <main className={styles.views} aria-label="View" hidden={isDockMaximized}>
+                <main className="pane surface" aria-label="View" hidden={isDockMaximized}>
                   {context !== null && <TabBar context={context} />}
                   {context !== null && <SectionTabs context={context} address={address} />}
                   {isRestored && <ViewHost address={address} />}

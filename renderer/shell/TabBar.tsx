@@ -32,7 +32,7 @@ export const TabBar = memo(function TabBar({ context }: { readonly context: Cont
   if (!hasTabs) return null
   return (
     <div className={styles.bar}>
-      <nav className={styles.tabs} aria-label="Tabs" ref={listRef}>
+      <nav className="tab-list" aria-label="Tabs" ref={listRef}>
         {addresses.map((address, index) => (
           <Tab
             key={tabIdentity(address)}

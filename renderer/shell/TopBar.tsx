@@ -44,7 +44,7 @@ export const TopBar = memo(function TopBar({ context, onOpen, onSearch }: TopBar
         <span className={styles.searchText}>Search objects, run a command, or paste an error</span>
         <KeyHint keys="Mod K" />
       </button>
-      <div className={styles.end}>{context !== null && <Connection context={context} />}</div>
+      <div className="shrinking-row action-row">{context !== null && <Connection context={context} />}</div>
     </header>
   )
 })

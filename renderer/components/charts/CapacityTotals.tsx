@@ -30,10 +30,10 @@ function TotalCard({ unit, title, nodes }: TotalCardProps) {
         <dt>{name}</dt>
         <dd className={styles.barCell}>
           <ShareBar share={share} variant={field === 'used' ? levelOf(share) : 'reserved'} />
-          <span className={styles.quantity}>
+          <span className="mono align-right">
             {value === null ? 'unknown' : value === 0 ? 'none' : formatUsage(unit, value)}
           </span>
-          <span className={styles.share}>{value ? formatShare(value, allocatable) : ''}</span>
+          <span className="figure-text align-right">{value ? formatShare(value, allocatable) : ''}</span>
         </dd>
       </>
     )
@@ -42,9 +42,7 @@ function TotalCard({ unit, title, nodes }: TotalCardProps) {
     <section className="dashboard-card" aria-label={`${title} of all nodes`}>
       <h2 className="text-line card-title">
         {title}
-        <span
-          className={styles.muted}
-        >{`${formatUsageWithUnit(unit, allocatable)} allocatable on all nodes`}</span>
+        <span className="hint-text regular">{`${formatUsageWithUnit(unit, allocatable)} allocatable on all nodes`}</span>
       </h2>
       <dl className={styles.bars}>
         {renderLine('used', 'used')}

@@ -24,14 +24,14 @@ export function TimeChart({ title, ...data }: TimeChartProps) {
         <span className="strong">{title}</span>
         <ul className={styles.legend}>
           {lines.map(({ name, values }, line) => (
-            <li key={name} className={styles.entry}>
+            <li key={name} className="icon-label shrinkable">
               <span className={styles.key} style={{ background: `var(${lineToken(line)})` }} />
               {lines.length > 1 && <span className="secondary-text break-anywhere">{visibleText(name)}</span>}
               <span className={styles.value}>{valueText(unit, values[index] ?? null)}</span>
             </li>
           ))}
           {bounds.map(({ name, value, token }) => (
-            <li key={name} className={styles.entry}>
+            <li key={name} className="icon-label shrinkable">
               <span className={styles.dash} style={{ borderColor: `var(${token})` }} />
               <span className="secondary-text break-anywhere">{name}</span>
               <span className={styles.value}>{formatUsage(unit, value)}</span>

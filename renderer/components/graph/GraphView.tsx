@@ -108,7 +108,7 @@ interface ToolsProps {
 /** Memoized, so that live updates do not render the buttons again. */
 const Tools = memo(function Tools({ isOutline, setIsOutline, hasCanvas, fileName, graphRef }: ToolsProps) {
   return (
-    <span className={styles.tools}>
+    <span className="row push-right">
       <span className={styles.modes}>
         <Button isPressed={!isOutline} onPress={() => setIsOutline(false)}>
           Graph

@@ -191,7 +191,7 @@ function MatrixRow(
       data-active={row === active.row || undefined}
     >
       <div role="rowheader" aria-colindex={1} className={styles.header} title={name}>
-        <span className={styles.name}>{name}</span>
+        <span className="truncated grow">{name}</span>
         <span className="caption-text no-wrap">{visibleText(header.detail ?? '')}</span>
       </div>
       {columns.slice(left, right).map(({ id, title }, offset) => {

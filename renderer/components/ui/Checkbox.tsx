@@ -22,7 +22,7 @@ export function Checkbox({ children, isChecked, onChange, isDisabled = false, de
       />
       <span>
         {children}
-        {description !== undefined && <span className={styles.description}>{description}</span>}
+        {description !== undefined && <span className="secondary-text block">{description}</span>}
       </span>
     </label>
   )

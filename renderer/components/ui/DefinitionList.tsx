@@ -14,7 +14,7 @@ export function DefinitionList({ items }: { readonly items: readonly Definition[
       {items.map(({ term, description }) => (
         <div key={term} className={styles.item}>
           <dt className="secondary-text break-anywhere">{visibleNode(term)}</dt>
-          <dd className={styles.description}>{visibleNode(description)}</dd>
+          <dd className="break-anywhere primary-text">{visibleNode(description)}</dd>
         </div>
       ))}
     </dl>

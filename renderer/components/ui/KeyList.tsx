@@ -70,7 +70,7 @@ export function KeyList({ keys, selectedKey, onSelect, rowHeight, className = ''
               style={{ transform: `translateY(${item.start}px)`, height: rowHeight }}
               onClick={() => onSelect(entry.key)}
             >
-              <span className={`${styles.name} ${entry.isRemoved === true ? styles.removed : ''}`}>
+              <span className={`truncated mono grow ${entry.isRemoved === true ? styles.removed : ''}`}>
                 {entry.key === '' ? '(empty key)' : visibleText(entry.key)}
               </span>
               <span className="secondary-text">{entry.detail}</span>

@@ -45,7 +45,7 @@ export function renderMenuItems(entries: readonly MenuEntry[]): ReactElement[] {
       onAction={entry.run}
     >
       {entry.icon}
-      <span className={styles.itemText}>{entry.label}</span>
+      <span className="truncated grow">{entry.label}</span>
       {entry.keys !== undefined && <KeyHint keys={entry.keys} />}
     </MenuItem>
   ))

@@ -66,7 +66,7 @@ function OptionList({
   }
   return (
     <>
-      <div className={styles.search}>
+      <div className="search-bar">
         <TextField
           ref={field}
           label={`Search ${label.toLowerCase()}`}
@@ -95,7 +95,7 @@ function OptionList({
         {option => (
           <ListBoxItem id={option.id} textValue={option.label} className={styles.item ?? ''}>
             <Tick />
-            <span className={styles.itemText}>{option.label}</span>
+            <span className="truncated grow">{option.label}</span>
           </ListBoxItem>
         )}
       </ListBox>

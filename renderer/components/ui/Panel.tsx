@@ -17,7 +17,7 @@ export function Panel({ title, actions, children, tone }: PanelProps) {
     <div className={styles.panel} data-tone={tone}>
       {(title !== undefined || actions !== undefined) && (
         <div className="row shrinkable">
-          <div className={styles.title}>{title}</div>
+          <div className="fill strong">{title}</div>
           {actions}
         </div>
       )}

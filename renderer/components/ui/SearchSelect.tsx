@@ -80,7 +80,7 @@ function OptionList(props: SearchSelectProps & { readonly onDone: () => void }) 
   }
   return (
     <>
-      <div className={styles.search}>
+      <div className="search-bar">
         <TextField
           label={`Search: ${label}`}
           isLabelHidden
@@ -107,7 +107,7 @@ function OptionList(props: SearchSelectProps & { readonly onDone: () => void }) 
       >
         {option => (
           <ListBoxItem id={option.id} textValue={option.label} className={styles.item ?? ''}>
-            <span className={styles.itemText}>{option.content ?? option.label}</span>
+            <span className="truncated grow">{option.content ?? option.label}</span>
             {option.detail !== undefined && <span className={styles.itemDetail}>{option.detail}</span>}
           </ListBoxItem>
         )}

@@ -38,9 +38,9 @@ export function Select({ label, options, value, onChange }: SelectProps) {
           {option => (
             <ListBoxItem id={option.id} textValue={option.label} className={styles.item ?? ''}>
               {option.detail === undefined ? (
-                <span className={styles.itemText}>{option.label}</span>
+                <span className="truncated grow">{option.label}</span>
               ) : (
-                <span className={styles.itemText}>
+                <span className="truncated grow">
                   <Text slot="label">{option.label}</Text>
                   <Text slot="description" className={styles.itemDescription ?? ''}>
                     {option.detail}

@@ -22,8 +22,8 @@ export function ProblemList({ problems, onGoTo, onFix }: ProblemListProps) {
     <section className={styles.problems} aria-label="Problems">
       <p className={styles.summary}>
         <span role="status">{formatSummary(problems)}</span>
-        {problems.length > 0 && <span className={styles.hint}>F8: next problem</span>}
-        <span className={styles.hint}>Esc, then Tab: leave editor</span>
+        {problems.length > 0 && <span className="tertiary-text">F8: next problem</span>}
+        <span className="tertiary-text">Esc, then Tab: leave editor</span>
       </p>
       {problems.length > 0 && (
         <ul className={styles.list}>

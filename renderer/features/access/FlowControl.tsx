@@ -60,7 +60,9 @@ export function FlowControl({
         initialSort={{ column: 'Precedence', descending: false }}
         onOpen={({ name }) => navigate(addressOf.object(context, { resource, namespace: '', name }))}
       />
-      <p className={styles.footnote}>The matching FlowSchema with the lowest precedence number applies.</p>
+      <p className="footnote-line footer-bar">
+        The matching FlowSchema with the lowest precedence number applies.
+      </p>
     </>
   )
 }

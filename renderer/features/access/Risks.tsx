@@ -68,7 +68,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
           />
         </div>
       )}
-      <p className={styles.footnote}>Paths follow RBAC only. Admission policies can block a step.</p>
+      <p className="footnote-line footer-bar">Paths follow RBAC only. Admission policies can block a step.</p>
     </>
   )
 }

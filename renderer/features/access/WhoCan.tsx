@@ -129,7 +129,7 @@ export function WhoCan({
           )
         }
       />
-      <p className={styles.footnote}>
+      <p className="footnote-line footer-bar">
         {notes.map(note => `${visibleText(note)} `)}
         {query.verb === readVerbs && 'Read means get, list or watch: each returns the full object. '}
         {request.name === '' &&

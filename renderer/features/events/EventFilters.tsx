@@ -46,7 +46,7 @@ export function EventFilters({ events, filter, onFilterChange }: EventFiltersPro
           onChange={text => onFilterChange({ ...filter, text: text.slice(0, 500) })}
         />
       </div>
-      <p className={styles.muted} role="status">
+      <p className="hint-text regular" role="status">
         {`Showing ${events.matching.toLocaleString()} of ${events.total.toLocaleString()} rows (grouped from ${events.events.toLocaleString()} events)`}
       </p>
     </div>

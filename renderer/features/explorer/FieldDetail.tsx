@@ -34,7 +34,7 @@ export function FieldDetail({
   const title = path.length === 0 ? kind : formatSchemaPath(field.path)
   return (
     <section className="spaced-column" aria-label={title}>
-      <div className={styles.headerRow}>
+      <div className="split-row">
         <h2 className={styles.title}>
           <code>{title}</code>
         </h2>

@@ -20,11 +20,11 @@ export function ParameterField({ parameter, values, problem, onChange }: Paramet
   const isLong = documentation.length > previewLength + 40
   return (
     <div className={styles.parameter}>
-      <div className={styles.parameterField}>
+      <div className="shrinkable">
         <Field parameter={parameter} values={values} problem={problem} onChange={onChange} />
       </div>
       <div className={styles.parameterText}>
-        <span className={styles.parameterType}>{typeText(parameter)}</span>
+        <span className="faint-text block">{typeText(parameter)}</span>
         <span className={styles.documentation}>
           {isLong && !isExpanded ? `${documentation.slice(0, previewLength).trimEnd()}…` : documentation}
         </span>

@@ -30,7 +30,7 @@ export function RequestHeader({ operation, preview, sender, onSend, reveal, onRe
   const route = preview?.route ?? 'read'
   return (
     <header className={styles.header}>
-      <div className={styles.headerRow}>
+      <div className="split-row">
         <h2 className={styles.title}>
           <MethodMark method={operation.method} />
           <code>{operation.path}</code>

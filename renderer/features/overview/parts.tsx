@@ -123,7 +123,7 @@ export function TallyLink({
 }) {
   const to = tally.filter === null ? null : getListUrl(context, source, { filter: tally.filter })
   return (
-    <li className={styles.tallyItem}>
+    <li className="shrinkable">
       <TallyTag to={to} tally={tally} />
     </li>
   )

@@ -4,7 +4,6 @@ import { useContextList, useSettings } from '#renderer/platform/live/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { Note, SettingsList, SettingsRow } from './parts.tsx'
-import styles from './SettingsView.module.css'
 
 export type KubeconfigDialogKind = 'path' | 'paste'
 
@@ -104,7 +103,7 @@ function FileState({ file }: { readonly file: KubeconfigFile }) {
   // A missing default kubeconfig is normal on a machine without clusters.
   if (file.from === 'default' && problem.kind === 'gone') return <span className="help-text">not found</span>
   return (
-    <span className={styles.problem}>
+    <span className="primary-text">
       <Chip tone="bad">unreadable</Chip> {visibleText(problem.message)}
     </span>
   )

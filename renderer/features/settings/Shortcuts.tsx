@@ -21,7 +21,7 @@ export function Shortcuts() {
   const overrideCount = Object.keys(overrides).length
   return (
     <>
-      <div className={styles.header}>
+      <div className="wrapping-line split-row">
         <Note>
           Select Change, then press the new shortcut. If the shortcut is already in use, you can reassign it.
         </Note>
@@ -72,7 +72,7 @@ function ShortcutRow({ shortcut, overrides, attempt, onRecord }: ShortcutRowProp
   return (
     <li className={styles.line}>
       <span>{description}</span>
-      <span className={styles.keys}>
+      <span className="button-group wrap primary-text">
         {keys.length === 0 && <span className="secondary-text">Unassigned</span>}
         <span className="visually-hidden">{keys.map(keyLabel).join(' or ')}</span>
         {keys.map(key => (

@@ -19,7 +19,7 @@ export function SettingsRow({
 
 export function SettingsList({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
-    <ul className={styles.list} aria-label={label}>
+    <ul className="hide-empty small-column framed" aria-label={label}>
       {children}
     </ul>
   )

@@ -26,7 +26,7 @@ export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
       <div className="growing-cell">
         <strong>{visibleText(status.title)}</strong> {visibleText(status.detail)}
         {(terminal.reason?.causes ?? []).map(cause => (
-          <span key={cause} className={styles.cause}>
+          <span key={cause} className="secondary-text block">
             {visibleText(cause)}
           </span>
         ))}

@@ -38,7 +38,7 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
       </span>
       <span className="no-shrink">{kindLabels[kind]}</span>
       <strong className={styles.target}>{visibleText(kind === 'node' ? node : `${namespace}/${pod}`)}</strong>
-      {kind !== 'node' && <span className={styles.container}>{visibleText(container)}</span>}
+      {kind !== 'node' && <span className="clipped mono shrinkable">{visibleText(container)}</span>}
       {command.length > 0 && (
         <code className={styles.command} title={visibleText(command.join(' '))}>
           {visibleText(command.join(' '))}

@@ -40,11 +40,11 @@ function PathBar({ browser }: { readonly browser: FolderBrowser }) {
   const { folder, goUp, navigate, refresh } = browser
   const [input, setInput] = useState(folder)
   return (
-    <div className={styles.pathBar}>
+    <div className="row search-bar">
       <Button label="Parent folder" isDisabled={folder === '/'} onPress={goUp}>
         <Icon name="arrowUp" />
       </Button>
-      <div className={styles.pathField}>
+      <div className="fill">
         <TextField
           label="Container path"
           isLabelHidden

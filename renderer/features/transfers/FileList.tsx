@@ -114,8 +114,10 @@ function Row({ id, file, isActive, onPress, onOpen }: RowProps) {
           <span className={styles.muted}> → {visibleText(escapeWhitespace(target))}</span>
         )}
       </span>
-      <span className={styles.number}>{type === 'file' && mode !== '' ? formatBytes(size) : ''}</span>
-      <span className={styles.number}>{modified === null ? '' : dateFormat.format(modified)}</span>
+      <span className="figure-text align-right">
+        {type === 'file' && mode !== '' ? formatBytes(size) : ''}
+      </span>
+      <span className="figure-text align-right">{modified === null ? '' : dateFormat.format(modified)}</span>
       <span className={styles.mono}>{mode}</span>
     </div>
   )

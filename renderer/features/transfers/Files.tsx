@@ -6,7 +6,6 @@ import { Browser } from './Browser.tsx'
 import { CopyForm } from './CopyForm.tsx'
 import type { ContainerTarget } from './containerTarget.ts'
 import { joinPath } from './paths.ts'
-import styles from './Transfers.module.css'
 import { useFolder } from './useFolder.ts'
 import { useStartTransfer } from './useStartTransfer.ts'
 
@@ -55,7 +54,7 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
     <div className="stack gap-3" onKeyDown={onKeyDown}>
       <Browser browser={browser} onDebug={debug} />
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as a row */}
-      <div className={styles.directions} role="group" aria-label="Direction">
+      <div className="button-group" role="group" aria-label="Direction">
         {directions.map(({ id, title }) => (
           <Button
             key={id}

@@ -66,10 +66,10 @@ function ContainerCell({ transfer }: TransferRowsProps) {
   return (
     <>
       <ContextName entry={entry} />
-      <span className={styles.line}>
+      <span className="figure-text block">
         {visibleText(namespace)}/{visibleText(pod)}
       </span>
-      <span className={styles.line}>{visibleText(container)}</span>
+      <span className="figure-text block">{visibleText(container)}</span>
     </>
   )
 }
@@ -86,8 +86,8 @@ function TransferProgress({ transfer }: TransferRowsProps) {
           {...(totalBytes === null ? {} : { value: bytes })}
         />
       )}
-      <span className={styles.line}>{formatTransferred(transfer)}</span>
-      <span className={styles.line}>{formatRate(transfer, Date.now())}</span>
+      <span className="figure-text block">{formatTransferred(transfer)}</span>
+      <span className="figure-text block">{formatRate(transfer, Date.now())}</span>
     </>
   )
 }

@@ -100,7 +100,7 @@ function UsageTable({ context, usage, tab }: PageProps & { readonly tab: Tab }) 
         <div className={styles.filter}>
           <FilterField label={`Filter ${table.label}`} value={filter} onChange={setFilter} />
         </div>
-        <p className={styles.muted}>{table.hint}</p>
+        <p className="hint-text regular">{table.hint}</p>
       </div>
       {visibleRows.length === 0 ? (
         <EmptyState {...getEmptyState(tab, rows.length, usage)} />

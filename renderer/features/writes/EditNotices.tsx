@@ -46,7 +46,7 @@ export function EditNotices({ draft, liveMerge, error, isReadOnly }: EditNotices
         </p>
       )}
       {liveMerge.conflicts.length > 0 && (
-        <section className={styles.mergeConflicts} aria-label="Merge conflicts">
+        <section className="notice-list" aria-label="Merge conflicts">
           {liveMerge.conflicts.map(conflict => (
             <MergeConflict key={conflict.field} conflict={conflict} liveMerge={liveMerge} />
           ))}

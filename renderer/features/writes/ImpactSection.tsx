@@ -169,7 +169,7 @@ function Cause({ cause, links }: { readonly cause: ImpactCause; readonly links: 
   return (
     <div className={styles.cause}>
       <p>
-        <span className={styles.source}>{source}:</span> {message}
+        <span className="primary-text">{source}:</span> {message}
       </p>
       <Examples objects={examples.slice(0, maxVisibleExamples)} omittedCount={0} links={links} />
       <ShowMore count={count - maxVisibleExamples}>

@@ -63,7 +63,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       onClose={onClose}
       actions={
         <>
-          <span className={styles.target} data-context-color={entry?.color ?? 11}>
+          <span className="row small grow" data-context-color={entry?.color ?? 11}>
             <span className={styles.stripe} />
             Context: <ContextName entry={entry} />
           </span>

@@ -84,7 +84,7 @@ function RunDetail({
           />
         )}
       </div>
-      <ul className={styles.results} aria-label="Results">
+      <ul className="scroll-area" aria-label="Results">
         {steps.slice(0, maxSteps).map(step => (
           <RunResult key={step.index} run={run} step={step} />
         ))}

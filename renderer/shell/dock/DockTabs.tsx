@@ -39,7 +39,7 @@ export function DockTabs({ tabs, activeKey, onSelect, onClose }: DockTabsProps) 
     requestAnimationFrame(() => list.current?.querySelector<HTMLElement>('[aria-selected=true]')?.focus())
   }
   return (
-    <div className={styles.tabs} role="tablist" aria-label="Dock" ref={list} onKeyDown={onKeyDown}>
+    <div className="tab-list" role="tablist" aria-label="Dock" ref={list} onKeyDown={onKeyDown}>
       {tabs.map(tab => (
         <Tab
           key={tab.key}
@@ -95,7 +95,7 @@ function Tab({ tab, isSelected, onSelect, onClose }: TabProps) {
         }}
       >
         <Icon name={tab.icon} />
-        <span className={styles.tabTitle}>{visibleText(tab.title)}</span>
+        <span className="clipped shrinkable">{visibleText(tab.title)}</span>
         {tab.detail !== '' && <span className={styles.tabDetail}>{visibleText(tab.detail)}</span>}
         {name !== '' && (
           <span className={styles.tabContext} title={entry?.name}>

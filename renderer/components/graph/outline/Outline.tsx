@@ -114,7 +114,7 @@ function Row({ row, top, height, activeId, actions }: RowProps): ReactNode {
       </span>
       {isNode ? (
         <>
-          {relation !== '' && <span className={styles.relation}>{relation}</span>}
+          {relation !== '' && <span className="tertiary-text">{relation}</span>}
           <content.icon className={styles.icon} aria-hidden="true" />
           <span className="secondary-text">{content.caption}</span>
           <span className={content.isHighlighted ? styles.highlighted : 'medium'}>{content.title}</span>

@@ -112,7 +112,7 @@ export function ClustersGrid({ rows, members, getContextName, selected, onSelect
                     <th scope="row" className={styles.name}>
                       <BreakableName name={row.name} />
                       {row.configuration !== '' && (
-                        <span className={styles.configuration}>
+                        <span className="caption-text block regular">
                           <BreakableName name={row.configuration} />
                         </span>
                       )}

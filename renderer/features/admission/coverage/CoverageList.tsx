@@ -35,7 +35,7 @@ export function CoverageList({ context, rows, namespace, limit = Infinity }: Cov
         {visibleEntries.map(({ row, state, results }) => (
           <li key={row.id} className={styles.item}>
             <StateLabel state={state} />
-            <div className={styles.text}>
+            <div className="underlined-links growing-cell">
               <a href={row.href}>{visibleText(row.name)}</a>{' '}
               <span className="note-text">
                 {visibleText(

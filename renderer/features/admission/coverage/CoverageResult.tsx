@@ -4,7 +4,6 @@ import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import type { Coverage } from '#shared/policy/catalog/coverage.ts'
 import type { CoverageState } from '#shared/policy/catalog/types.ts'
-import styles from './Coverage.module.css'
 
 export const stateLabels: Readonly<Record<CoverageState, string>> = {
   failing: 'Failing',
@@ -44,7 +43,7 @@ interface ReasonsProps {
 /** One line for each binding. */
 export function Reasons({ context, policy, results }: ReasonsProps): ReactNode {
   return results.map(({ binding, state, reason }) => (
-    <div key={binding?.id ?? ''} className={styles.reason}>
+    <div key={binding?.id ?? ''} className="underlined-links note-text">
       {binding && (results.length > 1 || binding.name !== policy) && (
         <>
           {binding.ref ? <ObjectLink context={context} target={binding.ref} /> : visibleText(binding.name)}

@@ -34,7 +34,7 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
       {issues.map(issue => (
         <div key={`${issue.line}:${issue.column}:${issue.message}`} className={styles.warning}>
           <StatusIcon tone="warning" />
-          <span className={styles.warningText}>
+          <span className="body-text shrinkable">
             {visibleText(issue.message)}
             <span className="secondary-text">{formatLocation(issue)}</span>
           </span>

@@ -1,5 +1,4 @@
 import { visibleText } from '#shared/kube/index.ts'
-import styles from './facts.module.css'
 
 /** Renders text, formatting the parts between backticks as code. */
 export function CodeText({ children }: { readonly children: string }) {
@@ -10,7 +9,7 @@ export function CodeText({ children }: { readonly children: string }) {
   return parts.map((part, index) =>
     index % 2 === 1 ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: text segments have no stable ID
-      <code key={index} className={styles.mono}>
+      <code key={index} className="mono-text mono-name">
         {visibleText(part)}
       </code>
     ) : (

@@ -32,8 +32,8 @@ export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
           <tr key={`${row.groups} ${row.resource} ${row.versions} ${row.scope} ${row.names}`}>
             <th scope="row" className={styles.resource}>
               <span className={styles.name}>{row.resource}</span>{' '}
-              <span className={styles.group}>{formatGroupVersion(row)}</span>
-              {formatNote(row) !== '' && <span className={styles.note}>{formatNote(row)}</span>}
+              <span className="mono-text caption-text mono-name">{formatGroupVersion(row)}</span>
+              {formatNote(row) !== '' && <span className="caption-text block">{formatNote(row)}</span>}
             </th>
             {operations.map((operation, index) => {
               const { className, symbol, text } = row.matches[index] ? matchMark : marks.unmatched

@@ -101,7 +101,7 @@ function ObjectLine({
     <li className="text-line small">
       <span className="secondary-text">{visibleText(kind)}</span>
       <ObjectLink context={context} target={ref} />
-      {field !== undefined && <code className={styles.field}>{visibleText(field)}</code>}
+      {field !== undefined && <code className="secondary-text break-anywhere">{visibleText(field)}</code>}
       {policyKinds.has(kind) && (
         <a
           href={addressOf.playground(context, {

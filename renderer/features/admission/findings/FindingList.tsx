@@ -120,7 +120,7 @@ function Row({ finding, isSelected, onSelect }: RowProps) {
       </span>
       {members.length === 1 && (
         <span className={styles.rowKind}>
-          <span className={styles.rowKindName}>{visibleText(first?.kind ?? '')}</span>
+          <span className="clipped shrinkable">{visibleText(first?.kind ?? '')}</span>
           {others.length > 0 && <span>{` +${others.length}`}</span>}
         </span>
       )}

@@ -146,7 +146,7 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
       <h2 className={styles.name}>
         {ref === null ? visibleText(name) : <a href={addressOf.object(context, ref)}>{visibleText(name)}</a>}
       </h2>
-      <span className={styles.kind}>{visibleText(kind)}</span>
+      <span className="truncated hint-text grow">{visibleText(kind)}</span>
       {tools.includes('playground') && <Button onPress={openPlayground}>Open in Playground</Button>}
       {ref !== null && canEdit && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
     </div>

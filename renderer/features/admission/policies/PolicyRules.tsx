@@ -35,12 +35,12 @@ function Rule({ rule, mark }: { readonly rule: CatalogRule; readonly mark: strin
     >
       <div className="note-text">
         {visibleText(title)}
-        {mark && <strong className={styles.strong}>{` · ${mark}`}</strong>}
+        {mark && <strong className="emphasis">{` · ${mark}`}</strong>}
       </div>
       {code !== null && <Code label={title} code={code} />}
       {message !== '' && (
         <div className="note-text">
-          Message: <strong className={styles.strong}>{visibleText(message)}</strong>
+          Message: <strong className="emphasis">{visibleText(message)}</strong>
         </div>
       )}
       {messageCode && (

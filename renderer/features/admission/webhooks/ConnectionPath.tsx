@@ -23,7 +23,7 @@ export function ConnectionPath({ context, entry }: ConnectionPathProps) {
   return (
     <ol className="stack">
       <Hop>
-        <span className={styles.address}>{path.address}</span>
+        <span className="mono-name">{path.address}</span>
       </Hop>
       <li className={styles.connector}>
         the serving certificate must be valid for <code>{path.serverName}</code>
@@ -110,7 +110,7 @@ function CertificateLine({ certificate, now }: { readonly certificate: Certifica
       className={styles.certificate}
       title={`serial ${certificate.serial}\nSHA-256 ${certificate.fingerprint}`}
     >
-      <span className={styles.name}>{certificate.subject}</span>
+      <span className="mono-name">{certificate.subject}</span>
       <span className="secondary-text">
         {issuer}
         {certificate.isCertificateAuthority ? '' : ' · not a CA'} · {dateFormat.format(certificate.notBefore)}{' '}

@@ -45,7 +45,7 @@ function DisplayOptions({ params, logs, onChange }: LogViewerProps) {
   const isTabular = looks.columns.length > 0
   return (
     <>
-      <div className={styles.choice}>
+      <div className="split-row">
         <RadioGroup
           label="Time"
           options={logTimeFormats.map(time => ({ id: time, label: timeLabels[time] }))}
@@ -54,7 +54,7 @@ function DisplayOptions({ params, logs, onChange }: LogViewerProps) {
         />
         <KeyHint keys="T" />
       </div>
-      <div className={styles.choice}>
+      <div className="split-row">
         <Checkbox
           isChecked={looks.isWrapped}
           isDisabled={isTabular}

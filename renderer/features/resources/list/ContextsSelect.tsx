@@ -83,7 +83,7 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
   }
   return (
     <>
-      <div className={styles.search}>
+      <div className="search-bar">
         <TextField
           ref={field}
           label="Find a context"
@@ -145,7 +145,7 @@ function OpenItem({ entry, isPrimary, isOpen }: OpenItemProps) {
     <ListBoxItem id={entry.id} textValue={entry.label} className={styles.item ?? ''}>
       <Tick />
 
-      <span className={styles.name}>
+      <span className="truncated grow">
         <ContextName entry={entry} />
       </span>
       {isPrimary && <span className="caption-text">current context</span>}
@@ -173,7 +173,7 @@ function ClosedContexts({ entries, isSearch, firstButtonRef, onAdd }: ClosedCont
       <h3 className={styles.heading}>Not open</h3>
       {visible.map((entry, index) => (
         <div key={entry.id} className={styles.closedItem}>
-          <span className={styles.name}>
+          <span className="truncated grow">
             <ContextName entry={entry} />
           </span>
           <Button

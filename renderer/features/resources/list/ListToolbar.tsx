@@ -76,7 +76,7 @@ export function ListToolbar(props: ListToolbarProps) {
       <Button isPressed={hasSelectors} onPress={() => setShowsSelectors(!showsSelectors)}>
         Selectors
       </Button>
-      <span className={styles.gap} />
+      <span className="push-right" />
       <UsageNote usage={props.usage} />
       {selected.size > 0 && <Chip>{`${selected.size} selected`}</Chip>}
       <ListOperations {...props} />

@@ -177,7 +177,7 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
             onMouseDown={event => event.preventDefault()}
             onClick={() => suggestions !== null && accept(suggestions, index)}
           >
-            <span className={styles.text}>{option.text}</span>
+            <span className="truncated mono grow">{option.text}</span>
             <span className="caption-text">{option.detail}</span>
           </div>
         ))}

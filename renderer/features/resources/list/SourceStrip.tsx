@@ -66,7 +66,7 @@ export function SourceStrip({
         {!isOpen && <InlineContexts statuses={unhealthy} />}
         {pending.length > 0 && <span className="secondary-text">{formatPending(pending)}</span>}
         {expandedOverride !== true && isOpen && (
-          <span className={styles.showAll}>
+          <span className="push-right">
             <Button variant="quiet" onPress={() => setExpandedOverride(true)}>
               All contexts
             </Button>
@@ -90,7 +90,7 @@ function InlineContexts({ statuses }: { readonly statuses: readonly ContextListS
       {statuses.slice(0, maxInlineContexts).map(status => (
         <span key={status.context} className={styles.inlineContext} title={status.detail}>
           <span className="context-dot" data-context-color={status.color} />
-          <span className={styles.name}>{visibleText(status.name)}</span>
+          <span className="ellipsis primary-text">{visibleText(status.name)}</span>
           <StatusLabel status={status} />
         </span>
       ))}
@@ -127,12 +127,12 @@ function ContextRow({ status, query, onChange }: ContextRowProps) {
   }
   return (
     <li className={styles.context} data-context-color={status.color}>
-      <span className={styles.name} title={name}>
+      <span className="ellipsis primary-text" title={name}>
         {visibleText(name)}
       </span>
       <StatusLabel status={status} />
       <span className="secondary-text break-anywhere">{visibleText(status.detail)}</span>
-      <span className={styles.actions}>
+      <span className="button-group">
         {action !== null && (
           <Button label={action === 'open' ? `Open ${name}` : `Retry ${name}`} onPress={runAction}>
             {action === 'open' ? 'Open' : 'Retry'}

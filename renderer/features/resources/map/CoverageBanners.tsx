@@ -15,7 +15,7 @@ export function CoverageBanners({
   // A frame shows its own count of omitted objects.
   const omitted = hasFrames ? 0 : (map.groups[0]?.omitted ?? 0)
   return (
-    <div className={styles.banners}>
+    <div className="notice-list">
       {map.staleSince !== null && (
         <Banner tone="warning">
           <span>

@@ -48,7 +48,7 @@ export function MapDetails({
     <section className={styles.details} aria-label="Details">
       <div className={styles.header}>
         <h2 className="truncated view-title">{node?.title ?? group.title}</h2>
-        <span className={styles.caption}>{caption}</span>
+        <span className="truncated secondary-text grow">{caption}</span>
         <span className="row">
           {actions.map(({ id, label, run }) => (
             <Button key={id} onPress={run}>

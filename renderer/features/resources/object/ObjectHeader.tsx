@@ -50,7 +50,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
         <ApplicationLink />
       </p>
       <div className="wrapping-row shrinkable">
-        <h1 className={styles.title}>{visibleText(ref.name)}</h1>
+        <h1 className="mono-text view-title shrinkable">{visibleText(ref.name)}</h1>
         {healthLabel(health) !== '' && (
           <Chip tone={healthTone(health.state) ?? undefined}>{healthLabel(health)}</Chip>
         )}

@@ -14,7 +14,7 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
         {conditions.map((condition, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a type can occur more than once
           <li key={index} className={styles.timelineItem}>
-            <span className={styles.timelineTime}>
+            <span className="secondary-text tabular align-right">
               {condition.since === null ? 'unknown' : <Age since={condition.since} />}
             </span>
             <span className={styles.dot} data-tone={condition.tone} aria-hidden="true" />

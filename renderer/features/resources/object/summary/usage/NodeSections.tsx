@@ -69,7 +69,7 @@ function Bars({ title, lines }: { readonly title: string; readonly lines: readon
             <dt>{name}</dt>
             <dd>
               <ShareBar share={share} variant={variant} />
-              <span className={styles.quantity}>{text}</span>
+              <span className="mono no-wrap align-right">{text}</span>
             </dd>
           </div>
         ))}
