@@ -23,7 +23,7 @@ function shown(expression: string): string {
   return result instanceof CelError ? `error: ${result.message}` : showValue(result)
 }
 
-/** The rest stands in test/cases/cel, compared with the server’s own environment. */
+/** test/cases/cel has more cases, which are compared with the API server's own environment. */
 describe('the functions of Kubernetes', () => {
   it.each([
     ["'😀x'.charAt(1)", 'x'],

@@ -2,12 +2,12 @@ import { equal, numberOf } from '../values/equality.ts'
 import { showValue } from '../values/show.ts'
 import { CelError, ListValue, MapValue, OpaqueValue, typeNameOf, type Value } from '../values/value.ts'
 
-/** That what was looked up is not there. */
+/** Sentinel for a key or index that does not exist. */
 export const missing: unique symbol = Symbol('missing')
 
 export type Lookup = Value | CelError | typeof missing
 
-/** Part of a value: of a map or an object by its key, of a list by its index. */
+/** Looks up a map key, object field or list index. */
 export function lookUp(value: Value, key: Value): Lookup {
   if (value instanceof MapValue) {
     const found = value.find(key)
@@ -18,17 +18,16 @@ export function lookUp(value: Value, key: Value): Lookup {
     const found = value.field(key)
     return found === undefined ? missing : found
   }
-  // What has no parts has none of that name.
+  // Scalars have no fields.
   return missing
 }
 
-/** Why there is no such part. */
 export function missingError(value: Value, key: Value, id: number): CelError {
   const fault = value instanceof ListValue ? 'index out of bounds' : 'no such key'
   return new CelError(`${fault}: ${showValue(key)}`, id)
 }
 
-/** 2⁶³: what lies above is no index. */
+/** Indexes must fit in an int64. */
 const indexLimit = 2n ** 63n
 
 function inList(list: ListValue, key: Value): Lookup {
@@ -39,7 +38,7 @@ function inList(list: ListValue, key: Value): Lookup {
   return number >= 0 && number < list.size ? list.find(Number(number)) : missing
 }
 
-/** `value in container`. */
+/** Implements the `in` operator. */
 export function contains(value: Value, container: Value): boolean | CelError {
   if (container instanceof MapValue) return container.has(value)
   if (!(container instanceof ListValue)) return new CelError('no such overload')

@@ -1,26 +1,23 @@
 import type { Result, Value } from '../values/value.ts'
 import type { Frame, Step } from './frame.ts'
 
-/**
- * What stands after a variable or value: `.name`, `[key]`, and their optional forms. The server charges
- * for each that it looks up.
- */
+/** A `.name` or `[key]` access, or its optional form. Each lookup adds to the cost. */
 export interface Qualifier {
   readonly id: number
   readonly isOptional: boolean
-  /** True for the last part of `has(…)`: whether it is there is all that is asked. */
+  /** True for the final qualifier of `has(…)`, which only tests presence. */
   readonly isTest: boolean
-  /** The key, where it stands in the expression. */
+  /** Set if the key is a constant. */
   readonly key: Value | undefined
-  /** Finds the key, where it has to be evaluated. */
+  /** Set if the key must be evaluated. */
   readonly compute: Step | null
-  /** Whether the key is itself a path. */
+  /** Whether the key is itself an attribute. */
   readonly isByPath: boolean
 }
 
 /**
- * A variable, value or choice with qualifiers. The server resolves such a path as one, which its costs
- * show: a variable costs 1 with its whole path, and only where the path stands for itself.
+ * A variable, value or conditional followed by qualifiers. As in cel-go, it is resolved as a unit, and its
+ * base cost is charged only when it is not part of another attribute.
  */
 export interface Attribute {
   addQualifier(qualifier: Qualifier): void

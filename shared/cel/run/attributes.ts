@@ -13,7 +13,7 @@ import { lookUp, missing, missingError } from './access.ts'
 import type { Attribute, Qualifier } from './attribute.ts'
 import { type Frame, observe, type Step } from './frame.ts'
 
-/** A path from a variable, or from what an expression evaluates to. */
+/** An attribute rooted at a variable or an expression's result. */
 export class Path implements Attribute {
   readonly #root: Step
   readonly #qualifiers: Qualifier[] = []
@@ -48,10 +48,7 @@ export class Path implements Attribute {
   }
 }
 
-/**
- * What an optional value at the beginning of a path holds: the server opens those inside of it too, and
- * a type becomes its name on the way.
- */
+/** Like cel-go, unwraps nested optionals and converts a type value to its name. */
 function innermost(value: Value): Value {
   if (value instanceof OptionalValue) return value.value === undefined ? null : innermost(value.value)
   return value instanceof TypeValue ? value.name : value
@@ -65,11 +62,11 @@ function keyOf(frame: Frame, { key, compute, isByPath }: Qualifier): Result {
   return new CelError(`invalid qualifier type: ${name}`)
 }
 
-/** Whether a value may stand in brackets at all. */
+/** Whether the value can be used as an index or map key. */
 export const isKey = (value: Value): boolean =>
   value instanceof UintValue || ['string', 'bigint', 'number', 'boolean'].includes(typeof value)
 
-/** A qualifier that has to be there. It costs even where it fails. */
+/** Applies a required qualifier. The cost is charged even if it fails. */
 function qualified(frame: Frame, value: Value, qualifier: Qualifier): Result {
   const result = found(frame, value, qualifier)
   if (frame.trace !== null) observe(frame.trace, qualifier.id, result)
@@ -86,7 +83,7 @@ function found(frame: Frame, value: Value, qualifier: Qualifier): Result {
   return part === missing ? missingError(value, key, qualifier.id) : part
 }
 
-/** A qualifier that may be absent, and then costs nothing. */
+/** Applies an optional qualifier. An absent key costs nothing. */
 function ifPresent(frame: Frame, value: Value, qualifier: Qualifier): Result | typeof missing {
   const key = keyOf(frame, qualifier)
   if (key instanceof CelError) return labelled(key, qualifier.id)
@@ -104,7 +101,7 @@ const isUnset = (value: Value, key: Value): boolean =>
 export const labelled = (error: CelError, id: number): CelError =>
   error.node === null ? new CelError(error.message, id) : error
 
-/** `condition ? a : b`: what follows it is looked up in the one that is chosen. */
+/** `condition ? a : b`. Qualifiers apply to the selected branch. */
 export class Choice implements Attribute {
   readonly #id: number
   readonly #condition: Step

@@ -19,12 +19,11 @@ import { setMembership } from './membership.ts'
 import { constant, PlanError, type Planned, type Planning } from './planned.ts'
 import { minimumCost } from './sizes.ts'
 
-/** Functions that the server evaluates beforehand where their argument is a constant. */
+/** Conversions of a constant argument are folded at plan time. */
 const conversions = new Set([
   ...['bool', 'bytes', 'double', 'duration', 'dyn', 'int', 'string', 'timestamp', 'type', 'uint'],
 ])
 
-/** Plans a call: operators that decide by one side alone, equality, and functions by their signatures. */
 export function planCall(planner: Planning, expr: Expr & { kind: 'call' }): Planned {
   const reference = planner.context.references.get(expr.id)
   const name = reference?.type === 'function' ? reference.name : expr.name
@@ -49,7 +48,7 @@ export function planCall(planner: Planning, expr: Expr & { kind: 'call' }): Plan
   return { kind: 'step', run }
 }
 
-/** The value of a call whose arguments never change. */
+/** Evaluates a call with constant arguments at plan time. */
 function evaluated(run: Step): Planned {
   const value = run({
     activation: { resolve: () => undefined },
@@ -85,7 +84,7 @@ function specialStep(name: string, [first, second]: readonly Step[], id: number)
   }
 }
 
-/** One side that is `deciding` decides; otherwise an error of either side is the answer. */
+/** Returns `shortCircuit` if either side has that value, even if the other side is an error. */
 function logical(left: Step, right: Step, deciding: boolean, id: number): Step {
   return frame => {
     const one = left(frame)
@@ -114,7 +113,7 @@ function equality(left: Step, right: Step, whenEqual: boolean): Step {
   }
 }
 
-/** True for all but `false`: a macro goes on past elements that fail. */
+/** True for anything but `false`, so that a macro continues past errors. */
 function notStrictlyFalse(operand: Step): Step {
   return frame => {
     const value = operand(frame)
@@ -123,7 +122,7 @@ function notStrictlyFalse(operand: Step): Step {
   }
 }
 
-/** `optional.or(other)` and `optional.orValue(other)`, which look at the other only where it is needed. */
+/** Implements `or` and `orValue`, which evaluate their argument lazily. */
 function alternative(left: Step, right: Step, unwraps: boolean): Step {
   return frame => {
     const optional = left(frame)
@@ -139,13 +138,12 @@ interface Call {
   readonly args: readonly Planned[]
   readonly steps: readonly Step[]
   readonly isMember: boolean
-  /** Signatures of the name. */
+  /** All overloads of the function. */
   readonly all: readonly FunctionDefinition[]
-  /** The signature, where only one fits what is known of the arguments. */
+  /** Set if type checking narrowed the call to a single overload. */
   readonly only: FunctionDefinition | undefined
 }
 
-/** What the arguments of a call come to. */
 type Apply = (args: readonly Value[]) => Result
 
 function functionStep(call: Call): Step {
@@ -165,7 +163,7 @@ function functionStep(call: Call): Step {
 const countOf = (definitions: readonly FunctionDefinition[]): number =>
   new Set(definitions.map(({ id }) => id)).size
 
-/** Signatures by their place: one that fits, or the first that accepts the values. */
+/** Calls the resolved overload, or else the first one that accepts the runtime values. */
 function dispatch({ name, all, only }: Call): Apply {
   const candidates = only === undefined ? all : [only]
   const isUnguarded = candidates.some(definition => definition.isUnguarded === true)
@@ -175,7 +173,7 @@ function dispatch({ name, all, only }: Call): Apply {
   }
 }
 
-/** A pattern that is a constant is read once; the text it is for is all that is looked at later. */
+/** Compiles a constant regex at plan time. Returns null if the call has none. */
 function constantPattern({ all, only, args, isMember }: Call): Apply | null {
   const definition = only ?? all.find(({ member }) => member === isMember)
   const at = definition?.patternAt
@@ -188,7 +186,7 @@ function constantPattern({ all, only, args, isMember }: Call): Apply | null {
   return values => {
     const fitting = ofOverload.find(candidate => accepts(candidate, values))
     if (fitting !== undefined) return fitting.call(values)
-    // The pattern’s own call looks at its text alone.
+    // cel-go's optimized regex call omits argument types from this error.
     return new CelError('no such overload')
   }
 }
@@ -209,7 +207,7 @@ function unary(operand: Step, apply: Apply, cost: Cost | undefined): Step {
   }
 }
 
-/** Both sides are looked at before an error of one is told. */
+/** Evaluates both operands before returning an error. */
 function binary(left: Step, right: Step, apply: Apply, cost: Cost | undefined): Step {
   return frame => {
     const one = left(frame)
@@ -220,7 +218,7 @@ function binary(left: Step, right: Step, apply: Apply, cost: Cost | undefined): 
   }
 }
 
-/** Ends at the first argument that fails, and then costs nothing unless that was the last. */
+/** Stops at the first argument error. The call is charged only if that was the last argument. */
 function anyNumber(steps: readonly Step[], apply: Apply, cost: Cost | undefined): Step {
   return (frame: Frame) => {
     const values: Value[] = []

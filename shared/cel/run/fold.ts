@@ -16,10 +16,9 @@ interface Fold {
   readonly second: number | null
 }
 
-/** Elements between two looks whether anybody still waits. */
+/** The number of iterations between cancellation checks. */
 const looksEvery = 128
 
-/** Plans a macro that goes through a list or map. */
 export function planComprehension(planner: Planning, expr: Comprehension): Planned {
   const initial = planner.plan(expr.initial)
   const range = planner.plan(expr.range).run
@@ -42,10 +41,7 @@ export function planComprehension(planner: Planning, expr: Comprehension): Plann
   return { kind: 'step', run: frame => folded(frame, fold) }
 }
 
-/**
- * What is gathered begins when it is first asked for. A list or map of nothing is then added to in
- * place: gathering stays linear.
- */
+/** Replaces an empty list or map with a mutable one, so that accumulation takes linear time. */
 function starting({ run }: Planned): Step {
   return frame => {
     const value = run(frame)
@@ -54,10 +50,7 @@ function starting({ run }: Planned): Step {
   }
 }
 
-/**
- * Runs a macro. What is gathered may be an error meanwhile: `all` and `exists` go on past elements that
- * fail, since a later one may decide.
- */
+/** The accumulator may hold an error, because a later element can still decide `all` or `exists`. */
 function folded(frame: Frame, fold: Fold): Result {
   const over = fold.range(frame)
   if (isError(over)) return over

@@ -1,6 +1,6 @@
 import type { Result, Value } from '../values/value.ts'
 
-/** Ends an evaluation at once: nothing absorbs it, as nothing absorbs the server’s. */
+/** Aborts an evaluation. Unlike a CEL error, it cannot be absorbed by `&&` or `||`. */
 export class Cancelled extends Error {
   constructor(message: string) {
     super(message)
@@ -14,57 +14,57 @@ export interface Activation {
   resolve(name: string): Result | undefined
 }
 
-/** Counts what an evaluation costs and ends it at a limit. */
+/** Tracks the cost of an evaluation and enforces a limit. */
 export class CostMeter {
   readonly #limit: number
   spent = 0
 
-  /** @param limit in units of cost; `Infinity` for none */
+  /** @param limit Pass `Infinity` for no limit. */
   constructor(limit: number) {
     this.#limit = limit
   }
 
-  /** @throws Cancelled once more is spent than the limit allows */
+  /** @throws CancellationError if the limit is exceeded. */
   charge(cost: number): void {
     this.spent += cost
-    // Below nothing the server’s counter is at its highest.
+    // The API server's unsigned counter wraps around if it goes negative.
     if (this.spent > this.#limit || this.spent < 0)
       throw new Cancelled('operation cancelled: actual cost limit exceeded')
   }
 }
 
-/** The value a node had, and how often it was evaluated: inside a macro that is once for each element. */
+/** A node's last value and evaluation count. A macro body is evaluated once per element. */
 export interface Observed {
   readonly last: Result
   readonly times: number
-  /** Of a macro: the element that it looked at last, which decided where one element decides. */
+  /** For a macro: the last element that it visited. */
   readonly element?: ObservedElement
 }
 
 export interface ObservedElement {
-  /** Index in a list, key in a map. */
+  /** The list index or map key. */
   readonly at: Value
   readonly value: Result
 }
 
-/** One evaluation under way. */
+/** The state of one evaluation. */
 export interface Frame {
   readonly activation: Activation
   readonly cost: CostMeter
-  /** Variables of macros, by the slot that the plan gave them; undefined until a value is needed. */
+  /** Macro variables by slot. Undefined until first use. */
   readonly locals: (Result | undefined)[]
-  /** Where the value of every node is written, by its id; null when nobody asks. */
+  /** Node values by ID, or null if tracing is disabled. */
   readonly trace: Map<number, Observed> | null
-  /** Asked now and then; true ends the evaluation. */
+  /** Polled during evaluation. Returning true aborts it. */
   readonly isCancelled: () => boolean
-  /** Elements gone through so far, of all macros together. */
+  /** The total number of iterations across all macros. */
   elements: number
 }
 
 /** Evaluates one node. */
 export type Step = (frame: Frame) => Result
 
-/** Writes down the value of a node. */
+/** Records a node's value in the trace. */
 export function observe(trace: Map<number, Observed>, id: number, last: Result): void {
   const known = trace.get(id)
   trace.set(id, { ...known, last, times: (known?.times ?? 0) + 1 })

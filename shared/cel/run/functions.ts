@@ -1,36 +1,27 @@
 import type { Signature } from '../check/declarations.ts'
 import type { Result, Value } from '../values/value.ts'
 
-/** What a call costs, from its arguments and its result. */
+/** Computes the cost of a call. */
 export type Cost = (args: readonly Result[], result: Result) => number
 
-/** One signature of a function, and what it does. */
+/** A function overload and its implementation. */
 export interface FunctionDefinition extends Signature {
   readonly name: string
-  /** Gets as many arguments as the signature has, of its types; answers an error rather than throw. */
+  /** Receives arguments that match the signature. Returns errors instead of throwing them. */
   readonly call: (args: readonly Value[]) => Result
-  /** 1 where it is not given. */
+  /** Defaults to 1. */
   readonly cost?: Cost
-  /**
-   * True where the server charges by the function’s name, so also for a call whose signature is found
-   * only when it runs; such a call of another function costs 1.
-   */
+  /** If true, `cost` also applies to dynamically dispatched calls, which otherwise cost 1. */
   readonly costByName?: boolean
-  /**
-   * One implementation for all signatures of the name, which looks at the values itself: so the server
-   * has operators. Where it stands, `call` is not asked.
-   */
+  /** One implementation for all overloads, which checks types itself. Takes precedence over `call`. */
   readonly singleton?: (args: readonly Value[]) => Result
-  /** True where a call with values of other types fails without naming them. */
+  /** If true, a "no such overload" error omits the argument types. */
   readonly isUnguarded?: boolean
-  /**
-   * Index of an argument that is a regular expression. Where that is a constant it is read before
-   * anything runs, and an expression whose pattern cannot be read has no program.
-   */
+  /** The index of a regex argument. An invalid constant regex fails at plan time. */
   readonly patternAt?: number
 }
 
-/** Definitions of an environment by function name, each in the order in which it is tried. */
+/** Overloads by function name, in resolution order. */
 export class FunctionTable {
   readonly #byName = new Map<string, FunctionDefinition[]>()
 

@@ -7,13 +7,13 @@ import { baseCost, constant, type Planned, type Planning, structType } from './p
 
 const absent = Symbol('absent')
 
-/** What an optional element or entry adds. */
+/** Unwraps the value of a `?` element or entry. */
 function unwrapped(value: Value, fault: () => CelError): Value | CelError | typeof absent {
   if (!(value instanceof OptionalValue)) return fault()
   return value.value === undefined ? absent : value.value
 }
 
-/** The values of constants; null where one of them is none. */
+/** Returns null unless every node is a constant. */
 function constants(planned: readonly Planned[]): readonly Value[] | null {
   const values: Value[] = []
   for (const each of planned) {
@@ -23,7 +23,7 @@ function constants(planned: readonly Planned[]): readonly Value[] | null {
   return values
 }
 
-/** A list literal; one of constants is a constant and costs nothing. */
+/** A list of constants is folded at plan time and costs nothing. */
 export function planList(planner: Planning, { elements, optional, id }: Expr & { kind: 'list' }): Planned {
   const planned = elements.map(element => planner.plan(element))
   const fixed = optional.length === 0 ? constants(planned) : null
@@ -62,7 +62,7 @@ function gatherList(
   return new ArrayList(values)
 }
 
-/** A map literal; one of constants is a constant and costs nothing. */
+/** A map of constants is folded at plan time and costs nothing. */
 export function planMap(planner: Planning, { entries, id }: Expr & { kind: 'map' }): Planned {
   const steps = entries.map(({ key, value, optional }) => ({
     key: planner.plan(key),
@@ -114,7 +114,7 @@ export function planStruct(planner: Planning, expr: Expr & { kind: 'struct' }): 
 const notOptional = (field: string, value: Value, id: number): CelError =>
   new CelError(`cannot initialize optional entry '${field}' from non-optional value ${showValue(value)}`, id)
 
-/** What is made costs even where it fails. */
+/** The cost is charged even if construction fails. */
 function charged(cost: number, make: Step): Planned {
   const run: Step = frame => {
     const result = make(frame)

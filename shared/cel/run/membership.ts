@@ -3,8 +3,8 @@ import type { Step } from './frame.ts'
 import { constant, type Planned } from './planned.ts'
 
 /**
- * `value in [constants]`: the server looks into a set, which costs nothing. Null where an element is of
- * a type that sets cannot hold.
+ * Optimizes `value in [constants]` into a zero-cost set lookup, as cel-go does. Returns null if an element is
+ * not hashable.
  */
 export function setMembership(operand: Step, list: ListValue): Planned | null {
   if (list.size === 0) return constant(false)
@@ -33,14 +33,14 @@ function ownKey(value: Value): string | null {
     case 'bigint':
       return `i${value}`
     case 'number':
-      // Zero has two signs and one key; NaN is like nothing.
+      // Adding 0 normalizes -0. NaN never equals anything.
       return Number.isNaN(value) ? null : `d${value + 0}`
     default:
       return value instanceof UintValue ? `u${value.value}` : null
   }
 }
 
-/** Keys of an element: a number is found as a number of any type that it can be turned into. */
+/** A number gets a key for each numeric type that it can be converted to. */
 function memberKeys(element: Value): readonly string[] | null {
   if (typeof element === 'number') {
     if (Number.isNaN(element)) return []

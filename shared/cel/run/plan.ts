@@ -19,8 +19,8 @@ import {
 } from './planned.ts'
 
 /**
- * Turns a checked expression into something that can be run over and over.
- * @throws PlanError where a constant part has no value
+ * Compiles a checked expression into a reusable function.
+ * @throws PlanError if a constant subexpression fails to evaluate.
  */
 export function plan(expr: Expr, context: PlanContext): Step {
   return new Planner(context).plan(expr).run
@@ -38,7 +38,7 @@ class Planner implements Planning {
 
   plan(expr: Expr): Planned {
     const planned = this.#unobserved(expr)
-    // A path writes down its parts itself.
+    // Attribute paths record their own trace entries.
     const isPath = planned.kind === 'attribute' && planned.attribute instanceof Path
     if (!this.context.traced || (isPath && expr.kind !== 'call')) return planned
     const { id } = expr
@@ -54,7 +54,6 @@ class Planner implements Planning {
     return this.#nextSlot++
   }
 
-  /** Plans within the scope of variables. */
   within<T>(locals: readonly Local[], planned: () => T): T {
     this.#scopes.push(...locals)
     const result = planned()
@@ -65,7 +64,7 @@ class Planner implements Planning {
   #unobserved(expr: Expr): Planned {
     const reference = this.context.references.get(expr.id)
     if (reference?.type === 'variable') {
-      // The server takes every name of a type for one that it knows, be it a variable.
+      // cel-go treats any identifier of type `type` as a type name, even if it is a variable.
       if (this.context.types.get(expr.id)?.kind === 'type')
         throw new PlanError(`reference to undefined type: ${reference.name}`)
       return this.#variable(reference.name, expr.id)
@@ -133,8 +132,8 @@ class Planner implements Planning {
       isByPath: false,
     })
     if (!testOnly) return attributePlan(attribute)
-    // Asking whether a field is there costs what leads to it, nothing for itself; of a choice the server
-    // takes that off although it never charged it.
+    // A presence test is free. cel-go refunds the access cost even for a conditional, which was never charged
+    // for it.
     const isChoice = attribute instanceof Choice
     const run: Step = frame => {
       const present = attribute.resolve(frame)
@@ -144,7 +143,7 @@ class Planner implements Planning {
     return { kind: 'attribute', attribute, run }
   }
 
-  /** The path that an expression is; of any other expression a path that begins with it. */
+  /** Plans an expression as an attribute, wrapping it in a path if needed. */
   #attributeOf(expr: Expr): Attribute {
     const planned = this.plan(expr)
     return planned.kind === 'attribute' ? planned.attribute : new Path(planned.run)
@@ -167,7 +166,7 @@ class Planner implements Planning {
     const key = this.plan(at)
     if (key.kind === 'constant' && !isKey(key.value))
       throw new PlanError(`invalid qualifier type: ${goTypeName(key.value)}`)
-    // A key that is a path is resolved without the cost of its variable.
+    // An attribute used as a key is resolved without its base cost.
     const compute = key.kind === 'attribute' ? resolving(key.attribute) : key.run
     attribute.addQualifier({
       id,
@@ -180,7 +179,6 @@ class Planner implements Planning {
     return attributePlan(attribute)
   }
 
-  /** Whether an expression is a variable of a macro. */
   #isLocal(expr: Expr): boolean {
     return expr.kind === 'ident' && this.#scopes.some(({ name }) => name === expr.name)
   }
@@ -196,7 +194,7 @@ const resolving =
   frame =>
     attribute.resolve(frame)
 
-/** A path that stands for itself costs 1, a choice nothing. */
+/** A standalone path costs 1, and a conditional costs nothing. */
 function attributePlan(attribute: Attribute, id: number | null = null): Planned {
   const cost = attribute instanceof Choice ? 0 : baseCost.access
   const run: Step = frame => {

@@ -1,11 +1,11 @@
 import { isError, ListValue, MapValue, OpaqueValue, OptionalValue, type Result } from '../values/value.ts'
 
-/** What traversing one character costs. */
+/** The cost per character traversed. */
 export const traversalFactor = 0.1
-/** What one character of a regular expression costs, for each unit that its text costs. */
+/** The cost per regex character, multiplied by the cost of traversing the text. */
 export const patternFactor = 0.25
 
-/** Size of a value for costs: characters, bytes, elements or entries; 1 for all else. */
+/** The number of characters, bytes, elements or entries. Other values have size 1. */
 export function sizeOf(value: Result | undefined): number {
   if (value === undefined || isError(value)) return 1
   if (typeof value === 'string') return codePoints(value)
@@ -16,11 +16,10 @@ export function sizeOf(value: Result | undefined): number {
   return 1
 }
 
-/** Cost of going over the smaller of two values. */
+/** The cost of traversing the smaller of two values. */
 export const minimumCost = ([one, other]: readonly Result[]): number =>
   Math.ceil(Math.min(sizeOf(one), sizeOf(other)) * traversalFactor)
 
-/** Characters of a text as the language counts them. */
 export function codePoints(text: string): number {
   let count = text.length
   for (let at = 0; at < text.length - 1; at++) {

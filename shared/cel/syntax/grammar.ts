@@ -3,17 +3,17 @@ import type { Span } from './builder.ts'
 import { CelSyntaxError } from './issue.ts'
 import type { Token, TokenKind } from './lexer.ts'
 
-/** Code points of the longest expression that the server reads. */
+/** The API server's limit, in code points. */
 export const longest = 100_000
 
-/** Words that may be fields but not identifiers. */
+/** Allowed as field names, but not as identifiers. */
 export const reserved = new Set(
   'as break const continue else false for function if import in let loop package namespace null return true var void while'.split(
     ' ',
   ),
 )
 
-/** What the grammar allows where an operand begins, in the words of the server’s parser. */
+/** The expected-token lists in the API server's syntax errors. */
 export const operandStart = expecting('')
 export const argumentStart = expecting(" ')',")
 export const indexStart = expecting('', " '?',")
@@ -22,7 +22,7 @@ function expecting(closing: string, optional = ''): string {
   return `{'[', '{', '(',${closing} '.', '-', '!',${optional} 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}`
 }
 
-/** Symbols that an operand may begin with. */
+/** Symbols that can start an operand. */
 const operandSymbols = new Set(['[', '{', '(', '.', '-', '!'])
 
 export const relations = new Map<string, string>([
@@ -46,7 +46,6 @@ export const products = new Map<string, string>([
 
 export const binaryOperators = new Set([...relations.keys(), ...sums.keys(), ...products.keys(), '&&', '||'])
 
-/** Whether an operand may begin with a token. */
 export const startsOperand = ({ kind, text }: Token): boolean =>
   kind === 'symbol'
     ? operandSymbols.has(text)
@@ -54,7 +53,7 @@ export const startsOperand = ({ kind, text }: Token): boolean =>
       ? text !== 'in'
       : kind !== 'end' && kind !== 'escaped'
 
-/** An operator that an expression ends with is told twice: at itself, and where its operand should be. */
+/** A trailing operator is reported twice: at the operator and at the missing operand. */
 export const unexpectedEnd = ({ start }: Token): CelSyntaxError =>
   fault(`Syntax error: mismatched input '<EOF>' expecting ${operandStart}`, start)
 

@@ -1,11 +1,10 @@
-/** Something wrong with the text of an expression. */
+/** A compile error. */
 export interface Issue {
   readonly message: string
-  /** Offset in UTF-16 units; -1 where no place is to blame. */
+  /** The offset in UTF-16 code units, or -1 if there is no position. */
   readonly at: number
 }
 
-/** Refuses a text that is no expression; holds every issue that was found. */
 export class CelSyntaxError extends Error {
   readonly issues: readonly Issue[]
 
@@ -19,7 +18,7 @@ export class CelSyntaxError extends Error {
 export interface Place {
   /** 1-based. */
   readonly line: number
-  /** 1-based, counted in code points as the server counts them. */
+  /** 1-based, in code points. */
   readonly column: number
 }
 
@@ -33,8 +32,8 @@ export function placeOf(source: string, at: number): Place {
 }
 
 /**
- * Issues in the server’s form: `ERROR: <input>:1:5: …`, the line, and a mark below the place.
- * Sorted by place, as the server sorts them.
+ * Formats issues like the API server, sorted by position: `ERROR: <input>:1:5: …`, the source line and a
+ * caret.
  */
 export function formatIssues(source: string, issues: readonly Issue[]): string {
   const lines = source.split('\n')
@@ -51,15 +50,15 @@ export function formatIssues(source: string, issues: readonly Issue[]): string {
   return shown.join('\n')
 }
 
-/** Every issue repeats its line: with lines of many pages fewer issues are told than the server tells. */
+/** Each issue repeats its source line, so limit the output size. The API server has no such limit. */
 const longestText = 1_000_000
 
-/** Issues that the server keeps, the first that it meets. */
+/** The API server keeps only the first 100 issues. */
 const mostShown = 100
 
 function formatIssue(source: string, lines: readonly string[], { message, at }: Issue): string {
   if (at < 0) return `ERROR: <input>:-1:0: ${message}`
-  // In a text of nothing there is no place, nor a line to show.
+  // An empty source has no line to show.
   if (source === '') return `ERROR: <input>:1:0: ${message}`
   const { line, column } = placeOf(source, at)
   const text = (lines[line - 1] ?? '').replaceAll('\t', ' ')
@@ -73,7 +72,7 @@ function formatIssue(source: string, lines: readonly string[], { message, at }: 
   return `ERROR: <input>:${line}:${column}: ${message}\n | ${text}\n | ${mark}${caret}`
 }
 
-/** Characters that the server marks with a mark of double width: those of more than one byte. */
+/** The API server uses full-width markers under multibyte characters. */
 function isWide(character: string): boolean {
   return (character.codePointAt(0) ?? 0) > 0x7f
 }

@@ -14,13 +14,13 @@ export type TokenKind =
 
 export interface Token {
   readonly kind: TokenKind
-  /** As written. */
+  /** The raw source text. */
   readonly text: string
   readonly start: number
   readonly end: number
 }
 
-/** Words of the grammar itself; other reserved words are refused as identifiers only. */
+/** Other reserved words are tokenized as identifiers and rejected by the parser. */
 const keywords = new Set(['true', 'false', 'null', 'in'])
 
 const symbols = [
@@ -41,18 +41,17 @@ const word = /[A-Za-z_][A-Za-z0-9_]*/y
 const escaped = /`[A-Za-z0-9_./ -]+`/y
 const quoteStart = /[bB]?[rR]?(?:"""|'''|"|')/y
 
-/** Tokens of a text, and what in it begins none. */
 export interface Tokens {
   readonly tokens: readonly Token[]
   readonly issues: readonly Issue[]
 }
 
-/** Faults after which the server’s parser gives up. */
+/** The API server's parser stops after this many errors. */
 const mostIssues = 100
 
 /**
- * Cuts a text into tokens. Strings keep their quotes; `unquote` reads them.
- * @throws CelSyntaxError for a text that is beyond reading
+ * String tokens keep their quotes. Use `unquote` to decode them.
+ * @throws CelSyntaxError if there are too many errors.
  */
 export function tokenize(source: string): Tokens {
   const tokens: Token[] = []
@@ -77,12 +76,12 @@ export function tokenize(source: string): Tokens {
   }
 }
 
-/** The token at a place, or, where none begins there, the end of what cannot be read. */
+/** Returns the token at `start`, or the end offset of the unrecognized text. */
 function tokenAt(source: string, start: number): Token | number {
   const quote = matchAt(quoteStart, source, start)
   if (quote !== null) return stringAt(source, start, quote.text)
   const found =
-    // The longest wins, as in the grammar: `1.5` before `1`, `1u` before `1`.
+    // The longest match wins: `1.5` and `1u` are tried before `1`.
     matched('double', double, source, start) ??
     matched('uint', uint, source, start) ??
     matched('int', int, source, start) ??
@@ -91,12 +90,11 @@ function tokenAt(source: string, start: number): Token | number {
   if (found !== null) return keywords.has(found.text) ? { ...found, kind: 'keyword' } : found
   const symbol = symbols.find(text => source.startsWith(text, start))
   if (symbol !== undefined) return { kind: 'symbol', text: symbol, start, end: start + symbol.length }
-  // What might have become a token is skipped with the character that it failed at.
+  // Skip the partial token and the character that invalidated it.
   const begun = matchAt(beginning, source, start)?.end ?? start
   return after(source, begun)
 }
 
-/** The place behind the character at a place. */
 const after = (source: string, at: number): number =>
   at + ((source.codePointAt(at) ?? 0) > 0xffff ? 2 : at < source.length ? 1 : 0)
 
@@ -127,12 +125,12 @@ function stringAt(source: string, start: number, opening: string): Token | numbe
   })
   const { end, isClosed } = endOfString(source, start + opening.length, quote, /r/i.test(prefix))
   if (isClosed) return token(kind, end)
-  // What is not closed is read as something shorter: an empty string, or a name before the quote.
+  // An unterminated string falls back to a shorter token: an empty string or its prefix.
   if (quote.length === 3) return token(kind, start + prefix.length + 2)
   return prefix === '' ? after(source, end) : token('ident', start + prefix.length)
 }
 
-/** Where a string ends, or the character that it cannot go on with. */
+/** Finds the end of a string, or the offset of the character that invalidates it. */
 function endOfString(
   source: string,
   from: number,
@@ -154,9 +152,9 @@ function endOfString(
 
 const escapeSequence =
   /\\(?:[abfnrtv"'\\?`]|[0-3][0-7][0-7]|[xX][0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8})/y
-/** As much of an escape as there is. */
+/** Matches an incomplete escape sequence. */
 const escapeBeginning = /\\(?:[0-3][0-7]?|[xX][0-9a-fA-F]?|u[0-9a-fA-F]{0,3}|U[0-9a-fA-F]{0,7})?/y
-/** Tokens of more than one character that were begun. */
+/** Matches the start of an incomplete multi-character token. */
 const beginning = /[&|=]|`[A-Za-z0-9_./ -]*/y
 
 function unrecognized(source: string, start: number, end: number): Issue {

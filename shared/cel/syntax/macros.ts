@@ -2,16 +2,16 @@ import { accumulatorName, type Expr, operators } from './ast.ts'
 import type { Builder, Span } from './builder.ts'
 import { CelSyntaxError } from './issue.ts'
 
-/** What a macro is written as: `target.name(args…)`, or `name(args…)` where there is no target. */
+/** A call of the form `target.name(args…)` or `name(args…)`. */
 export interface MacroCall {
   readonly name: string
   readonly target: Expr | null
   readonly args: readonly Expr[]
-  /** Of the whole call; `at` is its opening bracket. */
+  /** Covers the whole call. `at` is the opening parenthesis. */
   readonly span: Span
 }
 
-/** Families of macros; servers older than their release know fewer. */
+/** Groups of macros, enabled by Kubernetes version or dialect. */
 export type MacroFamily = 'standard' | 'optional' | 'twoVariables' | 'lists' | 'kyverno'
 
 type Expand = (call: MacroCall & { readonly target: Expr }, build: Builder) => Expr
@@ -53,9 +53,8 @@ const receiverMacros: ReadonlyMap<string, Macro> = new Map<string, Macro>([
 ])
 
 /**
- * Expands a call that is a macro.
- * @returns null for a call that is none
- * @throws CelSyntaxError for a macro whose arguments are not of its form
+ * Returns null if the call is not a macro.
+ * @throws CelSyntaxError if the macro's arguments are invalid.
  */
 export function expandMacro(
   call: MacroCall,
@@ -73,7 +72,7 @@ function has({ args: [argument], span }: MacroCall, build: Builder): Expr {
   return build.select(span, argument.operand, argument.field, true)
 }
 
-/** What a comprehension of a macro needs besides its range and variables. */
+/** The parts of a comprehension that differ between macros. */
 interface Fold {
   readonly initial: Expr
   readonly condition: Expr
@@ -118,13 +117,13 @@ function variableName(argument: Expr, misnamed: string): string {
   return argument.name
 }
 
-/** What a macro adds has no text; errors of it point at the macro. */
+/** Generated nodes have no source range, and their errors point at the macro. */
 const addedBy = ({ at }: Span): Span => ({ at, start: -1, end: -1 })
 
 const simpleName = 'argument must be a simple name'
 const noIdentifier = 'argument is not an identifier'
 
-/** How many variables a quantifier names: its last argument is what it asks. */
+/** Every argument of a quantifier except the predicate is a variable. */
 const variablesOf = ({ args }: MacroCall): number => args.length - 1
 
 function all(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
@@ -166,7 +165,7 @@ function existsOne(call: MacroCall & { readonly target: Expr }, build: Builder):
   return fold(call, build, variablesOf(call), make, simpleName)
 }
 
-/** Gathers a list: every element that `predicate` lets through adds `transform`. */
+/** Builds a list of `transform` results for the elements that satisfy `predicate`. */
 function gather(build: Builder, span: Span, predicate: Expr | null, transform: Expr): Fold {
   const added = build.call(span, operators.add, [build.accumulator(span), build.list(span, [transform])])
   return {
@@ -182,7 +181,7 @@ function onlyIf(build: Builder, span: Span, predicate: Expr | null, step: Expr):
   return build.call(span, operators.conditional, [predicate, step, build.accumulator(span)])
 }
 
-/** Filter and transform of the last arguments: the filter may be left out. */
+/** The filter argument is optional. */
 function filterAndTransform(rest: readonly Expr[]): {
   readonly filter: Expr | null
   readonly transform: Expr
@@ -248,7 +247,10 @@ function optFlatMap(call: MacroCall & { readonly target: Expr }, build: Builder)
   return optional(call, build, 'optFlatMap', value => value)
 }
 
-/** `target.hasValue() ? wrap(transform of target.value()) : optional.none()`; the value is bound by a fold of nothing. */
+/**
+ * Expands to `target.hasValue() ? wrap(transform) : optional.none()`. An empty comprehension binds the
+ * variable to `target.value()`.
+ */
 function optional(
   call: MacroCall & { readonly target: Expr },
   build: Builder,
@@ -279,7 +281,7 @@ function optional(
 
 const sorted = '@__sortBy_input__'
 
-/** Sorts by keys that a `map` makes; the list is bound by a fold of nothing, so that it is made once. */
+/** Sorts by mapped keys. An empty comprehension binds the list so that it is evaluated once. */
 function sortBy(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
   if (call.target.kind === 'literal' || call.target.kind === 'map' || call.target.kind === 'struct')
     throw misuse(
@@ -302,7 +304,7 @@ function sortBy(call: MacroCall & { readonly target: Expr }, build: Builder): Ex
   })
 }
 
-/** The number of arguments was looked at when the macro was found. */
+/** The argument count was already checked when the macro was looked up. */
 function given(argument: Expr | undefined): Expr {
   if (argument === undefined) throw new CelSyntaxError([{ message: 'an argument is missing', at: -1 }])
   return argument
