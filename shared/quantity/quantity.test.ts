@@ -28,26 +28,26 @@ describe('quantities', () => {
     expect(printQuantity(amount(text))).toBe(printed)
   })
 
-  it.each(['', ' 1', '1.2.3', '1 Gi', '1K', '1e', '0x1', '1e99999999999999999999'])('%j is none', text => {
+  it.each(['', ' 1', '1.2.3', '1 Gi', '1K', '1e', '0x1', '1e99999999999999999999'])('rejects %j', text => {
     expect(parseExactQuantity(text)).toBeTypeOf('string')
   })
 
-  it.each(['.', '+', 'Gi'])('%j is no error where the server takes it for zero', text => {
+  it.each(['.', '+', 'Gi'])('parses %j as zero, like the API server', text => {
     const parsed = parseExactQuantity(text)
     expect((parsed as Quantity).unscaled).toBe(0n)
   })
 
-  it('compares numbers of any size without writing them out', () => {
+  it('compares extreme exponents without expanding them', () => {
     expect(compareScaled(amount('1e999999999'), amount('1e999999998'))).toBe(1)
     expect(compareScaled(amount('-1e999999999'), amount('1'))).toBe(-1)
     expect(compareScaled(amount('1000m'), amount('1'))).toBe(0)
   })
 
-  it('refuses to add what is too far apart to be written out', () => {
+  it('rejects adding quantities with very different exponents', () => {
     expect(addQuantities(amount('1e999999999'), amount('1'))).toBeTypeOf('string')
   })
 
-  it('has an integer only where 64 bits and no rounding are enough', () => {
+  it('converts to an integer only if the value is an exact int64', () => {
     expect(asInt64(amount('50k'))).toBe(50_000n)
     expect(asInt64(amount('1500m'))).toBeNull()
     expect(asInt64(amount('10E'))).toBeNull()

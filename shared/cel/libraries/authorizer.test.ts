@@ -26,7 +26,7 @@ function evaluate(
 }
 
 describe('the authorizer', () => {
-  it('asks for a resource with all that the expression said of it', () => {
+  it('passes all resource attributes to the lookup', () => {
     const asked: AuthorizationQuery[] = []
     const { result, cost } = evaluate(
       "authorizer.group('apps').resource('deployments').subresource('scale').namespace('shop').name('web').fieldSelector('a=b').labelSelector('c').check('get').reason()",
@@ -48,7 +48,7 @@ describe('the authorizer', () => {
     ])
   })
 
-  it('asks as a service account with the groups that the server gives one', () => {
+  it('uses the standard groups for a service account', () => {
     const asked: AuthorizationQuery[] = []
     evaluate("authorizer.serviceAccount('shop', 'bot').path('/healthz').check('get').allowed()", question => {
       asked.push(question)
@@ -60,7 +60,7 @@ describe('the authorizer', () => {
     })
   })
 
-  it('calls no opinion not allowed, and tells what failed', () => {
+  it('treats noOpinion as not allowed and exposes the error', () => {
     const failing = "authorizer.path('/x').check('get')"
     const answer: AuthorizationResult = { decision: 'noOpinion', reason: '', error: 'it broke' }
     expect(evaluate(`${failing}.allowed()`, () => answer).result).toBe(false)
@@ -68,7 +68,7 @@ describe('the authorizer', () => {
     expect(evaluate(`${failing}.error()`, () => answer).result).toBe('it broke')
   })
 
-  it('ends with the question that has no answer yet, whatever would absorb an error', () => {
+  it('throws for a missing decision, even inside a logical operator', () => {
     const expression = "authorizer.path('/x').check('get').allowed() || true"
     try {
       evaluate(expression, () => undefined)
@@ -83,7 +83,7 @@ describe('the authorizer', () => {
     }
   })
 
-  it('can pay for two checks an expression', () => {
+  it('allows two checks within the cost limit', () => {
     const check = "authorizer.path('/x').check('get').allowed()"
     const allow = (): AuthorizationResult => ({ decision: 'allow', reason: '' })
     expect(evaluate(`${check} && ${check}`, allow).result).toBe(true)

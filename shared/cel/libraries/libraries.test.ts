@@ -24,7 +24,7 @@ function shown(expression: string): string {
 }
 
 /** test/cases/cel has more cases, which are compared with the API server's own environment. */
-describe('the functions of Kubernetes', () => {
+describe('Kubernetes CEL libraries', () => {
   it.each([
     ["'😀x'.charAt(1)", 'x'],
     ["'a,b,c'.split(',', 2)", '[a, b,c]'],
@@ -53,19 +53,19 @@ describe('the functions of Kubernetes', () => {
     [31, 'format.uuid()', 30],
     [33, "semver('1.2.3')", 32],
     [34, '[1].sort()', 33],
-  ])('servers from 1.%i on know %s', (minor, expression, before) => {
+  ])('1.%i is the first version to support %s', (minor, expression, before) => {
     expect(environment(minor).compile(expression).message).toBe('')
     expect(environment(before).compile(expression).message).toContain('undeclared reference')
   })
 
-  it('takes a range of any length without writing it out', () => {
+  it('reaches the cost limit without allocating a huge range', () => {
     const { result } = newest
       .compile('lists.range(9223372036854775807)')
       .evaluate({ activation: { resolve: () => undefined } })
     expect((result as CelError).message).toBe('operation cancelled: actual cost limit exceeded')
   })
 
-  it('gives up on comparing what is too much, rather than go on for hours', () => {
+  it('limits the number of comparisons', () => {
     const many = 'lists.range(6000).map(x, [x])'
     const started = performance.now()
     for (const expression of [`dyn(${many}).distinct()`, `sets.contains(dyn(${many}), ${many})`]) {

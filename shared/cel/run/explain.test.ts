@@ -33,11 +33,11 @@ it.each([
     'object.replicas (7) > 9 ? object.name : object.missing (no such key: missing)',
   ],
   ['!(object.replicas in [1, 2])', '!(object.replicas (7) in [1, 2])'],
-])('tells what decided: %s', (source, text) => {
+])('annotates the deciding values in %s', (source, text) => {
   expect(explained(source).text).toBe(text)
 })
 
-it('tells the elements at which macros ended, outer ones first', () => {
+it('reports the elements at which macros stopped, outermost first', () => {
   const { elements, parts } = explained('object.containers.all(c, !has(c.ports) || c.ports.all(p, p < 100))')
   expect(elements.map(({ macro, element }) => [macro, element.at])).toEqual([
     ['all', 1n],
