@@ -9,7 +9,7 @@ import { crossTypeOverloads, operatorLibrary } from './libraries/operators.ts'
 import { optionalLibrary } from './libraries/optionals.ts'
 import { standardStringLibrary } from './libraries/standardStrings.ts'
 import { timeLibrary } from './libraries/times.ts'
-import { type Activation, Cancelled, CostMeter, type Observed, type Step } from './run/frame.ts'
+import { type Activation, CancellationError, CostMeter, type Observed, type Step } from './run/frame.ts'
 import { type FunctionDefinition, FunctionTable } from './run/functions.ts'
 import { plan } from './run/plan.ts'
 import { PlanError } from './run/planned.ts'
@@ -149,7 +149,7 @@ export class Environment {
       options.minor >= 29 && !options.libraries.some(library => library.allowsMixedLiterals)
     this.#declarations = {
       variable: name => options.variables.get(name),
-      signatures: name => this.#functions.named(name),
+      signatures: name => this.#functions.find(name),
       typeNamed: name => namedTypes.get(name),
       provider: options.provider,
     }
@@ -233,13 +233,13 @@ function run(step: Step, options: EvaluateOptions): Evaluation {
     locals: [],
     trace,
     isCancelled: options.isCancelled ?? (() => false),
-    elements: 0,
+    iterations: 0,
   }
   const toEvaluation = (result: Result): Evaluation => ({ result, cost: cost.spent, trace: trace ?? noTrace })
   try {
     return toEvaluation(step(frame))
   } catch (error) {
-    if (error instanceof Cancelled) return toEvaluation(new CelError(error.message))
+    if (error instanceof CancellationError) return toEvaluation(new CelError(error.message))
     if (error instanceof InvalidElement) return toEvaluation(error.error)
     if (error instanceof ServerPanic)
       return { result: new CelError(error.message), cost: 0, trace: trace ?? noTrace }

@@ -7,7 +7,7 @@ export { type Compiled, Environment, perExpressionLimit } from './environment.ts
 export { explain } from './run/explain.ts'
 export type { Observed } from './run/frame.ts'
 export { childrenOf, type Expr } from './syntax/ast.ts'
-export { placeOf } from './syntax/issue.ts'
+export { getSourcePosition } from './syntax/issue.ts'
 export { describeValue } from './values/describe.ts'
 export { fromJson } from './values/json.ts'
 export { compilePattern } from './values/patterns.ts'

@@ -8,7 +8,7 @@ import {
   type Quantity,
 } from './quantity.ts'
 
-function amount(text: string): Quantity {
+function quantity(text: string): Quantity {
   const parsed = parseExactQuantity(text)
   if (typeof parsed === 'string') throw new Error(parsed)
   return parsed
@@ -25,7 +25,7 @@ describe('quantities', () => {
     ['99999999999999999999Gi', '9223372036854775807'],
     ['-0', '0'],
   ])('%s is printed as %s', (text, printed) => {
-    expect(printQuantity(amount(text))).toBe(printed)
+    expect(printQuantity(quantity(text))).toBe(printed)
   })
 
   it.each(['', ' 1', '1.2.3', '1 Gi', '1K', '1e', '0x1', '1e99999999999999999999'])('rejects %j', text => {
@@ -38,19 +38,19 @@ describe('quantities', () => {
   })
 
   it('compares extreme exponents without expanding them', () => {
-    expect(compareScaled(amount('1e999999999'), amount('1e999999998'))).toBe(1)
-    expect(compareScaled(amount('-1e999999999'), amount('1'))).toBe(-1)
-    expect(compareScaled(amount('1000m'), amount('1'))).toBe(0)
+    expect(compareScaled(quantity('1e999999999'), quantity('1e999999998'))).toBe(1)
+    expect(compareScaled(quantity('-1e999999999'), quantity('1'))).toBe(-1)
+    expect(compareScaled(quantity('1000m'), quantity('1'))).toBe(0)
   })
 
   it('rejects adding quantities with very different exponents', () => {
-    expect(addQuantities(amount('1e999999999'), amount('1'))).toBeTypeOf('string')
+    expect(addQuantities(quantity('1e999999999'), quantity('1'))).toBeTypeOf('string')
   })
 
   it('converts to an integer only if the value is an exact int64', () => {
-    expect(asInt64(amount('50k'))).toBe(50_000n)
-    expect(asInt64(amount('1500m'))).toBeNull()
-    expect(asInt64(amount('10E'))).toBeNull()
-    expect(asInt64(amount('1.5Gi'))).toBeNull()
+    expect(asInt64(quantity('50k'))).toBe(50_000n)
+    expect(asInt64(quantity('1500m'))).toBeNull()
+    expect(asInt64(quantity('10E'))).toBeNull()
+    expect(asInt64(quantity('1.5Gi'))).toBeNull()
   })
 })

@@ -21,7 +21,7 @@ export function toPlanRequest(request: BuiltRequest, api: ApiClient): PlanReques
     query: Object.fromEntries(query),
     ...(body === null ? {} : { body, contentType, ...parseIntent(body, contentType) }),
     ...(isConnection ? { accept: request.accept } : {}),
-    dryRun: !isConnection && takesDryRunOf(request) ? 'query' : 'none',
+    dryRun: !isConnection && checkDryRunSupport(request) ? 'query' : 'none',
     keepsResponse: true,
     isAlwaysSent: true,
     undo: target.ref === null ? 'none' : 'default',
@@ -51,7 +51,7 @@ function parseIntent(body: string | Uint8Array, contentType: string): { readonly
   return document?.object ? { intent: document.object } : {}
 }
 
-function takesDryRunOf({ operation }: BuiltRequest): boolean {
+function checkDryRunSupport({ operation }: BuiltRequest): boolean {
   const { group, resource, subresource, method } = operation
   if (resource === '') return false
   return supportsDryRun(method as PlannedRequest['method'], { group, resource, subresource })

@@ -1,9 +1,9 @@
 // biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain rows positioned with transforms
 // biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table are not focusable
 import { type ReactNode, useMemo, useState } from 'react'
+import { Button, EmptyState } from '#renderer/components/ui/index.ts'
 import { type DiffRow, type DiffSegment, foldUnchanged } from '#shared/diff/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { Button, EmptyState } from '../ui/index.ts'
 import styles from './DiffView.module.css'
 import { LineTable } from './LineTable.tsx'
 

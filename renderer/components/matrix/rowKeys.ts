@@ -1,4 +1,4 @@
-import { getTargetIndex } from '../table/cursor.ts'
+import { getTargetIndex } from '#renderer/components/table/cursor.ts'
 
 /** Returns the row index that a navigation key moves to, or null for other keys. */
 export function getRowForKey(key: string, index: number, count: number): number | null {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Chip, type Tone } from '../ui/index.ts'
+import { Chip, type Tone } from '#renderer/components/ui/index.ts'
 import styles from './SourceView.module.css'
 
 interface StatusNoteProps {

@@ -106,7 +106,7 @@ class FieldFinder {
     const element = trace.get(macro.id)?.element
     if (element === undefined) return []
     const ranges = this.#paths(macro.range, scope)
-    const { at: key, value } = element
+    const { key, value } = element
     if (typeof key === 'string') return ranges.map(range => [...range, key])
     const name = value instanceof MapValue ? value.get('name') : undefined
     const isDirect = macro.range.kind === 'select' && this.#variable(macro.range) === undefined

@@ -16,29 +16,29 @@ const ada = { username: 'ada', groups: ['devs'] }
 
 function evaluate(
   expression: string,
-  answer: (question: AuthorizationQuery) => AuthorizationResult | undefined,
+  lookUp: (query: AuthorizationQuery) => AuthorizationResult | undefined,
 ) {
   const compiled = environment.compile(expression)
   expect(compiled.message).toBe('')
   return compiled.evaluate({
-    activation: { resolve: name => (name === 'authorizer' ? createAuthorizer(ada, answer) : undefined) },
+    activation: { resolve: name => (name === 'authorizer' ? createAuthorizer(ada, lookUp) : undefined) },
   })
 }
 
 describe('the authorizer', () => {
   it('passes all resource attributes to the lookup', () => {
-    const asked: AuthorizationQuery[] = []
+    const queries: AuthorizationQuery[] = []
     const { result, cost } = evaluate(
       "authorizer.group('apps').resource('deployments').subresource('scale').namespace('shop').name('web').fieldSelector('a=b').labelSelector('c').check('get').reason()",
-      question => {
-        asked.push(question)
+      query => {
+        queries.push(query)
         return { decision: 'deny', reason: 'no' }
       },
     )
     expect(result).toBe('no')
     expect(cost).toBeGreaterThan(350_000)
     const resource = { group: 'apps', resource: 'deployments', subresource: 'scale', namespace: 'shop' }
-    expect(asked).toEqual([
+    expect(queries).toEqual([
       {
         kind: 'resource',
         subject: ada,
@@ -49,12 +49,12 @@ describe('the authorizer', () => {
   })
 
   it('uses the standard groups for a service account', () => {
-    const asked: AuthorizationQuery[] = []
-    evaluate("authorizer.serviceAccount('shop', 'bot').path('/healthz').check('get').allowed()", question => {
-      asked.push(question)
+    const queries: AuthorizationQuery[] = []
+    evaluate("authorizer.serviceAccount('shop', 'bot').path('/healthz').check('get').allowed()", query => {
+      queries.push(query)
       return { decision: 'allow', reason: '' }
     })
-    expect(asked[0]?.subject).toEqual({
+    expect(queries[0]?.subject).toEqual({
       username: 'system:serviceaccount:shop:bot',
       groups: ['system:serviceaccounts', 'system:serviceaccounts:shop'],
     })
@@ -62,10 +62,10 @@ describe('the authorizer', () => {
 
   it('treats noOpinion as not allowed and exposes the error', () => {
     const failing = "authorizer.path('/x').check('get')"
-    const answer: AuthorizationResult = { decision: 'noOpinion', reason: '', error: 'it broke' }
-    expect(evaluate(`${failing}.allowed()`, () => answer).result).toBe(false)
-    expect(evaluate(`${failing}.errored()`, () => answer).result).toBe(true)
-    expect(evaluate(`${failing}.error()`, () => answer).result).toBe('it broke')
+    const response: AuthorizationResult = { decision: 'noOpinion', reason: '', error: 'it broke' }
+    expect(evaluate(`${failing}.allowed()`, () => response).result).toBe(false)
+    expect(evaluate(`${failing}.errored()`, () => response).result).toBe(true)
+    expect(evaluate(`${failing}.error()`, () => response).result).toBe('it broke')
   })
 
   it('throws for a missing decision, even inside a logical operator', () => {

@@ -1,7 +1,7 @@
 import { decodeUtf8 } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { Cost, FunctionDefinition } from '../run/functions.ts'
-import { codePoints, sizeOf, traversalFactor } from '../run/sizes.ts'
+import { countCodePoints, sizeOf, traversalFactor } from '../run/sizes.ts'
 import { printDouble } from '../values/numbers.ts'
 import {
   createTimestamp,
@@ -174,7 +174,7 @@ function floorSeconds(nanoseconds: bigint): bigint {
 }
 
 function sizeOfValue(value: Value): Result {
-  if (typeof value === 'string') return BigInt(codePoints(value))
+  if (typeof value === 'string') return BigInt(countCodePoints(value))
   if (value instanceof Uint8Array) return BigInt(value.length)
   return value instanceof ListValue || value instanceof MapValue
     ? BigInt(value.size)

@@ -29,7 +29,7 @@ export const B = types.param('B')
 
 type OverloadOptions = Pick<
   FunctionDefinition,
-  'cost' | 'costByName' | 'singleton' | 'isUnguarded' | 'patternAt'
+  'cost' | 'costByName' | 'singleton' | 'isUnguarded' | 'patternIndex'
 >
 
 /** Defines a global function. The evaluator checks argument types before invoking `call`. */

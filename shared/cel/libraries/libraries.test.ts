@@ -16,7 +16,7 @@ function environment(minor: number): Environment {
 
 const newest = environment(36)
 
-function shown(expression: string): string {
+function evaluateToString(expression: string): string {
   const compiled = newest.compile(expression)
   if (compiled.issues.length > 0) return compiled.message
   const { result } = compiled.evaluate({ activation: { resolve: () => undefined } })
@@ -43,7 +43,7 @@ describe('Kubernetes CEL libraries', () => {
     ['[3, 1, 2].sortBy(x, -x)', '[3, 2, 1]'],
     ["format.dns1123Label().validate('a.b').value()[0]", 'must not contain dots'],
   ])('%s is %s', (expression, value) => {
-    expect(shown(expression)).toBe(value)
+    expect(evaluateToString(expression)).toBe(value)
   })
 
   it.each([
@@ -53,9 +53,9 @@ describe('Kubernetes CEL libraries', () => {
     [31, 'format.uuid()', 30],
     [33, "semver('1.2.3')", 32],
     [34, '[1].sort()', 33],
-  ])('1.%i is the first version to support %s', (minor, expression, before) => {
+  ])('1.%i is the first version to support %s', (minor, expression, previousMinor) => {
     expect(environment(minor).compile(expression).message).toBe('')
-    expect(environment(before).compile(expression).message).toContain('undeclared reference')
+    expect(environment(previousMinor).compile(expression).message).toContain('undeclared reference')
   })
 
   it('reaches the cost limit without allocating a huge range', () => {
@@ -66,9 +66,12 @@ describe('Kubernetes CEL libraries', () => {
   })
 
   it('limits the number of comparisons', () => {
-    const many = 'lists.range(6000).map(x, [x])'
+    const largeList = 'lists.range(6000).map(x, [x])'
     const started = performance.now()
-    for (const expression of [`dyn(${many}).distinct()`, `sets.contains(dyn(${many}), ${many})`]) {
+    for (const expression of [
+      `dyn(${largeList}).distinct()`,
+      `sets.contains(dyn(${largeList}), ${largeList})`,
+    ]) {
       const { result } = newest
         .compile(expression)
         .evaluate({ activation: { resolve: () => undefined }, costLimit: Number.POSITIVE_INFINITY })
@@ -80,7 +83,7 @@ describe('Kubernetes CEL libraries', () => {
   it('validates names of any length in linear time', () => {
     const long = `'${'a'.repeat(50_000)}!'`
     const started = performance.now()
-    expect(shown(`format.dns1123Subdomain().validate(${long}).hasValue()`)).toBe('true')
+    expect(evaluateToString(`format.dns1123Subdomain().validate(${long}).hasValue()`)).toBe('true')
     reportBudget('cel.long-name', performance.now() - started, 'ms', 1000)
   })
 })

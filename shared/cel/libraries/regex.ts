@@ -34,7 +34,7 @@ function findAll(text: string, pattern: string, limit = -1n): Result {
 }
 
 /** Constant patterns are compiled before evaluation. */
-const searchOptions = { ...patternSearch, patternAt: 1 } as const
+const searchOptions = { ...patternSearch, patternIndex: 1 } as const
 
 export const regexFunctions: readonly FunctionDefinition[] = [
   member('find', 'string_find_string', [string, string], string, find, searchOptions),

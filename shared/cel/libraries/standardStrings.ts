@@ -30,7 +30,7 @@ function singleton([text = null, pattern = null]: readonly Value[]): Result {
   return typeof pattern === 'string' ? matches(text, pattern) : noSuchOverload()
 }
 
-const matchOptions = { patternAt: 1, singleton } as const
+const matchOptions = { patternIndex: 1, singleton } as const
 
 export const standardStringLibrary: readonly FunctionDefinition[] = [
   member(

@@ -13,7 +13,7 @@ export function lookUp(value: Value, key: Value): Lookup {
     const found = value.find(key)
     return found === undefined ? missing : found
   }
-  if (value instanceof ListValue) return inList(value, key)
+  if (value instanceof ListValue) return lookUpIndex(value, key)
   if (value instanceof OpaqueValue && typeof key === 'string') {
     const found = value.field(key)
     return found === undefined ? missing : found
@@ -23,14 +23,14 @@ export function lookUp(value: Value, key: Value): Lookup {
 }
 
 export function missingError(value: Value, key: Value, id: number): CelError {
-  const fault = value instanceof ListValue ? 'index out of bounds' : 'no such key'
-  return new CelError(`${fault}: ${showValue(key)}`, id)
+  const message = value instanceof ListValue ? 'index out of bounds' : 'no such key'
+  return new CelError(`${message}: ${showValue(key)}`, id)
 }
 
 /** Indexes must fit in an int64. */
 const indexLimit = 2n ** 63n
 
-function inList(list: ListValue, key: Value): Lookup {
+function lookUpIndex(list: ListValue, key: Value): Lookup {
   const number = numberOf(key)
   if (number === null) return new CelError(`unsupported index type '${typeNameOf(key)}' in list`)
   const isIndex = typeof number === 'bigint' ? number < indexLimit : Number.isInteger(number)
@@ -42,6 +42,6 @@ function inList(list: ListValue, key: Value): Lookup {
 export function contains(value: Value, container: Value): boolean | CelError {
   if (container instanceof MapValue) return container.has(value)
   if (!(container instanceof ListValue)) return new CelError('no such overload')
-  for (let at = 0; at < container.size; at++) if (equal(value, container.at(at))) return true
+  for (let index = 0; index < container.size; index++) if (equal(value, container.at(index))) return true
   return false
 }

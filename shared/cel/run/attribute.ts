@@ -6,13 +6,13 @@ export interface Qualifier {
   readonly id: number
   readonly isOptional: boolean
   /** True for the final qualifier of `has(…)`, which only tests presence. */
-  readonly isTest: boolean
+  readonly isPresenceTest: boolean
   /** Set if the key is a constant. */
   readonly key: Value | undefined
   /** Set if the key must be evaluated. */
   readonly compute: Step | null
   /** Whether the key is itself an attribute. */
-  readonly isByPath: boolean
+  readonly isAttributeKey: boolean
 }
 
 /**

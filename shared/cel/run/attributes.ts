@@ -33,32 +33,32 @@ export class Path implements Attribute {
     let isOptional = false
     if (root instanceof OptionalValue) {
       if (root.value === undefined) return root
-      value = innermost(root.value)
+      value = unwrapOptional(root.value)
       isOptional = true
       if (this.#qualifiers.length === 0) return value === root.value ? root : OptionalValue.of(value)
     }
     for (const qualifier of this.#qualifiers) {
       isOptional ||= qualifier.isOptional
-      const found = isOptional ? ifPresent(frame, value, qualifier) : qualified(frame, value, qualifier)
-      if (found === missing) return OptionalValue.none
-      if (found instanceof CelError) return found
-      value = found
+      const next = isOptional ? qualifyIfPresent(frame, value, qualifier) : qualify(frame, value, qualifier)
+      if (next === missing) return OptionalValue.none
+      if (next instanceof CelError) return next
+      value = next
     }
     return isOptional ? OptionalValue.of(value) : value
   }
 }
 
 /** Like cel-go, unwraps nested optionals and converts a type value to its name. */
-function innermost(value: Value): Value {
-  if (value instanceof OptionalValue) return value.value === undefined ? null : innermost(value.value)
+function unwrapOptional(value: Value): Value {
+  if (value instanceof OptionalValue) return value.value === undefined ? null : unwrapOptional(value.value)
   return value instanceof TypeValue ? value.name : value
 }
 
-function keyOf(frame: Frame, { key, compute, isByPath }: Qualifier): Result {
+function evaluateKey(frame: Frame, { key, compute, isAttributeKey }: Qualifier): Result {
   if (key !== undefined) return key
   const computed = compute === null ? null : compute(frame)
   if (isError(computed) || isKey(computed)) return computed
-  const name = isByPath ? nativeTypeName(computed) : goTypeName(computed)
+  const name = isAttributeKey ? nativeTypeName(computed) : goTypeName(computed)
   return new CelError(`invalid qualifier type: ${name}`)
 }
 
@@ -67,42 +67,42 @@ export const isKey = (value: Value): boolean =>
   value instanceof UintValue || ['string', 'bigint', 'number', 'boolean'].includes(typeof value)
 
 /** Applies a required qualifier. The cost is charged even if it fails. */
-function qualified(frame: Frame, value: Value, qualifier: Qualifier): Result {
-  const result = found(frame, value, qualifier)
+function qualify(frame: Frame, value: Value, qualifier: Qualifier): Result {
+  const result = lookUpQualifier(frame, value, qualifier)
   if (frame.trace !== null) observe(frame.trace, qualifier.id, result)
   frame.cost.charge(1)
   return result
 }
 
-function found(frame: Frame, value: Value, qualifier: Qualifier): Result {
-  const key = keyOf(frame, qualifier)
-  if (key instanceof CelError) return labelled(key, qualifier.id)
-  const part = lookUp(value, key)
-  if (part instanceof CelError) return labelled(part, qualifier.id)
-  if (qualifier.isTest) return part !== missing && !isUnset(value, key)
-  return part === missing ? missingError(value, key, qualifier.id) : part
+function lookUpQualifier(frame: Frame, value: Value, qualifier: Qualifier): Result {
+  const key = evaluateKey(frame, qualifier)
+  if (key instanceof CelError) return withNodeId(key, qualifier.id)
+  const child = lookUp(value, key)
+  if (child instanceof CelError) return withNodeId(child, qualifier.id)
+  if (qualifier.isPresenceTest) return child !== missing && !isUnset(value, key)
+  return child === missing ? missingError(value, key, qualifier.id) : child
 }
 
 /** Applies an optional qualifier. An absent key costs nothing. */
-function ifPresent(frame: Frame, value: Value, qualifier: Qualifier): Result | typeof missing {
-  const key = keyOf(frame, qualifier)
-  if (key instanceof CelError) return labelled(key, qualifier.id)
-  const part = isUnset(value, key) ? missing : lookUp(value, key)
-  if (frame.trace !== null) observe(frame.trace, qualifier.id, part === missing ? OptionalValue.none : part)
-  if (part === missing) return missing
-  if (part instanceof CelError) return labelled(part, qualifier.id)
+function qualifyIfPresent(frame: Frame, value: Value, qualifier: Qualifier): Result | typeof missing {
+  const key = evaluateKey(frame, qualifier)
+  if (key instanceof CelError) return withNodeId(key, qualifier.id)
+  const child = isUnset(value, key) ? missing : lookUp(value, key)
+  if (frame.trace !== null) observe(frame.trace, qualifier.id, child === missing ? OptionalValue.none : child)
+  if (child === missing) return missing
+  if (child instanceof CelError) return withNodeId(child, qualifier.id)
   frame.cost.charge(1)
-  return part
+  return child
 }
 
 const isUnset = (value: Value, key: Value): boolean =>
   value instanceof OpaqueValue && typeof key === 'string' && !value.isSet(key)
 
-export const labelled = (error: CelError, id: number): CelError =>
+export const withNodeId = (error: CelError, id: number): CelError =>
   error.node === null ? new CelError(error.message, id) : error
 
 /** `condition ? a : b`. Qualifiers apply to the selected branch. */
-export class Choice implements Attribute {
+export class ConditionalAttribute implements Attribute {
   readonly #id: number
   readonly #condition: Step
   readonly #whenTrue: Attribute
@@ -121,9 +121,9 @@ export class Choice implements Attribute {
   }
 
   resolve(frame: Frame): Result {
-    const chosen = this.#condition(frame)
-    if (chosen === true) return this.#whenTrue.resolve(frame)
-    if (chosen === false) return this.#whenFalse.resolve(frame)
-    return isError(chosen) ? chosen : new CelError('no such overload', this.#id)
+    const condition = this.#condition(frame)
+    if (condition === true) return this.#whenTrue.resolve(frame)
+    if (condition === false) return this.#whenFalse.resolve(frame)
+    return isError(condition) ? condition : new CelError('no such overload', this.#id)
   }
 }

@@ -12,11 +12,11 @@ import {
   typeNameOf,
   type Value,
 } from '../values/value.ts'
-import { labelled } from './attributes.ts'
+import { withNodeId } from './attributes.ts'
 import { CostMeter, type Frame, type Step } from './frame.ts'
 import type { Cost, FunctionDefinition } from './functions.ts'
-import { setMembership } from './membership.ts'
-import { constant, PlanError, type Planned, type Planning } from './planned.ts'
+import { planSetMembership } from './membership.ts'
+import { constant, type NodePlanner, PlanError, type PlannedNode } from './planned.ts'
 import { minimumCost } from './sizes.ts'
 
 /** Conversions of a constant argument are folded at plan time. */
@@ -24,7 +24,7 @@ const conversions = new Set([
   ...['bool', 'bytes', 'double', 'duration', 'dyn', 'int', 'string', 'timestamp', 'type', 'uint'],
 ])
 
-export function planCall(planner: Planning, expr: Expr & { kind: 'call' }): Planned {
+export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): PlannedNode {
   const reference = planner.context.references.get(expr.id)
   const name = reference?.type === 'function' ? reference.name : expr.name
   const isMember = reference?.type === 'function' ? reference.member : expr.target !== null
@@ -33,30 +33,30 @@ export function planCall(planner: Planning, expr: Expr & { kind: 'call' }): Plan
   const steps = args.map(({ run }) => run)
   const special = specialStep(name, steps, expr.id)
   if (special !== null) return { kind: 'step', run: special }
-  const all = planner.context.functions.named(name) ?? []
-  const fitting = reference?.type === 'function' ? new Set(reference.overloads) : null
-  const chosen = all.filter(({ id }) => fitting?.has(id) === true)
-  const only = chosen.length === 1 ? chosen[0] : undefined
+  const overloads = planner.context.functions.find(name) ?? []
+  const matchingIds = reference?.type === 'function' ? new Set(reference.overloads) : null
+  const candidates = overloads.filter(({ id }) => matchingIds?.has(id) === true)
+  const resolved = candidates.length === 1 ? candidates[0] : undefined
   const [first, second] = args
-  if (only?.id === 'in_list' && first !== undefined && second?.kind === 'constant') {
-    const member = second.value instanceof ListValue ? setMembership(first.run, second.value) : null
+  if (resolved?.id === 'in_list' && first !== undefined && second?.kind === 'constant') {
+    const member = second.value instanceof ListValue ? planSetMembership(first.run, second.value) : null
     if (member !== null) return member
   }
-  const call = { name, id: expr.id, args, steps, isMember, all, only }
+  const call = { name, id: expr.id, args, steps, isMember, overloads, resolved }
   const run = functionStep(call)
-  if (conversions.has(name) && args.length === 1 && first?.kind === 'constant') return evaluated(run)
+  if (conversions.has(name) && args.length === 1 && first?.kind === 'constant') return foldConstant(run)
   return { kind: 'step', run }
 }
 
 /** Evaluates a call with constant arguments at plan time. */
-function evaluated(run: Step): Planned {
+function foldConstant(run: Step): PlannedNode {
   const value = run({
     activation: { resolve: () => undefined },
     cost: new CostMeter(Number.POSITIVE_INFINITY),
     locals: [],
     trace: null,
     isCancelled: () => false,
-    elements: 0,
+    iterations: 0,
   })
   if (isError(value)) throw new PlanError(value.message)
   return constant(value)
@@ -76,40 +76,40 @@ function specialStep(name: string, [first, second]: readonly Step[], id: number)
     case operators.notEquals:
       return equality(first, second, false)
     case 'or':
-      return alternative(first, second, false)
+      return optionalOr(first, second, false)
     case 'orValue':
-      return alternative(first, second, true)
+      return optionalOr(first, second, true)
     default:
       return null
   }
 }
 
 /** Returns `shortCircuit` if either side has that value, even if the other side is an error. */
-function logical(left: Step, right: Step, deciding: boolean, id: number): Step {
+function logical(left: Step, right: Step, shortCircuit: boolean, id: number): Step {
   return frame => {
-    const one = left(frame)
-    if (one === deciding) return deciding
-    const other = right(frame)
-    if (other === deciding) return deciding
-    if (typeof one !== 'boolean') return noBoolean(one, id)
-    return typeof other === 'boolean' ? !deciding : noBoolean(other, id)
+    const lhs = left(frame)
+    if (lhs === shortCircuit) return shortCircuit
+    const rhs = right(frame)
+    if (rhs === shortCircuit) return shortCircuit
+    if (typeof lhs !== 'boolean') return nonBooleanError(lhs, id)
+    return typeof rhs === 'boolean' ? !shortCircuit : nonBooleanError(rhs, id)
   }
 }
 
-const noBoolean = (value: Result, id: number): CelError =>
-  isError(value) ? labelled(value, id) : new CelError('no such overload', id)
+const nonBooleanError = (value: Result, id: number): CelError =>
+  isError(value) ? withNodeId(value, id) : new CelError('no such overload', id)
 
 function equality(left: Step, right: Step, whenEqual: boolean): Step {
   return frame => {
-    const one = left(frame)
-    const other = right(frame)
-    const own = whenEqual && one instanceof OpaqueValue ? one.equalityCost : null
-    frame.cost.charge(own ?? minimumCost([one, other]))
-    if (isError(one)) return one
-    if (isError(other)) return other
-    if (whenEqual && one instanceof OpaqueValue && other !== null && !one.isComparableWith(other))
+    const lhs = left(frame)
+    const rhs = right(frame)
+    const customCost = whenEqual && lhs instanceof OpaqueValue ? lhs.equalityCost : null
+    frame.cost.charge(customCost ?? minimumCost([lhs, rhs]))
+    if (isError(lhs)) return lhs
+    if (isError(rhs)) return rhs
+    if (whenEqual && lhs instanceof OpaqueValue && rhs !== null && !lhs.isComparableWith(rhs))
       return new CelError('no such overload')
-    return equal(one, other) === whenEqual
+    return equal(lhs, rhs) === whenEqual
   }
 }
 
@@ -123,7 +123,7 @@ function notStrictlyFalse(operand: Step): Step {
 }
 
 /** Implements `or` and `orValue`, which evaluate their argument lazily. */
-function alternative(left: Step, right: Step, unwraps: boolean): Step {
+function optionalOr(left: Step, right: Step, unwraps: boolean): Step {
   return frame => {
     const optional = left(frame)
     if (!(optional instanceof OptionalValue)) return optional
@@ -135,37 +135,38 @@ function alternative(left: Step, right: Step, unwraps: boolean): Step {
 interface Call {
   readonly name: string
   readonly id: number
-  readonly args: readonly Planned[]
+  readonly args: readonly PlannedNode[]
   readonly steps: readonly Step[]
   readonly isMember: boolean
   /** All overloads of the function. */
-  readonly all: readonly FunctionDefinition[]
+  readonly overloads: readonly FunctionDefinition[]
   /** Set if type checking narrowed the call to a single overload. */
-  readonly only: FunctionDefinition | undefined
+  readonly resolved: FunctionDefinition | undefined
 }
 
 type Apply = (args: readonly Value[]) => Result
 
 function functionStep(call: Call): Step {
-  const { name, id, all, only, args, steps } = call
-  const cost = only === undefined ? all.find(({ costByName }) => costByName === true)?.cost : only.cost
-  const singleton = all.find(definition => definition.singleton !== undefined)?.singleton
-  const apply = labelling(singleton ?? dispatch(call), id)
+  const { name, id, overloads, resolved, args, steps } = call
+  const cost =
+    resolved === undefined ? overloads.find(({ costByName }) => costByName === true)?.cost : resolved.cost
+  const singleton = overloads.find(definition => definition.singleton !== undefined)?.singleton
+  const apply = withErrorNodeId(singleton ?? dispatch(call), id)
   const pattern = constantPattern(call)
-  if (pattern !== null) return anyNumber(steps, labelling(pattern, id), cost)
-  const isDispatched = singleton === undefined && only === undefined && countOf(all) > 1
+  if (pattern !== null) return variadic(steps, withErrorNodeId(pattern, id), cost)
+  const isDispatched = singleton === undefined && resolved === undefined && countOverloads(overloads) > 1
   const [first, second] = steps
-  if (isDispatched || args.length > 2 || first === undefined) return anyNumber(steps, apply, cost)
+  if (isDispatched || args.length > 2 || first === undefined) return variadic(steps, apply, cost)
   if (name === '' || second === undefined) return unary(first, apply, cost)
   return binary(first, second, apply, cost)
 }
 
-const countOf = (definitions: readonly FunctionDefinition[]): number =>
+const countOverloads = (definitions: readonly FunctionDefinition[]): number =>
   new Set(definitions.map(({ id }) => id)).size
 
 /** Calls the resolved overload, or else the first one that accepts the runtime values. */
-function dispatch({ name, all, only }: Call): Apply {
-  const candidates = only === undefined ? all : [only]
+function dispatch({ name, overloads, resolved }: Call): Apply {
+  const candidates = resolved === undefined ? overloads : [resolved]
   const isUnguarded = candidates.some(definition => definition.isUnguarded === true)
   return args => {
     for (const definition of candidates) if (accepts(definition, args)) return definition.call(args)
@@ -174,27 +175,27 @@ function dispatch({ name, all, only }: Call): Apply {
 }
 
 /** Compiles a constant regex at plan time. Returns null if the call has none. */
-function constantPattern({ all, only, args, isMember }: Call): Apply | null {
-  const definition = only ?? all.find(({ member }) => member === isMember)
-  const at = definition?.patternAt
-  if (definition === undefined || at === undefined) return null
-  const argument = args[at]
+function constantPattern({ overloads, resolved, args, isMember }: Call): Apply | null {
+  const definition = resolved ?? overloads.find(({ member }) => member === isMember)
+  const index = definition?.patternIndex
+  if (definition === undefined || index === undefined) return null
+  const argument = args[index]
   if (argument?.kind !== 'constant' || typeof argument.value !== 'string') return null
   const pattern = compilePattern(argument.value)
   if (pattern instanceof CelError) throw new PlanError(pattern.message)
-  const ofOverload = only === undefined ? all : [only]
+  const candidates = resolved === undefined ? overloads : [resolved]
   return values => {
-    const fitting = ofOverload.find(candidate => accepts(candidate, values))
-    if (fitting !== undefined) return fitting.call(values)
+    const overload = candidates.find(candidate => accepts(candidate, values))
+    if (overload !== undefined) return overload.call(values)
     // cel-go's optimized regex call omits argument types from this error.
     return new CelError('no such overload')
   }
 }
 
-function labelling(apply: Apply, id: number): Apply {
+function withErrorNodeId(apply: Apply, id: number): Apply {
   return args => {
     const result = apply(args)
-    return result instanceof CelError ? labelled(result, id) : result
+    return result instanceof CelError ? withNodeId(result, id) : result
   }
 }
 
@@ -210,16 +211,16 @@ function unary(operand: Step, apply: Apply, cost: Cost | undefined): Step {
 /** Evaluates both operands before returning an error. */
 function binary(left: Step, right: Step, apply: Apply, cost: Cost | undefined): Step {
   return frame => {
-    const one = left(frame)
-    const other = right(frame)
-    const result = isError(one) ? one : isError(other) ? other : apply([one, other])
-    frame.cost.charge(cost === undefined ? 1 : cost([one, other], result))
+    const lhs = left(frame)
+    const rhs = right(frame)
+    const result = isError(lhs) ? lhs : isError(rhs) ? rhs : apply([lhs, rhs])
+    frame.cost.charge(cost === undefined ? 1 : cost([lhs, rhs], result))
     return result
   }
 }
 
 /** Stops at the first argument error. The call is charged only if that was the last argument. */
-function anyNumber(steps: readonly Step[], apply: Apply, cost: Cost | undefined): Step {
+function variadic(steps: readonly Step[], apply: Apply, cost: Cost | undefined): Step {
   return (frame: Frame) => {
     const values: Value[] = []
     for (const step of steps) {
@@ -237,10 +238,10 @@ function anyNumber(steps: readonly Step[], apply: Apply, cost: Cost | undefined)
   }
 }
 
-function accepts({ args: wanted }: FunctionDefinition, args: readonly Value[]): boolean {
-  if (wanted.length !== args.length) return false
-  for (let at = 0; at < wanted.length; at++) {
-    const [type, value] = [wanted[at], args[at]]
+function accepts({ args: parameterTypes }: FunctionDefinition, args: readonly Value[]): boolean {
+  if (parameterTypes.length !== args.length) return false
+  for (let index = 0; index < parameterTypes.length; index++) {
+    const [type, value] = [parameterTypes[index], args[index]]
     if (type === undefined || value === undefined || !matchesType(type, value)) return false
   }
   return true

@@ -11,7 +11,7 @@ const object = {
   ],
 }
 
-const explained = (source: string) => {
+const explainSource = (source: string) => {
   const compiled = plainEnvironment().compile(source)
   if (compiled.expr === undefined) throw new Error(compiled.message)
   return explain(source, compiled.expr, evaluateOn(compiled, object, { trace: true }).trace)
@@ -34,12 +34,14 @@ it.each([
   ],
   ['!(object.replicas in [1, 2])', '!(object.replicas (7) in [1, 2])'],
 ])('annotates the deciding values in %s', (source, text) => {
-  expect(explained(source).text).toBe(text)
+  expect(explainSource(source).text).toBe(text)
 })
 
 it('reports the elements at which macros stopped, outermost first', () => {
-  const { elements, parts } = explained('object.containers.all(c, !has(c.ports) || c.ports.all(p, p < 100))')
-  expect(elements.map(({ macro, element }) => [macro, element.at])).toEqual([
+  const { elements, parts } = explainSource(
+    'object.containers.all(c, !has(c.ports) || c.ports.all(p, p < 100))',
+  )
+  expect(elements.map(({ macro, element }) => [macro, element.key])).toEqual([
     ['all', 1n],
     ['all', 1n],
   ])

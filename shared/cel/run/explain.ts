@@ -6,7 +6,7 @@ import type { Observed, ObservedElement } from './frame.ts'
 type Trace = ReadonlyMap<number, Observed>
 
 /** A subexpression that determined the result. */
-export interface Deciding {
+export interface ExplainedPart {
   readonly expr: Expr
   /** Source offsets in UTF-16 code units. */
   readonly start: number
@@ -27,7 +27,7 @@ export interface Explanation {
   /** The source annotated with values, such as `object.spec.replicas (7) <= 5`. */
   readonly text: string
   /** In source order. */
-  readonly parts: readonly Deciding[]
+  readonly parts: readonly ExplainedPart[]
   /** Outermost macro first. */
   readonly elements: readonly DecidingElement[]
 }
@@ -42,27 +42,27 @@ export function explain(
   source: string,
   expr: Expr,
   trace: Trace,
-  tell: (value: Result, expr: Expr) => string = inWords,
+  format: (value: Result, expr: Expr) => string = formatResult,
 ): Explanation {
-  const found = new Explainer(trace)
-  found.visit(expr)
-  const parts = [...found.parts.values()].sort((one, other) => one.start - other.start)
+  const explainer = new Explainer(trace)
+  explainer.visit(expr)
+  const parts = [...explainer.parts.values()].sort((a, b) => a.start - b.start)
   let text = ''
-  let at = 0
-  for (const { expr: part, end, value } of [...parts].sort((one, other) => one.end - other.end)) {
-    text += `${source.slice(at, end)} (${tell(value, part)})`
-    at = end
+  let offset = 0
+  for (const { expr: part, end, value } of [...parts].sort((a, b) => a.end - b.end)) {
+    text += `${source.slice(offset, end)} (${format(value, part)})`
+    offset = end
   }
-  return { text: text + source.slice(at), parts, elements: found.elements }
+  return { text: text + source.slice(offset), parts, elements: explainer.elements }
 }
 
-function inWords(value: Result): string {
+function formatResult(value: Result): string {
   return value instanceof CelError ? value.message : describeValue(value)
 }
 
 class Explainer {
   /** Keyed by end offset, so that each position gets one annotation. */
-  readonly parts = new Map<number, Deciding>()
+  readonly parts = new Map<number, ExplainedPart>()
   readonly elements: DecidingElement[] = []
   readonly #trace: Trace
 
@@ -76,13 +76,13 @@ class Explainer {
         return
       case 'ident':
       case 'select':
-        this.#path(expr)
+        this.#visitPath(expr)
         return
       case 'call':
-        this.#call(expr)
+        this.#visitCall(expr)
         return
       case 'comprehension':
-        this.#macro(expr)
+        this.#visitMacro(expr)
         return
       default:
         for (const child of childrenOf(expr)) this.visit(child)
@@ -94,38 +94,38 @@ class Explainer {
   }
 
   /** Annotates a field path with its value, or with the error at the point where it failed. */
-  #path(expr: Expr & { kind: 'select' | 'ident' | 'call' }): void {
+  #visitPath(expr: Expr & { kind: 'select' | 'ident' | 'call' }): void {
     const value = this.#value(expr)
     if (value !== undefined) {
-      if (!(value instanceof CelError) && isLarge(value) && expr.kind === 'ident') return
+      if (!(value instanceof CelError) && isCollection(value) && expr.kind === 'ident') return
       this.#add(expr, value)
-    } else this.#operand(expr)
-    this.#keys(expr)
+    } else this.#visitOperand(expr)
+    this.#visitKeys(expr)
   }
 
   /** Walks back toward the part of the path that failed. */
-  #operand(expr: Expr): void {
+  #visitOperand(expr: Expr): void {
     if (expr.kind === 'select') this.visit(expr.operand)
     else if (expr.kind === 'call' && expr.args[0] !== undefined) this.visit(expr.args[0])
   }
 
   /** Annotates computed index keys. */
-  #keys(expr: Expr): void {
-    if (expr.kind === 'select') this.#keys(expr.operand)
+  #visitKeys(expr: Expr): void {
+    if (expr.kind === 'select') this.#visitKeys(expr.operand)
     if (expr.kind !== 'call') return
     const [operand, key] = expr.args
-    if (operand !== undefined) this.#keys(operand)
+    if (operand !== undefined) this.#visitKeys(operand)
     if (key !== undefined && key.kind !== 'literal') this.visit(key)
   }
 
-  #call(expr: Expr & { kind: 'call' }): void {
+  #visitCall(expr: Expr & { kind: 'call' }): void {
     const [first, second, third] = expr.args
     switch (expr.name) {
       case operators.and:
-        this.#logical(expr, false)
+        this.#visitLogical(expr, false)
         return
       case operators.or:
-        this.#logical(expr, true)
+        this.#visitLogical(expr, true)
         return
       case operators.conditional: {
         if (first === undefined) return
@@ -137,43 +137,45 @@ class Explainer {
       case operators.index:
       case operators.optIndex:
       case operators.optSelect:
-        this.#path(expr)
+        this.#visitPath(expr)
         return
       default:
-        this.#function(expr)
+        this.#visitFunction(expr)
     }
   }
 
   /** Visits the short-circuiting operand, or both if there is none. */
-  #logical({ args }: Expr & { kind: 'call' }, deciding: boolean): void {
-    const decisive = args.filter(side => this.#value(side) === deciding)
-    const seen = decisive.length > 0 ? decisive.slice(0, 1) : args.filter(side => this.#trace.has(side.id))
-    for (const side of seen) this.visit(side)
+  #visitLogical({ args }: Expr & { kind: 'call' }, shortCircuit: boolean): void {
+    const decisive = args.filter(side => this.#value(side) === shortCircuit)
+    const relevant =
+      decisive.length > 0 ? decisive.slice(0, 1) : args.filter(side => this.#trace.has(side.id))
+    for (const side of relevant) this.visit(side)
   }
 
   /** Annotates the result of a function of a collection, and otherwise the arguments. */
-  #function(expr: Expr & { kind: 'call' }): void {
+  #visitFunction(expr: Expr & { kind: 'call' }): void {
     const operands = expr.target === null ? expr.args : [expr.target, ...expr.args]
     const value = this.#value(expr)
     const isOperator = !/^[A-Za-z]/.test(expr.name)
-    const ofLarge = operands.some(operand => {
-      const given = this.#value(operand)
-      return given !== undefined && !(given instanceof CelError) && isLarge(given)
+    const hasCollectionArgument = operands.some(operand => {
+      const operandValue = this.#value(operand)
+      return operandValue !== undefined && !(operandValue instanceof CelError) && isCollection(operandValue)
     })
-    if (!isOperator && ofLarge && value !== undefined && typeof value !== 'boolean') this.#add(expr, value)
+    if (!isOperator && hasCollectionArgument && value !== undefined && typeof value !== 'boolean')
+      this.#add(expr, value)
     else for (const operand of operands) this.visit(operand)
     if (value instanceof CelError && value.node === expr.id) this.#add(expr, value)
   }
 
   /** A false `all` or a true `exists` is explained by the element at which it stopped. */
-  #macro(expr: Expr & { kind: 'comprehension' }): void {
+  #visitMacro(expr: Expr & { kind: 'comprehension' }): void {
     const observed = this.#trace.get(expr.id)
-    const decided =
+    const stoppedEarly =
       observed?.last instanceof CelError ||
       (expr.macro === 'all' && observed?.last === false) ||
       (expr.macro === 'exists' && observed?.last === true)
     const isBinding = expr.macro === 'optMap' || expr.macro === 'optFlatMap' || expr.macro === 'sortBy'
-    if (decided && observed?.element !== undefined) {
+    if (stoppedEarly && observed?.element !== undefined) {
       this.elements.push({ macro: expr.macro, start: expr.start, end: expr.end, element: observed.element })
       this.visit(expr.step)
     } else if (isBinding) this.visit(expr.result)
@@ -189,7 +191,7 @@ class Explainer {
 }
 
 /** Collections are too long to be useful as annotations. */
-function isLarge(value: Value): boolean {
-  const inside = value instanceof OptionalValue ? (value.value ?? null) : value
-  return inside instanceof ListValue || inside instanceof MapValue
+function isCollection(value: Value): boolean {
+  const unwrapped = value instanceof OptionalValue ? (value.value ?? null) : value
+  return unwrapped instanceof ListValue || unwrapped instanceof MapValue
 }

@@ -1,7 +1,7 @@
 import type { Result, Value } from '../values/value.ts'
 
 /** Aborts an evaluation. Unlike a CEL error, it cannot be absorbed by `&&` or `||`. */
-export class Cancelled extends Error {
+export class CancellationError extends Error {
   constructor(message: string) {
     super(message)
     this.name = 'Cancelled'
@@ -29,7 +29,7 @@ export class CostMeter {
     this.spent += cost
     // The API server's unsigned counter wraps around if it goes negative.
     if (this.spent > this.#limit || this.spent < 0)
-      throw new Cancelled('operation cancelled: actual cost limit exceeded')
+      throw new CancellationError('operation cancelled: actual cost limit exceeded')
   }
 }
 
@@ -43,7 +43,7 @@ export interface Observed {
 
 export interface ObservedElement {
   /** The list index or map key. */
-  readonly at: Value
+  readonly key: Value
   readonly value: Result
 }
 
@@ -58,7 +58,7 @@ export interface Frame {
   /** Polled during evaluation. Returning true aborts it. */
   readonly isCancelled: () => boolean
   /** The total number of iterations across all macros. */
-  elements: number
+  iterations: number
 }
 
 /** Evaluates one node. */
@@ -66,6 +66,6 @@ export type Step = (frame: Frame) => Result
 
 /** Records a node's value in the trace. */
 export function observe(trace: Map<number, Observed>, id: number, last: Result): void {
-  const known = trace.get(id)
-  trace.set(id, { ...known, last, times: (known?.times ?? 0) + 1 })
+  const previous = trace.get(id)
+  trace.set(id, { ...previous, last, times: (previous?.times ?? 0) + 1 })
 }

@@ -18,7 +18,7 @@ export interface FunctionDefinition extends Signature {
   /** If true, a "no such overload" error omits the argument types. */
   readonly isUnguarded?: boolean
   /** The index of a regex argument. An invalid constant regex fails at plan time. */
-  readonly patternAt?: number
+  readonly patternIndex?: number
 }
 
 /** Overloads by function name, in resolution order. */
@@ -27,13 +27,13 @@ export class FunctionTable {
 
   constructor(definitions: Iterable<FunctionDefinition>) {
     for (const definition of definitions) {
-      const known = this.#byName.get(definition.name)
-      if (known === undefined) this.#byName.set(definition.name, [definition])
-      else known.push(definition)
+      const overloads = this.#byName.get(definition.name)
+      if (overloads === undefined) this.#byName.set(definition.name, [definition])
+      else overloads.push(definition)
     }
   }
 
-  named(name: string): readonly FunctionDefinition[] | undefined {
+  find(name: string): readonly FunctionDefinition[] | undefined {
     return this.#byName.get(name)
   }
 }

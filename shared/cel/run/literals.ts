@@ -3,51 +3,54 @@ import { ArrayList, EntriesMap } from '../values/containers.ts'
 import { showValue } from '../values/show.ts'
 import { CelError, isError, OptionalValue, type Result, type Value } from '../values/value.ts'
 import type { Frame, Step } from './frame.ts'
-import { baseCost, constant, type Planned, type Planning, structType } from './planned.ts'
+import { baseCost, constant, type NodePlanner, type PlannedNode, structType } from './planned.ts'
 
 const absent = Symbol('absent')
 
 /** Unwraps the value of a `?` element or entry. */
-function unwrapped(value: Value, fault: () => CelError): Value | CelError | typeof absent {
-  if (!(value instanceof OptionalValue)) return fault()
+function unwrapOptional(value: Value, createError: () => CelError): Value | CelError | typeof absent {
+  if (!(value instanceof OptionalValue)) return createError()
   return value.value === undefined ? absent : value.value
 }
 
 /** Returns null unless every node is a constant. */
-function constants(planned: readonly Planned[]): readonly Value[] | null {
+function constantValues(planned: readonly PlannedNode[]): readonly Value[] | null {
   const values: Value[] = []
-  for (const each of planned) {
-    if (each.kind !== 'constant') return null
-    values.push(each.value)
+  for (const node of planned) {
+    if (node.kind !== 'constant') return null
+    values.push(node.value)
   }
   return values
 }
 
 /** A list of constants is folded at plan time and costs nothing. */
-export function planList(planner: Planning, { elements, optional, id }: Expr & { kind: 'list' }): Planned {
+export function planList(
+  planner: NodePlanner,
+  { elements, optional, id }: Expr & { kind: 'list' },
+): PlannedNode {
   const planned = elements.map(element => planner.plan(element))
-  const fixed = optional.length === 0 ? constants(planned) : null
-  if (fixed !== null) return constant(new ArrayList(fixed))
+  const values = optional.length === 0 ? constantValues(planned) : null
+  if (values !== null) return constant(new ArrayList(values))
   const steps = planned.map(({ run }) => run)
-  const isOptional = new Set(optional)
-  return charged(baseCost.list, frame => gatherList(frame, steps, isOptional, id))
+  const optionalIndexes = new Set(optional)
+  return withCost(baseCost.list, frame => buildList(frame, steps, optionalIndexes, id))
 }
 
-function gatherList(
+function buildList(
   frame: Frame,
   steps: readonly Step[],
-  isOptional: ReadonlySet<number>,
+  optionalIndexes: ReadonlySet<number>,
   id: number,
 ): Result {
   const values: Value[] = []
-  for (let at = 0; at < steps.length; at++) {
-    const value = steps[at]?.(frame) ?? null
+  for (let index = 0; index < steps.length; index++) {
+    const value = steps[index]?.(frame) ?? null
     if (isError(value)) return value
-    if (!isOptional.has(at)) {
+    if (!optionalIndexes.has(index)) {
       values.push(value)
       continue
     }
-    const given = unwrapped(
+    const unwrapped = unwrapOptional(
       value,
       () =>
         new CelError(
@@ -55,41 +58,45 @@ function gatherList(
           id,
         ),
     )
-    if (given === absent) continue
-    if (isError(given)) return given
-    values.push(given)
+    if (unwrapped === absent) continue
+    if (isError(unwrapped)) return unwrapped
+    values.push(unwrapped)
   }
   return new ArrayList(values)
 }
 
 /** A map of constants is folded at plan time and costs nothing. */
-export function planMap(planner: Planning, { entries, id }: Expr & { kind: 'map' }): Planned {
+export function planMap(planner: NodePlanner, { entries, id }: Expr & { kind: 'map' }): PlannedNode {
   const steps = entries.map(({ key, value, optional }) => ({
     key: planner.plan(key),
     value: planner.plan(value),
     optional,
   }))
-  const keys = constants(steps.map(({ key }) => key))
-  const values = steps.some(({ optional }) => optional) ? null : constants(steps.map(({ value }) => value))
+  const keys = constantValues(steps.map(({ key }) => key))
+  const values = steps.some(({ optional }) => optional)
+    ? null
+    : constantValues(steps.map(({ value }) => value))
   if (keys !== null && values !== null)
-    return constant(EntriesMap.of(keys.map((key, at) => [key, values[at] ?? null])))
-  return charged(baseCost.map, frame => {
-    const made = EntriesMap.builder()
+    return constant(EntriesMap.of(keys.map((key, index) => [key, values[index] ?? null])))
+  return withCost(baseCost.map, frame => {
+    const builder = EntriesMap.builder()
     for (const step of steps) {
       const key = step.key.run(frame)
       if (isError(key)) return key
       const value = step.value.run(frame)
       if (isError(value)) return value
-      const given = step.optional ? unwrapped(value, () => notOptional(showValue(key), value, id)) : value
-      if (given === absent) made.remove(key)
-      else if (isError(given)) return given
-      else made.set(key, given)
+      const unwrapped = step.optional
+        ? unwrapOptional(value, () => notOptional(showValue(key), value, id))
+        : value
+      if (unwrapped === absent) builder.remove(key)
+      else if (isError(unwrapped)) return unwrapped
+      else builder.set(key, unwrapped)
     }
-    return made.build()
+    return builder.build()
   })
 }
 
-export function planStruct(planner: Planning, expr: Expr & { kind: 'struct' }): Planned {
+export function planStruct(planner: NodePlanner, expr: Expr & { kind: 'struct' }): PlannedNode {
   const { construct } = planner.context
   const type = structType(planner.context, expr)
   const steps = expr.fields.map(({ field, value, optional }) => ({
@@ -97,15 +104,15 @@ export function planStruct(planner: Planning, expr: Expr & { kind: 'struct' }): 
     run: planner.plan(value).run,
     optional,
   }))
-  return charged(baseCost.struct, frame => {
+  return withCost(baseCost.struct, frame => {
     const fields = new Map<string, Value>()
     for (const { field, run, optional } of steps) {
       const value = run(frame)
       if (isError(value)) return value
-      const given = optional ? unwrapped(value, () => notOptional(field, value, expr.id)) : value
-      if (given === absent) fields.delete(field)
-      else if (isError(given)) return given
-      else fields.set(field, given)
+      const unwrapped = optional ? unwrapOptional(value, () => notOptional(field, value, expr.id)) : value
+      if (unwrapped === absent) fields.delete(field)
+      else if (isError(unwrapped)) return unwrapped
+      else fields.set(field, unwrapped)
     }
     return construct(type, fields)
   })
@@ -115,9 +122,9 @@ const notOptional = (field: string, value: Value, id: number): CelError =>
   new CelError(`cannot initialize optional entry '${field}' from non-optional value ${showValue(value)}`, id)
 
 /** The cost is charged even if construction fails. */
-function charged(cost: number, make: Step): Planned {
+function withCost(cost: number, step: Step): PlannedNode {
   const run: Step = frame => {
-    const result = make(frame)
+    const result = step(frame)
     frame.cost.charge(cost)
     return result
   }

@@ -1,30 +1,30 @@
 import { isError, type ListValue, UintValue, unhashablePanic, type Value } from '../values/value.ts'
 import type { Step } from './frame.ts'
-import { constant, type Planned } from './planned.ts'
+import { constant, type PlannedNode } from './planned.ts'
 
 /**
  * Optimizes `value in [constants]` into a zero-cost set lookup, as cel-go does. Returns null if an element is
  * not hashable.
  */
-export function setMembership(operand: Step, list: ListValue): Planned | null {
+export function planSetMembership(operand: Step, list: ListValue): PlannedNode | null {
   if (list.size === 0) return constant(false)
-  const known = new Set<string>()
+  const members = new Set<string>()
   for (const element of list) {
     const keys = memberKeys(element)
     if (keys === null) return null
-    for (const key of keys) known.add(key)
+    for (const key of keys) members.add(key)
   }
   const run: Step = frame => {
     const value = operand(frame)
     if (isError(value)) return value
     if (value instanceof Uint8Array) throw unhashablePanic()
-    const key = ownKey(value)
-    return key !== null && known.has(key)
+    const key = hashKey(value)
+    return key !== null && members.has(key)
   }
   return { kind: 'step', run }
 }
 
-function ownKey(value: Value): string | null {
+function hashKey(value: Value): string | null {
   switch (typeof value) {
     case 'string':
       return `s${value}`
@@ -44,18 +44,18 @@ function ownKey(value: Value): string | null {
 function memberKeys(element: Value): readonly string[] | null {
   if (typeof element === 'number') {
     if (Number.isNaN(element)) return []
-    const whole = Number.isInteger(element) ? BigInt(element) : null
-    return [ownKey(element) ?? '', ...(whole === null ? [] : wholeKeys(whole))]
+    const integer = Number.isInteger(element) ? BigInt(element) : null
+    return [hashKey(element) ?? '', ...(integer === null ? [] : integerKeys(integer))]
   }
-  const whole = typeof element === 'bigint' ? element : element instanceof UintValue ? element.value : null
-  if (whole !== null) return [...wholeKeys(whole), ownKey(Number(whole)) ?? '']
-  const key = ownKey(element)
+  const integer = typeof element === 'bigint' ? element : element instanceof UintValue ? element.value : null
+  if (integer !== null) return [...integerKeys(integer), hashKey(Number(integer)) ?? '']
+  const key = hashKey(element)
   return key === null ? null : [key]
 }
 
-function wholeKeys(whole: bigint): readonly string[] {
+function integerKeys(integer: bigint): readonly string[] {
   const keys: string[] = []
-  if (BigInt.asIntN(64, whole) === whole) keys.push(`i${whole}`)
-  if (BigInt.asUintN(64, whole) === whole) keys.push(`u${whole}`)
+  if (BigInt.asIntN(64, integer) === integer) keys.push(`i${integer}`)
+  if (BigInt.asUintN(64, integer) === integer) keys.push(`u${integer}`)
   return keys
 }

@@ -3,7 +3,7 @@ import { type Expr, operators } from '../syntax/ast.ts'
 import { goTypeName } from '../values/goTypes.ts'
 import { CelError, OptionalValue, TypeValue, UintValue, type Value } from '../values/value.ts'
 import type { Attribute } from './attribute.ts'
-import { Choice, isKey, labelled, Path } from './attributes.ts'
+import { ConditionalAttribute, isKey, Path, withNodeId } from './attributes.ts'
 import { planCall } from './calls.ts'
 import { planComprehension } from './fold.ts'
 import { observe, type Step } from './frame.ts'
@@ -12,10 +12,10 @@ import {
   baseCost,
   constant,
   type Local,
+  type NodePlanner,
   type PlanContext,
   PlanError,
-  type Planned,
-  type Planning,
+  type PlannedNode,
 } from './planned.ts'
 
 /**
@@ -26,7 +26,7 @@ export function plan(expr: Expr, context: PlanContext): Step {
   return new Planner(context).plan(expr).run
 }
 
-class Planner implements Planning {
+class Planner implements NodePlanner {
   readonly context: PlanContext
   /** Variables of macros in scope, innermost last. */
   readonly #scopes: Local[] = []
@@ -36,8 +36,8 @@ class Planner implements Planning {
     this.context = context
   }
 
-  plan(expr: Expr): Planned {
-    const planned = this.#unobserved(expr)
+  plan(expr: Expr): PlannedNode {
+    const planned = this.#planUntraced(expr)
     // Attribute paths record their own trace entries.
     const isPath = planned.kind === 'attribute' && planned.attribute instanceof Path
     if (!this.context.traced || (isPath && expr.kind !== 'call')) return planned
@@ -54,14 +54,14 @@ class Planner implements Planning {
     return this.#nextSlot++
   }
 
-  within<T>(locals: readonly Local[], planned: () => T): T {
+  withLocals<T>(locals: readonly Local[], callback: () => T): T {
     this.#scopes.push(...locals)
-    const result = planned()
+    const result = callback()
     this.#scopes.length -= locals.length
     return result
   }
 
-  #unobserved(expr: Expr): Planned {
+  #planUntraced(expr: Expr): PlannedNode {
     const reference = this.context.references.get(expr.id)
     if (reference?.type === 'variable') {
       // cel-go treats any identifier of type `type` as a type name, even if it is a variable.
@@ -91,8 +91,8 @@ class Planner implements Planning {
     }
   }
 
-  #variable(name: string, id: number): Planned {
-    const read = this.#reading(name, id)
+  #variable(name: string, id: number): PlannedNode {
+    const read = this.#createReader(name, id)
     if (!this.context.traced) return attributePlan(new Path(read))
     return attributePlan(
       new Path(frame => {
@@ -103,7 +103,7 @@ class Planner implements Planning {
     )
   }
 
-  #reading(name: string, id: number): Step {
+  #createReader(name: string, id: number): Step {
     const local = this.#scopes.findLast(candidate => candidate.name === name)
     if (local === undefined)
       return frame => {
@@ -112,44 +112,44 @@ class Planner implements Planning {
       }
     const { slot, initial } = local
     return frame => {
-      const known = frame.locals[slot]
-      if (known !== undefined) return known
-      const first = initial === null ? null : initial(frame)
-      frame.locals[slot] = first
-      return first
+      const cached = frame.locals[slot]
+      if (cached !== undefined) return cached
+      const initialValue = initial === null ? null : initial(frame)
+      frame.locals[slot] = initialValue
+      return initialValue
     }
   }
 
-  #select(expr: Expr & { kind: 'select' }): Planned {
-    const attribute = this.#attributeOf(expr.operand)
+  #select(expr: Expr & { kind: 'select' }): PlannedNode {
+    const attribute = this.#planAttribute(expr.operand)
     const { id, field, testOnly } = expr
     attribute.addQualifier({
       id,
       isOptional: false,
-      isTest: testOnly,
+      isPresenceTest: testOnly,
       key: field,
       compute: null,
-      isByPath: false,
+      isAttributeKey: false,
     })
     if (!testOnly) return attributePlan(attribute)
     // A presence test is free. cel-go refunds the access cost even for a conditional, which was never charged
     // for it.
-    const isChoice = attribute instanceof Choice
+    const isConditional = attribute instanceof ConditionalAttribute
     const run: Step = frame => {
       const present = attribute.resolve(frame)
-      if (isChoice) frame.cost.charge(-baseCost.access)
+      if (isConditional) frame.cost.charge(-baseCost.access)
       return present instanceof OptionalValue ? present.value !== undefined : present
     }
     return { kind: 'attribute', attribute, run }
   }
 
   /** Plans an expression as an attribute, wrapping it in a path if needed. */
-  #attributeOf(expr: Expr): Attribute {
+  #planAttribute(expr: Expr): Attribute {
     const planned = this.plan(expr)
     return planned.kind === 'attribute' ? planned.attribute : new Path(planned.run)
   }
 
-  #call(expr: Expr & { kind: 'call' }): Planned {
+  #call(expr: Expr & { kind: 'call' }): PlannedNode {
     const [first, second, third] = expr.args
     if (first !== undefined && second !== undefined) {
       if (expr.name === operators.index) return this.#index(expr.id, first, second, false)
@@ -161,20 +161,20 @@ class Planner implements Planning {
     return planCall(this, expr)
   }
 
-  #index(id: number, operand: Expr, at: Expr, isOptional: boolean): Planned {
-    const attribute = this.#attributeOf(operand)
-    const key = this.plan(at)
+  #index(id: number, operand: Expr, keyExpr: Expr, isOptional: boolean): PlannedNode {
+    const attribute = this.#planAttribute(operand)
+    const key = this.plan(keyExpr)
     if (key.kind === 'constant' && !isKey(key.value))
       throw new PlanError(`invalid qualifier type: ${goTypeName(key.value)}`)
     // An attribute used as a key is resolved without its base cost.
-    const compute = key.kind === 'attribute' ? resolving(key.attribute) : key.run
+    const compute = key.kind === 'attribute' ? toStep(key.attribute) : key.run
     attribute.addQualifier({
       id,
       isOptional,
-      isTest: false,
+      isPresenceTest: false,
       key: key.kind === 'constant' ? key.value : undefined,
       compute: key.kind === 'constant' ? null : compute,
-      isByPath: key.kind === 'attribute' && !this.#isLocal(at),
+      isAttributeKey: key.kind === 'attribute' && !this.#isLocal(keyExpr),
     })
     return attributePlan(attribute)
   }
@@ -183,24 +183,27 @@ class Planner implements Planning {
     return expr.kind === 'ident' && this.#scopes.some(({ name }) => name === expr.name)
   }
 
-  #conditional(id: number, condition: Expr, whenTrue: Expr, whenFalse: Expr): Planned {
+  #conditional(id: number, condition: Expr, whenTrue: Expr, whenFalse: Expr): PlannedNode {
     const { run } = this.plan(condition)
-    return attributePlan(new Choice(id, run, this.#attributeOf(whenTrue), this.#attributeOf(whenFalse)), id)
+    return attributePlan(
+      new ConditionalAttribute(id, run, this.#planAttribute(whenTrue), this.#planAttribute(whenFalse)),
+      id,
+    )
   }
 }
 
-const resolving =
+const toStep =
   (attribute: Attribute): Step =>
   frame =>
     attribute.resolve(frame)
 
 /** A standalone path costs 1, and a conditional costs nothing. */
-function attributePlan(attribute: Attribute, id: number | null = null): Planned {
-  const cost = attribute instanceof Choice ? 0 : baseCost.access
+function attributePlan(attribute: Attribute, id: number | null = null): PlannedNode {
+  const cost = attribute instanceof ConditionalAttribute ? 0 : baseCost.access
   const run: Step = frame => {
     const result = attribute.resolve(frame)
     frame.cost.charge(cost)
-    return result instanceof CelError && id !== null ? labelled(result, id) : result
+    return result instanceof CelError && id !== null ? withNodeId(result, id) : result
   }
   return { kind: 'attribute', attribute, run }
 }

@@ -24,7 +24,7 @@ export class PlanError extends Error {
 }
 
 /** A planned node. Constants can be folded, and attributes can take more qualifiers. */
-export type Planned =
+export type PlannedNode =
   | { readonly kind: 'constant'; readonly value: Value; readonly run: Step }
   | { readonly kind: 'attribute'; readonly attribute: Attribute; readonly run: Step }
   | { readonly kind: 'step'; readonly run: Step }
@@ -32,7 +32,7 @@ export type Planned =
 /** In CEL cost units. */
 export const baseCost = { access: 1, list: 10, map: 30, struct: 40 } as const
 
-export const constant = (value: Value): Planned => ({ kind: 'constant', value, run: () => value })
+export const constant = (value: Value): PlannedNode => ({ kind: 'constant', value, run: () => value })
 
 export interface Local {
   readonly name: string
@@ -41,12 +41,12 @@ export interface Local {
   readonly initial: ((frame: Frame) => Result) | null
 }
 
-export interface Planning {
+export interface NodePlanner {
   readonly context: PlanContext
-  plan(expr: Expr): Planned
+  plan(expr: Expr): PlannedNode
   newSlot(): number
   /** Runs `callback` with `locals` in scope. */
-  within<T>(locals: readonly Local[], planned: () => T): T
+  withLocals<T>(locals: readonly Local[], callback: () => T): T
 }
 
 export function structType(context: PlanContext, expr: Expr & { kind: 'struct' }): Type {

@@ -8,7 +8,7 @@ export const patternFactor = 0.25
 /** The number of characters, bytes, elements or entries. Other values have size 1. */
 export function sizeOf(value: Result | undefined): number {
   if (value === undefined || isError(value)) return 1
-  if (typeof value === 'string') return codePoints(value)
+  if (typeof value === 'string') return countCodePoints(value)
   if (value instanceof Uint8Array) return value.length
   if (value instanceof ListValue || value instanceof MapValue || value instanceof OpaqueValue)
     return value.size
@@ -17,18 +17,18 @@ export function sizeOf(value: Result | undefined): number {
 }
 
 /** The cost of traversing the smaller of two values. */
-export const minimumCost = ([one, other]: readonly Result[]): number =>
-  Math.ceil(Math.min(sizeOf(one), sizeOf(other)) * traversalFactor)
+export const minimumCost = ([a, b]: readonly Result[]): number =>
+  Math.ceil(Math.min(sizeOf(a), sizeOf(b)) * traversalFactor)
 
-export function codePoints(text: string): number {
+export function countCodePoints(text: string): number {
   let count = text.length
-  for (let at = 0; at < text.length - 1; at++) {
-    const unit = text.charCodeAt(at)
+  for (let index = 0; index < text.length - 1; index++) {
+    const unit = text.charCodeAt(index)
     if (unit < 0xd800 || unit > 0xdbff) continue
-    const next = text.charCodeAt(at + 1)
+    const next = text.charCodeAt(index + 1)
     if (next >= 0xdc00 && next <= 0xdfff) {
       count -= 1
-      at += 1
+      index += 1
     }
   }
   return count

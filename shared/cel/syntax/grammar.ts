@@ -4,7 +4,7 @@ import { CelSyntaxError } from './issue.ts'
 import type { Token, TokenKind } from './lexer.ts'
 
 /** The API server's limit, in code points. */
-export const longest = 100_000
+export const maxExpressionLength = 100_000
 
 /** Allowed as field names, but not as identifiers. */
 export const reserved = new Set(
@@ -14,18 +14,18 @@ export const reserved = new Set(
 )
 
 /** The expected-token lists in the API server's syntax errors. */
-export const operandStart = expecting('')
-export const argumentStart = expecting(" ')',")
-export const indexStart = expecting('', " '?',")
+export const operandStart = formatExpectedTokens('')
+export const argumentStart = formatExpectedTokens(" ')',")
+export const indexStart = formatExpectedTokens('', " '?',")
 
-function expecting(closing: string, optional = ''): string {
+function formatExpectedTokens(closing: string, optional = ''): string {
   return `{'[', '{', '(',${closing} '.', '-', '!',${optional} 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}`
 }
 
 /** Symbols that can start an operand. */
 const operandSymbols = new Set(['[', '{', '(', '.', '-', '!'])
 
-export const relations = new Map<string, string>([
+export const relationalOperators = new Map<string, string>([
   ['<', operators.less],
   ['<=', operators.lessEquals],
   ['>', operators.greater],
@@ -34,17 +34,23 @@ export const relations = new Map<string, string>([
   ['!=', operators.notEquals],
   ['in', operators.in],
 ])
-export const sums = new Map<string, string>([
+export const additiveOperators = new Map<string, string>([
   ['+', operators.add],
   ['-', operators.subtract],
 ])
-export const products = new Map<string, string>([
+export const multiplicativeOperators = new Map<string, string>([
   ['*', operators.multiply],
   ['/', operators.divide],
   ['%', operators.modulo],
 ])
 
-export const binaryOperators = new Set([...relations.keys(), ...sums.keys(), ...products.keys(), '&&', '||'])
+export const binaryOperators = new Set([
+  ...relationalOperators.keys(),
+  ...additiveOperators.keys(),
+  ...multiplicativeOperators.keys(),
+  '&&',
+  '||',
+])
 
 export const startsOperand = ({ kind, text }: Token): boolean =>
   kind === 'symbol'
@@ -55,21 +61,21 @@ export const startsOperand = ({ kind, text }: Token): boolean =>
 
 /** A trailing operator is reported twice: at the operator and at the missing operand. */
 export const unexpectedEnd = ({ start }: Token): CelSyntaxError =>
-  fault(`Syntax error: mismatched input '<EOF>' expecting ${operandStart}`, start)
+  syntaxError(`Syntax error: mismatched input '<EOF>' expecting ${operandStart}`, start)
 
-export const joined = (one: CelSyntaxError, other: CelSyntaxError): CelSyntaxError =>
-  new CelSyntaxError([...one.issues, ...other.issues])
+export const mergeSyntaxErrors = (first: CelSyntaxError, second: CelSyntaxError): CelSyntaxError =>
+  new CelSyntaxError([...first.issues, ...second.issues])
 
 export const isNumber = (kind: TokenKind): boolean => kind === 'int' || kind === 'double'
 
 export const spanOf = ({ start, end }: Token): Span => ({ at: start, start, end })
 
-export const spanning = (left: Expr, right: Expr, at: number): Span => ({
+export const spanBetween = (left: Expr, right: Expr, at: number): Span => ({
   at,
   start: left.start,
   end: right.end,
 })
 
-export function fault(message: string, at: number): CelSyntaxError {
+export function syntaxError(message: string, at: number): CelSyntaxError {
   return new CelSyntaxError([{ message, at }])
 }

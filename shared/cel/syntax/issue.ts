@@ -15,15 +15,15 @@ export class CelSyntaxError extends Error {
   }
 }
 
-export interface Place {
+export interface SourcePosition {
   /** 1-based. */
   readonly line: number
   /** 1-based, in code points. */
   readonly column: number
 }
 
-export function placeOf(source: string, at: number): Place {
-  const before = source.slice(0, at)
+export function getSourcePosition(source: string, offset: number): SourcePosition {
+  const before = source.slice(0, offset)
   const lineStart = before.lastIndexOf('\n') + 1
   return {
     line: before.split('\n').length,
@@ -37,39 +37,39 @@ export function placeOf(source: string, at: number): Place {
  */
 export function formatIssues(source: string, issues: readonly Issue[]): string {
   const lines = source.split('\n')
-  const shown: string[] = []
+  const formatted: string[] = []
   let size = 0
-  for (const issue of issues.slice(0, mostShown).sort((a, b) => a.at - b.at)) {
-    if (size > longestText) break
+  for (const issue of issues.slice(0, maxIssues).sort((a, b) => a.at - b.at)) {
+    if (size > maxOutputLength) break
     const text = formatIssue(source, lines, issue)
     size += text.length
-    shown.push(text)
+    formatted.push(text)
   }
-  const left = issues.length - shown.length
-  if (left > 0) shown.push(`${left} more errors were truncated`)
-  return shown.join('\n')
+  const omitted = issues.length - formatted.length
+  if (omitted > 0) formatted.push(`${omitted} more errors were truncated`)
+  return formatted.join('\n')
 }
 
 /** Each issue repeats its source line, so limit the output size. The API server has no such limit. */
-const longestText = 1_000_000
+const maxOutputLength = 1_000_000
 
 /** The API server keeps only the first 100 issues. */
-const mostShown = 100
+const maxIssues = 100
 
 function formatIssue(source: string, lines: readonly string[], { message, at }: Issue): string {
   if (at < 0) return `ERROR: <input>:-1:0: ${message}`
   // An empty source has no line to show.
   if (source === '') return `ERROR: <input>:1:0: ${message}`
-  const { line, column } = placeOf(source, at)
+  const { line, column } = getSourcePosition(source, at)
   const text = (lines[line - 1] ?? '').replaceAll('\t', ' ')
   const characters = [...text]
-  const mark = characters
+  const padding = characters
     .slice(0, column - 1)
     .map(character => (isWide(character) ? '．' : '.'))
     .join('')
-  const under = characters[column - 1]
-  const caret = under !== undefined && isWide(under) ? '＾' : '^'
-  return `ERROR: <input>:${line}:${column}: ${message}\n | ${text}\n | ${mark}${caret}`
+  const markedCharacter = characters[column - 1]
+  const caret = markedCharacter !== undefined && isWide(markedCharacter) ? '＾' : '^'
+  return `ERROR: <input>:${line}:${column}: ${message}\n | ${text}\n | ${padding}${caret}`
 }
 
 /** The API server uses full-width markers under multibyte characters. */

@@ -68,7 +68,7 @@ export function expandMacro(
 }
 
 function has({ args: [argument], span }: MacroCall, build: Builder): Expr {
-  if (argument?.kind !== 'select') throw misuse(argument, 'invalid argument to has() macro')
+  if (argument?.kind !== 'select') throw macroError(argument, 'invalid argument to has() macro')
   return build.select(span, argument.operand, argument.field, true)
 }
 
@@ -80,9 +80,9 @@ interface Fold {
   readonly result: Expr
 }
 
-type MakeFold = (parts: Parts, build: Builder, added: Span) => Fold
+type FoldFactory = (parts: MacroArguments, build: Builder, span: Span) => Fold
 
-interface Parts {
+interface MacroArguments {
   readonly variables: readonly string[]
   /** Arguments after the variables. */
   readonly rest: readonly Expr[]
@@ -92,86 +92,86 @@ function fold(
   call: MacroCall & { readonly target: Expr },
   build: Builder,
   variableCount: number,
-  make: MakeFold,
-  misnamed: string,
+  createFold: FoldFactory,
+  invalidNameMessage: string,
 ): Expr {
-  const named = call.args.slice(0, variableCount)
-  const variables = named.map(argument => variableName(argument, misnamed))
+  const variableArgs = call.args.slice(0, variableCount)
+  const variables = variableArgs.map(argument => variableName(argument, invalidNameMessage))
   const [first = '', second = null] = variables
-  if (first === second) throw misuse(named[1], `duplicate variable name: ${first}`)
+  if (first === second) throw macroError(variableArgs[1], `duplicate variable name: ${first}`)
   const parts = { variables, rest: call.args.slice(variableCount) }
   return build.comprehension(call.span, {
     range: call.target,
     variable: first,
     second,
     accumulator: accumulatorName,
-    ...make(parts, build, addedBy(call.span)),
+    ...createFold(parts, build, generatedSpan(call.span)),
     macro: call.name,
   })
 }
 
-function variableName(argument: Expr, misnamed: string): string {
-  if (argument.kind !== 'ident') throw misuse(argument, misnamed)
+function variableName(argument: Expr, invalidNameMessage: string): string {
+  if (argument.kind !== 'ident') throw macroError(argument, invalidNameMessage)
   if (argument.name === accumulatorName || argument.name === '__result__')
-    throw misuse(argument, 'iteration variable overwrites accumulator variable')
+    throw macroError(argument, 'iteration variable overwrites accumulator variable')
   return argument.name
 }
 
 /** Generated nodes have no source range, and their errors point at the macro. */
-const addedBy = ({ at }: Span): Span => ({ at, start: -1, end: -1 })
+const generatedSpan = ({ at }: Span): Span => ({ at, start: -1, end: -1 })
 
-const simpleName = 'argument must be a simple name'
-const noIdentifier = 'argument is not an identifier'
+const simpleNameMessage = 'argument must be a simple name'
+const notIdentifierMessage = 'argument is not an identifier'
 
 /** Every argument of a quantifier except the predicate is a variable. */
-const variablesOf = ({ args }: MacroCall): number => args.length - 1
+const countVariables = ({ args }: MacroCall): number => args.length - 1
 
 function all(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const make: MakeFold = ({ rest: [predicate] }, make, span) => ({
-    initial: make.literal(span, { type: 'bool', value: true }),
-    condition: make.call(span, operators.notStrictlyFalse, [make.accumulator(span)]),
-    step: make.call(span, operators.and, [make.accumulator(span), given(predicate)]),
-    result: make.accumulator(span),
+  const createFold: FoldFactory = ({ rest: [predicate] }, builder, span) => ({
+    initial: builder.literal(span, { type: 'bool', value: true }),
+    condition: builder.call(span, operators.notStrictlyFalse, [builder.accumulator(span)]),
+    step: builder.call(span, operators.and, [builder.accumulator(span), requireArgument(predicate)]),
+    result: builder.accumulator(span),
   })
-  return fold(call, build, variablesOf(call), make, simpleName)
+  return fold(call, build, countVariables(call), createFold, simpleNameMessage)
 }
 
 function exists(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const make: MakeFold = ({ rest: [predicate] }, make, span) => ({
-    initial: make.literal(span, { type: 'bool', value: false }),
-    condition: make.call(span, operators.notStrictlyFalse, [
-      make.call(span, operators.not, [make.accumulator(span)]),
+  const createFold: FoldFactory = ({ rest: [predicate] }, builder, span) => ({
+    initial: builder.literal(span, { type: 'bool', value: false }),
+    condition: builder.call(span, operators.notStrictlyFalse, [
+      builder.call(span, operators.not, [builder.accumulator(span)]),
     ]),
-    step: make.call(span, operators.or, [make.accumulator(span), given(predicate)]),
-    result: make.accumulator(span),
+    step: builder.call(span, operators.or, [builder.accumulator(span), requireArgument(predicate)]),
+    result: builder.accumulator(span),
   })
-  return fold(call, build, variablesOf(call), make, simpleName)
+  return fold(call, build, countVariables(call), createFold, simpleNameMessage)
 }
 
 function existsOne(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const make: MakeFold = ({ rest: [predicate] }, make, span) => {
-    const one = (): Expr => make.literal(span, { type: 'int', value: 1n })
+  const createFold: FoldFactory = ({ rest: [predicate] }, builder, span) => {
+    const literalOne = (): Expr => builder.literal(span, { type: 'int', value: 1n })
     return {
-      initial: make.literal(span, { type: 'int', value: 0n }),
-      condition: make.literal(span, { type: 'bool', value: true }),
-      step: make.call(span, operators.conditional, [
-        given(predicate),
-        make.call(span, operators.add, [make.accumulator(span), one()]),
-        make.accumulator(span),
+      initial: builder.literal(span, { type: 'int', value: 0n }),
+      condition: builder.literal(span, { type: 'bool', value: true }),
+      step: builder.call(span, operators.conditional, [
+        requireArgument(predicate),
+        builder.call(span, operators.add, [builder.accumulator(span), literalOne()]),
+        builder.accumulator(span),
       ]),
-      result: make.call(span, operators.equals, [make.accumulator(span), one()]),
+      result: builder.call(span, operators.equals, [builder.accumulator(span), literalOne()]),
     }
   }
-  return fold(call, build, variablesOf(call), make, simpleName)
+  return fold(call, build, countVariables(call), createFold, simpleNameMessage)
 }
 
 /** Builds a list of `transform` results for the elements that satisfy `predicate`. */
-function gather(build: Builder, span: Span, predicate: Expr | null, transform: Expr): Fold {
-  const added = build.call(span, operators.add, [build.accumulator(span), build.list(span, [transform])])
+function createListFold(build: Builder, span: Span, predicate: Expr | null, transform: Expr): Fold {
+  const appended = build.call(span, operators.add, [build.accumulator(span), build.list(span, [transform])])
   return {
     initial: build.list(span, []),
     condition: build.literal(span, { type: 'bool', value: true }),
-    step: onlyIf(build, span, predicate, added),
+    step: onlyIf(build, span, predicate, appended),
     result: build.accumulator(span),
   }
 }
@@ -187,71 +187,78 @@ function filterAndTransform(rest: readonly Expr[]): {
   readonly transform: Expr
 } {
   const [first, second] = rest
-  if (second === undefined) return { filter: null, transform: given(first) }
-  return { filter: given(first), transform: second }
+  if (second === undefined) return { filter: null, transform: requireArgument(first) }
+  return { filter: requireArgument(first), transform: second }
 }
 
 function map(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const make: MakeFold = ({ rest }, make, span) => {
+  const createFold: FoldFactory = ({ rest }, builder, span) => {
     const { filter, transform } = filterAndTransform(rest)
-    return gather(make, span, filter, transform)
+    return createListFold(builder, span, filter, transform)
   }
-  return fold(call, build, 1, make, noIdentifier)
+  return fold(call, build, 1, createFold, notIdentifierMessage)
 }
 
 function filter(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const make: MakeFold = ({ rest: [predicate] }, make, span) =>
-    gather(make, span, given(predicate), given(call.args[0]))
-  return fold(call, build, 1, make, noIdentifier)
+  const createFold: FoldFactory = ({ rest: [predicate] }, builder, span) =>
+    createListFold(builder, span, requireArgument(predicate), requireArgument(call.args[0]))
+  return fold(call, build, 1, createFold, notIdentifierMessage)
 }
 
 function transformList(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const make: MakeFold = ({ rest }, make, span) => {
+  const createFold: FoldFactory = ({ rest }, builder, span) => {
     const { filter, transform } = filterAndTransform(rest)
-    return gather(make, span, filter, transform)
+    return createListFold(builder, span, filter, transform)
   }
-  return fold(call, build, 2, make, simpleName)
+  return fold(call, build, 2, createFold, simpleNameMessage)
 }
 
 function transformMap(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const make: MakeFold = ({ variables: [key = ''], rest }, make, span) => {
+  const createFold: FoldFactory = ({ variables: [key = ''], rest }, builder, span) => {
     const { filter, transform } = filterAndTransform(rest)
-    const inserted = [make.accumulator(span), make.ident(span, key), transform]
-    return gatherMap(make, span, filter, inserted)
+    const insertArgs = [builder.accumulator(span), builder.ident(span, key), transform]
+    return createMapFold(builder, span, filter, insertArgs)
   }
-  return fold(call, build, 2, make, simpleName)
+  return fold(call, build, 2, createFold, simpleNameMessage)
 }
 
 function transformMapEntry(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const make: MakeFold = ({ rest }, make, span) => {
+  const createFold: FoldFactory = ({ rest }, builder, span) => {
     const { filter, transform } = filterAndTransform(rest)
-    return gatherMap(make, span, filter, [make.accumulator(span), transform])
+    return createMapFold(builder, span, filter, [builder.accumulator(span), transform])
   }
-  return fold(call, build, 2, make, simpleName)
+  return fold(call, build, 2, createFold, simpleNameMessage)
 }
 
-function gatherMap(build: Builder, span: Span, predicate: Expr | null, inserted: readonly Expr[]): Fold {
+function createMapFold(
+  build: Builder,
+  span: Span,
+  predicate: Expr | null,
+  insertArgs: readonly Expr[],
+): Fold {
   return {
     initial: build.map(span, []),
     condition: build.literal(span, { type: 'bool', value: true }),
-    step: onlyIf(build, span, predicate, build.call(span, operators.mapInsert, inserted)),
+    step: onlyIf(build, span, predicate, build.call(span, operators.mapInsert, insertArgs)),
     result: build.accumulator(span),
   }
 }
 
 function optMap(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  return optional(call, build, 'optMap', value => build.call(addedBy(call.span), 'optional.of', [value]))
+  return expandOptional(call, build, 'optMap', value =>
+    build.call(generatedSpan(call.span), 'optional.of', [value]),
+  )
 }
 
 function optFlatMap(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  return optional(call, build, 'optFlatMap', value => value)
+  return expandOptional(call, build, 'optFlatMap', value => value)
 }
 
 /**
  * Expands to `target.hasValue() ? wrap(transform) : optional.none()`. An empty comprehension binds the
  * variable to `target.value()`.
  */
-function optional(
+function expandOptional(
   call: MacroCall & { readonly target: Expr },
   build: Builder,
   name: string,
@@ -259,8 +266,8 @@ function optional(
 ): Expr {
   const [variable, transform] = call.args
   if (variable?.kind !== 'ident')
-    throw misuse(variable, `${name}() variable name must be a simple identifier`)
-  const span = addedBy(call.span)
+    throw macroError(variable, `${name}() variable name must be a simple identifier`)
+  const span = generatedSpan(call.span)
   const bound = build.comprehension(call.span, {
     range: build.list(span, []),
     variable: '#unused',
@@ -269,7 +276,7 @@ function optional(
     initial: build.call(span, 'value', [], build.copy(call.target)),
     condition: build.literal(span, { type: 'bool', value: false }),
     step: build.ident(span, variable.name),
-    result: given(transform),
+    result: requireArgument(transform),
     macro: name,
   })
   return build.call(call.span, operators.conditional, [
@@ -279,23 +286,23 @@ function optional(
   ])
 }
 
-const sorted = '@__sortBy_input__'
+const sortInputName = '@__sortBy_input__'
 
 /** Sorts by mapped keys. An empty comprehension binds the list so that it is evaluated once. */
 function sortBy(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
   if (call.target.kind === 'literal' || call.target.kind === 'map' || call.target.kind === 'struct')
-    throw misuse(
+    throw macroError(
       call.target,
       'sortBy can only be applied to a list, identifier, comprehension, call or select expression',
     )
-  const span = addedBy(call.span)
-  const list = (): Expr => build.ident(span, sorted)
+  const span = generatedSpan(call.span)
+  const list = (): Expr => build.ident(span, sortInputName)
   const keys = map({ ...call, target: list() }, build)
   return build.comprehension(call.span, {
     range: build.list(span, []),
     variable: '#unused',
     second: null,
-    accumulator: sorted,
+    accumulator: sortInputName,
     initial: call.target,
     condition: build.literal(span, { type: 'bool', value: false }),
     step: list(),
@@ -305,11 +312,11 @@ function sortBy(call: MacroCall & { readonly target: Expr }, build: Builder): Ex
 }
 
 /** The argument count was already checked when the macro was looked up. */
-function given(argument: Expr | undefined): Expr {
+function requireArgument(argument: Expr | undefined): Expr {
   if (argument === undefined) throw new CelSyntaxError([{ message: 'an argument is missing', at: -1 }])
   return argument
 }
 
-function misuse(argument: Expr | undefined, message: string): CelSyntaxError {
+function macroError(argument: Expr | undefined, message: string): CelSyntaxError {
   return new CelSyntaxError([{ message, at: argument?.at ?? -1 }])
 }

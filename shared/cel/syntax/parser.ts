@@ -1,20 +1,20 @@
 import { type Entry, type Expr, type LiteralValue, type MapEntry, operators } from './ast.ts'
-import { Builder, deepest, type Span, tooDeep } from './builder.ts'
+import { Builder, maxDepth, recursionLimitError, type Span } from './builder.ts'
 import {
+  additiveOperators,
   argumentStart,
-  fault,
   indexStart,
   isNumber,
-  joined,
-  longest,
+  maxExpressionLength,
+  mergeSyntaxErrors,
+  multiplicativeOperators,
   operandStart,
-  products,
-  relations,
+  relationalOperators,
   reserved,
-  spanning,
+  spanBetween,
   spanOf,
   startsOperand,
-  sums,
+  syntaxError,
   unexpectedEnd,
 } from './grammar.ts'
 import { CelSyntaxError, type Issue } from './issue.ts'
@@ -35,8 +35,8 @@ export interface SyntaxOptions {
  */
 export function parse(source: string, options: SyntaxOptions): Expr {
   const size = [...source].length
-  if (size > longest) {
-    const message = `expression code point size exceeds limit: size: ${size}, limit ${longest}`
+  if (size > maxExpressionLength) {
+    const message = `expression code point size exceeds limit: size: ${size}, limit ${maxExpressionLength}`
     throw new CelSyntaxError([{ message, at: -1 }])
   }
   const { tokens, issues } = tokenize(source)
@@ -69,7 +69,7 @@ class Parser extends TokenReader {
   /** @param expected the tokens the grammar allows here, for error messages */
   #expression(expected = operandStart): Expr {
     this.#depth += 1
-    if (this.#depth > deepest) throw tooDeep()
+    if (this.#depth > maxDepth) throw recursionLimitError()
     this.expectOperand(expected)
     const condition = this.#logical(operators.or)
     if (!this.isNext('?')) {
@@ -81,7 +81,7 @@ class Parser extends TokenReader {
     this.expect(':')
     const whenFalse = this.#expression()
     this.#depth -= 1
-    return this.#build.call(spanning(condition, whenFalse, at), operators.conditional, [
+    return this.#build.call(spanBetween(condition, whenFalse, at), operators.conditional, [
       condition,
       whenTrue,
       whenFalse,
@@ -91,7 +91,9 @@ class Parser extends TokenReader {
   /** Parses a chain of `||` or `&&` into a balanced tree, as the API server does. */
   #logical(operator: typeof operators.or | typeof operators.and): Expr {
     const next = (): Expr =>
-      operator === operators.or ? this.#logical(operators.and) : this.#binary(relations, () => this.#sum())
+      operator === operators.or
+        ? this.#logical(operators.and)
+        : this.#binary(relationalOperators, () => this.#sum())
     const symbol = operator === operators.or ? '||' : '&&'
     const terms = [next()]
     const offsets: number[] = []
@@ -112,11 +114,11 @@ class Parser extends TokenReader {
     }
     const left = this.#balanced(operator, terms.slice(0, middle + 1), offsets.slice(0, middle))
     const right = this.#balanced(operator, terms.slice(middle + 1), offsets.slice(middle + 1))
-    return this.#build.call(spanning(left, right, at), operator, [left, right])
+    return this.#build.call(spanBetween(left, right, at), operator, [left, right])
   }
 
   #sum(): Expr {
-    return this.#binary(sums, () => this.#binary(products, () => this.#unary()))
+    return this.#binary(additiveOperators, () => this.#binary(multiplicativeOperators, () => this.#unary()))
   }
 
   #binary(symbols: ReadonlyMap<string, string>, operand: () => Expr): Expr {
@@ -127,7 +129,7 @@ class Parser extends TokenReader {
       if (operator === undefined) return left
       const at = this.consume().start
       const right = operand()
-      left = this.#build.call(spanning(left, right, at), operator, [left, right])
+      left = this.#build.call(spanBetween(left, right, at), operator, [left, right])
     }
   }
 
@@ -159,7 +161,7 @@ class Parser extends TokenReader {
     if (startsOperand(token) && token.text !== '-' && token.text !== '!') return
     if (sign === '-') {
       const error = this.unexpected('', 'no viable alternative', '-')
-      throw token.kind === 'end' ? joined(error, this.unexpected(operandStart)) : error
+      throw token.kind === 'end' ? mergeSyntaxErrors(error, this.unexpected(operandStart)) : error
     }
     throw this.unexpected(operandStart, token.kind === 'end' ? 'extraneous' : 'mismatched')
   }
@@ -177,7 +179,7 @@ class Parser extends TokenReader {
     const at = this.consume().start
     if (this.isNext('?')) {
       const question = this.consume()
-      if (!this.#options.optionalSyntax) throw fault("unsupported syntax '.?'", at)
+      if (!this.#options.optionalSyntax) throw syntaxError("unsupported syntax '.?'", at)
       if (this.token.kind !== 'ident' && this.peek(1).kind === 'ident') {
         this.issues.push(...this.unexpected('{IDENTIFIER, ESC_IDENTIFIER}', 'extraneous').issues)
         this.consume()
@@ -198,12 +200,12 @@ class Parser extends TokenReader {
 
   #fieldName(before: Token): Token {
     const token = this.token
-    if (token.kind === 'escaped') throw fault("unsupported syntax: '`'", before.start)
+    if (token.kind === 'escaped') throw syntaxError("unsupported syntax: '`'", before.start)
     if (token.kind === 'ident') return this.consume()
     const isLiteral = token.kind === 'keyword' && token.text !== 'in'
     const error = this.unexpected('IDENTIFIER', isLiteral ? 'mismatched' : 'no viable alternative')
     const next = this.peek(1)
-    throw token.text === 'in' && next.kind === 'end' ? joined(error, unexpectedEnd(next)) : error
+    throw token.text === 'in' && next.kind === 'end' ? mergeSyntaxErrors(error, unexpectedEnd(next)) : error
   }
 
   #arguments(): { readonly open: number; readonly args: readonly Expr[]; readonly end: number } {
@@ -216,7 +218,7 @@ class Parser extends TokenReader {
     const at = this.enter(']').start
     const isOptional = this.isNext('?')
     if (isOptional) this.consume()
-    if (isOptional && !this.#options.optionalSyntax) throw fault("unsupported syntax '[?'", at)
+    if (isOptional && !this.#options.optionalSyntax) throw syntaxError("unsupported syntax '[?'", at)
     const index = this.#expression(isOptional ? operandStart : indexStart)
     const end = this.expect(']').end
     const operator = isOptional ? operators.optIndex : operators.index
@@ -348,7 +350,7 @@ class Parser extends TokenReader {
   #consumeOptional(): boolean {
     if (!this.isNext('?')) return false
     const { start } = this.consume()
-    if (!this.#options.optionalSyntax) throw fault("unsupported syntax '?'", start)
+    if (!this.#options.optionalSyntax) throw syntaxError("unsupported syntax '?'", start)
     return true
   }
 
@@ -397,16 +399,16 @@ class Parser extends TokenReader {
     const sign = isNegative ? '-' : ''
     if (token.kind === 'double') {
       const value = Number(sign + token.text)
-      if (!Number.isFinite(value)) throw fault('invalid double literal', start)
+      if (!Number.isFinite(value)) throw syntaxError('invalid double literal', start)
       return this.#build.literal(span, { type: 'double', value })
     }
     if (token.kind === 'uint') {
       const value = BigInt(token.text.slice(0, -1))
-      if (isNegative || value > 0xffffffffffffffffn) throw fault('invalid uint literal', start)
+      if (isNegative || value > 0xffffffffffffffffn) throw syntaxError('invalid uint literal', start)
       return this.#build.literal(span, { type: 'uint', value })
     }
     const value = isNegative ? -BigInt(token.text) : BigInt(token.text)
-    if (BigInt.asIntN(64, value) !== value) throw fault('invalid int literal', start)
+    if (BigInt.asIntN(64, value) !== value) throw syntaxError('invalid int literal', start)
     return this.#build.literal(span, { type: 'int', value })
   }
 
@@ -415,11 +417,11 @@ class Parser extends TokenReader {
     const span = spanOf(token)
     if (token.kind === 'string') {
       const value = unquoteString(token.text)
-      if (value === null) throw fault('invalid unicode code point', token.start)
+      if (value === null) throw syntaxError('invalid unicode code point', token.start)
       return this.#build.literal(span, { type: 'string', value })
     }
     const value = unquoteBytes(token.text)
-    if (value === null) throw fault('unable to unescape string', token.start)
+    if (value === null) throw syntaxError('unable to unescape string', token.start)
     return this.#build.literal(span, { type: 'bytes', value })
   }
 }

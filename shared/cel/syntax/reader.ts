@@ -1,4 +1,11 @@
-import { argumentStart, binaryOperators, fault, joined, startsOperand, unexpectedEnd } from './grammar.ts'
+import {
+  argumentStart,
+  binaryOperators,
+  mergeSyntaxErrors,
+  startsOperand,
+  syntaxError,
+  unexpectedEnd,
+} from './grammar.ts'
 import type { CelSyntaxError, Issue } from './issue.ts'
 import type { Token } from './lexer.ts'
 
@@ -27,7 +34,7 @@ export class TokenReader {
     if (!startsOperand(next)) {
       const error = this.unexpected(expected)
       const isOperator = binaryOperators.has(this.token.text)
-      throw isOperator && next.kind === 'end' ? joined(error, unexpectedEnd(next)) : error
+      throw isOperator && next.kind === 'end' ? mergeSyntaxErrors(error, unexpectedEnd(next)) : error
     }
     this.issues.push(...this.unexpected(expected, 'extraneous').issues)
     this.position += 1
@@ -40,7 +47,7 @@ export class TokenReader {
   /** Returns the EOF token when peeking past the end. */
   peek(count: number): Token {
     const token = this.tokens[this.position + count] ?? this.tokens.at(-1)
-    if (token === undefined) throw fault('there is nothing to read', 0)
+    if (token === undefined) throw syntaxError('there is nothing to read', 0)
     return token
   }
 
@@ -100,6 +107,6 @@ export class TokenReader {
       reason === 'no viable alternative'
         ? `Syntax error: no viable alternative at input '${before}${kind === 'end' ? '' : text}'`
         : `Syntax error: ${reason} input '${text}' expecting ${expected}`
-    return fault(message, start)
+    return syntaxError(message, start)
   }
 }

@@ -13,8 +13,8 @@ import {
   childrenOf,
   type Expr,
   explain,
+  getSourcePosition,
   type Observed,
-  placeOf,
   typeText,
 } from '#shared/cel/index.ts'
 import {
@@ -236,7 +236,7 @@ function evaluateCompiled(field: string, compiled: Compiled, group: Group): Eval
       parts: [],
       issues: issues.map(issue => ({
         message: issue.message,
-        ...(issue.at < 0 ? { line: 1, column: 1 } : placeOf(source, issue.at)),
+        ...(issue.at < 0 ? { line: 1, column: 1 } : getSourcePosition(source, issue.at)),
         offset: issue.at,
       })),
     }

@@ -75,7 +75,7 @@ export function* findingSteps(
   const notes = [...checkInput.webhooks.sources, ...checkInput.policies.sources, ...unreadable, ...backends]
   return {
     ...result,
-    engines: isFullCheck ? yield* enginesIn(sources, input) : [],
+    engines: isFullCheck ? yield* findEngines(sources, input) : [],
     sources: [...new Map(notes.map(note => [note.kind, note])).values()],
     notes: [...(background?.notes ?? []), ...result.notes].slice(0, maxNotes),
     loading: loading() + (background?.loading ?? 0) + setup.expressions.pending,
@@ -104,7 +104,7 @@ function trackLoading(sources: Sources): { readonly sources: Sources; readonly l
 
 const maxNotes = 100
 
-function enginesIn(sources: Sources, input: FindingSources): Steps<readonly Engine[]> {
+function findEngines(sources: Sources, input: FindingSources): Steps<readonly Engine[]> {
   const kinds = [input.configurations, input.policies, input.bindings].flatMap(byPhase =>
     Object.values(byPhase),
   )
