@@ -19,7 +19,7 @@ async function bundle(outdir: string): Promise<void> {
   await build({
     entryPoints: {
       page: join(import.meta.dirname, 'page.tsx'),
-      'layout.worker': join(renderer, 'graph/layout/layout.worker.ts'),
+      'layout.worker': join(renderer, 'components/graph/layout/layout.worker.ts'),
     },
     outdir,
     bundle: true,
