@@ -1,10 +1,15 @@
-/** Matches the whole name against a glob pattern with `*` and `?` wildcards. */
+/** Matches the whole name against a glob with `*` and `?`. A regular expression could backtrack for a long time. */
 export function matchesName(pattern: string, name: string): boolean {
-  const source = pattern
-    .replace(/[\\^$.|+()[\]{}]/g, '\\$&')
-    .replace(/\*+/g, '.*')
-    .replaceAll('?', '.')
-  return new RegExp(`^${source}$`, 'su').test(name)
+  if (!/[*?]/.test(pattern)) return pattern === name
+  const [glob, text] = [[...pattern], [...name]]
+  let [p, n, star, resume] = [0, 0, -1, 0]
+  while (n < text.length) {
+    if (glob[p] === '*') [star, resume, p] = [p, n, p + 1]
+    else if (glob[p] === '?' || glob[p] === text[n]) [p, n] = [p + 1, n + 1]
+    else if (star < 0) return false
+    else [p, n, resume] = [star + 1, resume + 1, resume + 1]
+  }
+  return glob.slice(p).every(character => character === '*')
 }
 
 /**

@@ -76,8 +76,7 @@ export class TracedGroup {
   evaluate(compiled: Compiled, field: string): ExpressionResult {
     const { source } = compiled
     const reason = findUnknownReason(compiled, this.#context)
-    if (reason !== null)
-      return { type: 'unknown', reason, trace: { field, source, result: { type: 'unknown', why: reason } } }
+    if (reason !== null) return unknownResult(reason, field, source)
     const outcome = this.#evaluations.evaluate(compiled)
     const formatter = createValueFormatter(this.#context.input, compiled)
     if (this.#context.isBrief === true && outcome.kind === 'value') {
@@ -103,6 +102,10 @@ export class TracedGroup {
     )
     return { ...result, evidence: { field, operands, paths } }
   }
+}
+
+function unknownResult(reason: string, field: string, source: string): ExpressionResult {
+  return { type: 'unknown', reason, trace: { field, source, result: { type: 'unknown', why: reason } } }
 }
 
 function toExpressionResult(
@@ -135,15 +138,12 @@ function toExpressionResult(
       return { type: 'outOfBudget', message, trace: { field, source, result: { type: 'error', message } } }
     }
     default: {
-      if (formatter.isHidden) {
-        const reason =
-          'an authorizer check has no result (details hidden because they may come from a Secret)'
-        return { type: 'unknown', reason, trace: { field, source, result: { type: 'unknown', why: reason } } }
-      }
       const { query } = outcome
       const target = query.kind === 'path' ? query.path : query.resource.resource
-      const reason = `cannot determine whether ${query.subject.username} can ${query.verb} ${target}`
-      return { type: 'unknown', reason, trace: { field, source, result: { type: 'unknown', why: reason } } }
+      const reason = formatter.isHidden
+        ? 'an authorizer check has no result (details hidden because they may come from a Secret)'
+        : `cannot determine whether ${query.subject.username} can ${query.verb} ${target}`
+      return unknownResult(reason, field, source)
     }
   }
 }

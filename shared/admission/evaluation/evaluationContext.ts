@@ -1,12 +1,12 @@
-import { findNamespace } from '#shared/admission/matching/namespace.ts'
-import type { ClusterState, TraceRequest, TraceStatus } from '#shared/apiserver/request/types.ts'
+import { findNamespace, type NamespaceLookup } from '#shared/admission/matching/namespace.ts'
+import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type {
   AdmissionInput,
   DeclaredVariables,
   GroupVersionResource,
   RequestAttributes,
 } from '#shared/cel/kubernetes/index.ts'
-import type { GroupVersionKind, JsonObject, KubeObject } from '#shared/kube/index.ts'
+import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
 import { decideByRbac } from '#shared/rbac/authorize.ts'
 import type { EvaluationContext } from './evaluate.ts'
 import { convertObject } from './versions.ts'
@@ -33,15 +33,19 @@ export function createEvaluationContext(
 ): EvaluationContext {
   const { request, cluster } = run
   const unknowns = new Map<string, string>()
-  const object = converted ?? convertVariable('object', request.object, target, request, cluster, unknowns)
-  const oldObject = convertVariable('oldObject', request.oldObject, target, request, cluster, unknowns)
+  const convert = (name: 'object' | 'oldObject'): JsonObject | null => {
+    const result = convertObject(request[name], target.kind, request, cluster)
+    if (result.type === 'converted') return result.object
+    unknowns.set(name, result.reason)
+    return null
+  }
   if (!request.isObjectKnown) {
     const reason = 'no object was provided'
     unknowns.set('object', reason).set('oldObject', reason)
   }
   const input: AdmissionInput = {
-    object,
-    oldObject,
+    object: converted ?? convert('object'),
+    oldObject: convert('oldObject'),
     params,
     request: toRequestAttributes(request, target),
     namespaceObject: null,
@@ -52,20 +56,6 @@ export function createEvaluationContext(
   return { input, unknowns, variables, ...(isCancelled === undefined ? {} : { isCancelled }) }
 }
 
-function convertVariable(
-  name: string,
-  object: JsonObject | null,
-  target: MatchedTarget,
-  request: TraceRequest,
-  cluster: ClusterState,
-  unknowns: Map<string, string>,
-): JsonObject | null {
-  const converted = convertObject(object, target.kind, request, cluster)
-  if (converted.type === 'converted') return converted.object
-  unknowns.set(name, converted.reason)
-  return null
-}
-
 /** Match conditions see the originally requested resource and no `namespaceObject`. */
 export function forConditions(context: EvaluationContext): EvaluationContext {
   const { input } = context
@@ -74,11 +64,7 @@ export function forConditions(context: EvaluationContext): EvaluationContext {
 }
 
 /** A missing namespace fails the request regardless of `failurePolicy`. */
-export type RequestNamespace =
-  | { readonly type: 'none' }
-  | { readonly type: 'found'; readonly namespace: KubeObject }
-  | { readonly type: 'missing'; readonly status: TraceStatus }
-  | { readonly type: 'unknown'; readonly reason: string }
+export type RequestNamespace = { readonly type: 'none' } | NamespaceLookup
 
 export function requestNamespace({ kind, namespace }: TraceRequest, cluster: ClusterState): RequestNamespace {
   const isNamespace = kind.group === '' && kind.version === 'v1' && kind.kind === 'Namespace'
@@ -95,10 +81,7 @@ export function withNamespace(context: EvaluationContext, lookup: RequestNamespa
 }
 
 /** Builds the CEL `request` variable for the matched kind and resource. */
-export function toRequestAttributes(
-  request: TraceRequest,
-  matched: { readonly kind: TraceRequest['kind']; readonly resource: TraceRequest['resource'] },
-): RequestAttributes {
+export function toRequestAttributes(request: TraceRequest, matched: MatchedTarget): RequestAttributes {
   const { kind, resource, subresource, name, namespace, operation, user, dryRun, options } = request
   return {
     kind: matched.kind,

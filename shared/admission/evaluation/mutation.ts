@@ -18,14 +18,15 @@ import { isJsonObject, type Json, type JsonObject } from '#shared/kube/index.ts'
 import { type EvaluationContext, TracedGroup } from './evaluate.ts'
 import { hiddenText } from './redaction.ts'
 
-export type MutationOutcome = (
+type ApplyResult =
   | { readonly type: 'mutated'; readonly object: JsonObject }
   /** The failure is recorded, and later mutations still run. */
   | { readonly type: 'failed'; readonly message: string }
   /** Fails the request regardless of `failurePolicy`. */
   | { readonly type: 'ended'; readonly status: TraceStatus }
   | { readonly type: 'unknown'; readonly reason: string }
-) & { readonly expression: ExpressionTrace | null }
+
+export type MutationOutcome = ApplyResult & { readonly expression: ExpressionTrace | null }
 
 export interface MutationInput {
   readonly compiled: Compiled
@@ -59,12 +60,6 @@ export function mutate(input: MutationInput, context: EvaluationContext): Mutati
     return { type: 'failed', message: `the patch cannot be applied ${hiddenText}`, expression }
   return { ...applied, expression }
 }
-
-type ApplyResult =
-  | { readonly type: 'mutated'; readonly object: JsonObject }
-  | { readonly type: 'failed'; readonly message: string }
-  | { readonly type: 'ended'; readonly status: TraceStatus }
-  | { readonly type: 'unknown'; readonly reason: string }
 
 const failed = (message: string): ApplyResult => ({ type: 'failed', message })
 

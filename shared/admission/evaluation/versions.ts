@@ -9,7 +9,7 @@ import { type GroupVersionKind, isMapping, type JsonObject } from '#shared/kube/
 
 export type KindLookup =
   | { readonly type: 'builtIn' }
-  | { readonly type: 'custom'; readonly custom: CustomKind; readonly crdName: string }
+  | { readonly type: 'custom'; readonly custom: CustomKind }
   /** The kind is served by an aggregated API server, or its CRD is unavailable. */
   | { readonly type: 'unknown'; readonly reason: string; readonly isAggregated: boolean }
 
@@ -22,7 +22,7 @@ export function resolveRequestKind({ resource, kind }: TraceRequest, cluster: Cl
     return { type: 'unknown', reason, isAggregated: isAbsent }
   }
   const custom = readCustomKind(crd, kind.version, { minor: cluster.minor })
-  if (custom !== null) return { type: 'custom', custom, crdName: name }
+  if (custom !== null) return { type: 'custom', custom }
   const reason = `version ${kind.version} is missing or invalid in CRD ${name}`
   return { type: 'unknown', reason, isAggregated: false }
 }

@@ -39,16 +39,12 @@ export interface BackendHealth {
 
 /** Checks the configuration and the endpoints. It does not call the backend. */
 export function checkBackendHealth(
-  { clientConfig, skipsVerification, isInjected, isManifest }: Backend,
+  backend: Backend,
   sources: Omit<WebhookSnapshot, 'configurations' | 'namespaces'>,
+  consequence = 'Requests that need it fail.',
 ): BackendHealth {
-  const target: WebhookTarget = {
-    client: readClient(clientConfig),
-    caInjector: isInjected ? 'cert-manager' : '',
-    failurePolicy: { value: 'Fail', isExplicit: true },
-    reviewVersions: { value: ['v1'], isExplicit: true },
-    consequence: 'Requests that need it fail.',
-  }
+  const { clientConfig, skipsVerification, isManifest } = backend
+  const target = toWebhookTarget(backend, consequence)
   const caBundle = stringOf(clientConfig.caBundle).trim()
   const bundle = caBundle === '' ? null : sources.decode(caBundle)
   const canBeInjectedLater = sources.served.isPartial === true && isManifest
@@ -92,3 +88,11 @@ export interface BackendInventory {
   readonly sources: readonly SourceNote[]
   readonly backends: readonly BackendEntry[]
 }
+
+export const toWebhookTarget = (backend: Backend, consequence: string): WebhookTarget => ({
+  client: readClient(backend.clientConfig),
+  caInjector: backend.isInjected ? 'cert-manager' : '',
+  failurePolicy: { value: 'Fail', isExplicit: true },
+  reviewVersions: { value: ['v1'], isExplicit: true },
+  consequence,
+})

@@ -9,7 +9,7 @@ import {
   getBundleState,
 } from '#shared/admission/model/certificates.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { isEmptySelector, selectorMatches } from '#shared/admission/model/selectors.ts'
+import { selectorMatches } from '#shared/admission/model/selectors.ts'
 import { serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { Labels } from '#shared/kube/index.ts'
@@ -30,80 +30,52 @@ function describeFailureEffect(webhook: WebhookTarget): string {
     : 'With failurePolicy Fail, every matching request is denied.'
 }
 
-function callFailureFinding(
-  webhook: WebhookTarget,
-  id: FindingId,
-  label: string,
-  message: string,
-): EntryFinding {
-  const severity = webhook.failurePolicy.value === 'Ignore' ? 'medium' : 'high'
-  const finding = entryFinding(id, label, `${message} ${describeFailureEffect(webhook)}`, { severity })
-  return { ...finding, failure: finding.title.replace(/^(Webhook|No) /, word => word.toLowerCase()) }
-}
+/** Returns a function that reports a reason why every call to the webhook fails. */
+const callFailures =
+  (webhook: WebhookTarget) =>
+  (id: FindingId, label: string, message: string, overrides?: Partial<EntryFinding>): EntryFinding[] => {
+    const severity = webhook.failurePolicy.value === 'Ignore' ? 'medium' : 'high'
+    const finding = entryFinding(id, label, `${message} ${describeFailureEffect(webhook)}`, { severity })
+    const failure = finding.title.replace(/^(Webhook|No) /, word => word.toLowerCase())
+    return [{ ...finding, failure, ...overrides }]
+  }
 
 /** Checks the webhook's Service and endpoints. */
-export function checkCallPath(webhook: WebhookTarget, path: CallPath): readonly EntryFinding[] {
-  if (webhook.client.type === 'neither') {
-    return [
-      callFailureFinding(
-        webhook,
-        'no-target',
-        'no Service or URL',
-        'clientConfig has neither service nor url.',
-      ),
-    ]
-  }
-  return path.service === null ? [] : checkService(webhook, path.service)
-}
-
-function checkService(webhook: WebhookTarget, service: ServicePath): readonly EntryFinding[] {
-  const name = `${service.ref.namespace}/${service.ref.name}`
+export function checkCallPath(webhook: WebhookTarget, { service }: CallPath): readonly EntryFinding[] {
+  const fail = callFailures(webhook)
+  if (webhook.client.type === 'neither')
+    return fail('no-target', 'no Service or URL', 'clientConfig has neither service nor url.')
+  if (service === null || service.state === 'loading') return []
   if (service.state === 'unreadable') {
-    const detail = service.error?.message ?? ''
-    return [
-      unchecked(
-        isNotInSnapshot(service.error) ? 'not in snapshot' : 'Service unknown',
-        'Cannot check that the Service exists',
-        detail,
-      ),
-    ]
+    const label = isNotInSnapshot(service.error) ? 'not in snapshot' : 'Service unknown'
+    return [unchecked(label, 'Cannot check that the Service exists', service.error?.message ?? '')]
   }
-  if (service.state === 'missing') {
-    return [callFailureFinding(webhook, 'service-missing', 'no Service', `Service ${name} does not exist.`)]
-  }
-  if (service.state === 'loading') return []
-  const port =
-    service.servicePort === null
-      ? [
-          callFailureFinding(
-            webhook,
-            'service-port-missing',
-            'port not found',
-            `Service ${name} does not expose port ${service.port}${service.isPortExplicit ? '' : ' (the default)'}.`,
-          ),
-        ]
-      : []
-  return [...port, ...checkEndpoints(webhook, service, name)]
+  const name = `${service.ref.namespace}/${service.ref.name}`
+  if (service.state === 'missing')
+    return fail('service-missing', 'no Service', `Service ${name} does not exist.`)
+  const endpoints = checkEndpoints(webhook, service, name)
+  if (service.servicePort !== null) return endpoints
+  const message = `Service ${name} does not expose port ${service.port}${service.isPortExplicit ? '' : ' (the default)'}.`
+  return [...fail('service-port-missing', 'port not found', message), ...endpoints]
 }
 
 function checkEndpoints(webhook: WebhookTarget, service: ServicePath, name: string): readonly EntryFinding[] {
+  const fail = callFailures(webhook)
   if (service.externalName !== '') return []
   if (service.slicesState === 'missing') {
     const message = `Service ${service.ref.name} has no EndpointSlice in namespace ${service.ref.namespace}.`
-    return [callFailureFinding(webhook, 'service-no-endpoints', 'no endpoints', message)]
+    return fail('service-no-endpoints', 'no endpoints', message)
   }
   if (service.slicesState !== 'exists' || service.ready > 0) return []
   if (service.total === 0 && service.pods.length > 0) {
     const failure = `targetPort ${service.servicePort?.target} of Service ${name} is not a port of its Pods`
-    return [
-      { ...callFailureFinding(webhook, 'service-not-ready', 'unknown targetPort', `${failure}.`), failure },
-    ]
+    return fail('service-not-ready', 'unknown targetPort', `${failure}.`, { failure })
   }
   const message =
     service.total === 0
       ? `Service ${name} has no endpoints.`
       : `Service ${name} has 0 of ${service.total} endpoints ready.`
-  return [callFailureFinding(webhook, 'service-not-ready', 'no ready endpoints', message)]
+  return fail('service-not-ready', 'no ready endpoints', message)
 }
 
 /**
@@ -116,6 +88,7 @@ export function checkCaBundle(
   now: number,
   canBeInjectedLater = false,
 ): readonly EntryFinding[] {
+  const fail = callFailures(webhook)
   const expiry = getBundleExpiry(bundle)
   const subject = commonName(bundle?.certificates.find(item => item.notAfter === expiry)?.subject ?? '')
   switch (getBundleState(bundle, now)) {
@@ -124,27 +97,19 @@ export function checkCaBundle(
     case 'missing':
       return missingBundle(webhook, canBeInjectedLater)
     case 'undecodable':
-      return [
-        callFailureFinding(webhook, 'ca-bundle-unreadable', 'CA invalid', describeDecodeFailure(bundle)),
-      ]
+      return fail('ca-bundle-unreadable', 'CA invalid', describeDecodeFailure(bundle))
     case 'expired':
-      return [
-        callFailureFinding(
-          webhook,
-          'ca-bundle-expired',
-          'CA expired',
-          `${subject} expired ${formatTimeUntil(expiry, now)}. Certificates that it signed are no longer trusted.`,
-        ),
-      ]
+      return fail(
+        'ca-bundle-expired',
+        'CA expired',
+        `${subject} expired ${formatTimeUntil(expiry, now)}. Certificates that it signed are no longer trusted.`,
+      )
     case 'notYetValid':
-      return [
-        callFailureFinding(
-          webhook,
-          'ca-bundle-not-yet-valid',
-          'CA not yet valid',
-          `${subject} is not valid yet according to this computer’s clock.`,
-        ),
-      ]
+      return fail(
+        'ca-bundle-not-yet-valid',
+        'CA not yet valid',
+        `${subject} is not valid yet according to this computer’s clock.`,
+      )
     case 'notAuthority':
       return [
         entryFinding(
@@ -191,7 +156,7 @@ function missingBundle(webhook: WebhookTarget, canBeInjectedLater: boolean): rea
   const injectorNote =
     webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected the CA bundle yet.`
   const message = `caBundle is not set, and public CAs do not issue certificates for Service names.${injectorNote}`
-  return [callFailureFinding(webhook, 'ca-bundle-missing', 'no CA', message)]
+  return callFailures(webhook)('ca-bundle-missing', 'no CA', message)
 }
 
 /** Checks the webhook's rules, side effects and review versions. */
@@ -223,12 +188,8 @@ export function checkReviewVersions(
   const versions = webhook.reviewVersions.value
   if (versions.includes('v1') || versions.includes('v1beta1')) return []
   const message = `The API server sends ${reviewKind} v1 or v1beta1, but the webhook accepts ${versions.join(', ') || 'no version'}.`
-  return [
-    {
-      ...callFailureFinding(webhook, 'review-versions', 'unsupported version', message),
-      title: `No supported ${reviewKind} version`,
-    },
-  ]
+  const title = `No supported ${reviewKind} version`
+  return callFailures(webhook)('review-versions', 'unsupported version', message, { title })
 }
 
 /**
@@ -253,12 +214,7 @@ export function checkDeadlock(
   if (!webhookMatches(webhook, pods)) return null
   const labels = getLabels(service.namespace)
   if (labels === null || selectorMatches(webhook.namespaceSelector, labels) !== true) return null
-  if (
-    !isEmptySelector(webhook.objectSelector) &&
-    selectorMatches(webhook.objectSelector, path.service.podLabels) !== true
-  ) {
-    return null
-  }
+  if (selectorMatches(webhook.objectSelector, path.service.podLabels) !== true) return null
   const conditions = webhook.matchConditions.length > 0 ? ', unless a match condition excludes them' : ''
   const isDown =
     path.service.slicesState === 'missing' ||

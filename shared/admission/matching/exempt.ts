@@ -21,18 +21,21 @@ export function getWebhookExemption({ kind }: TraceRequest, minor: number): stri
   return isExempt ? `Webhooks are never called for a ${kind.kind}.` : null
 }
 
-const policyResources = new Set([
+const group = 'admissionregistration.k8s.io'
+const policyResources = [
   ...['validatingadmissionpolicies', 'validatingadmissionpolicybindings'],
   ...['mutatingadmissionpolicies', 'mutatingadmissionpolicybindings'],
-])
+]
+const accessReviews = ['localsubjectaccessreviews', 'selfsubjectaccessreviews', 'subjectaccessreviews']
 
-const reviewResources = new Set([
-  'authentication.k8s.io/selfsubjectreviews',
-  'authentication.k8s.io/tokenreviews',
-  'authorization.k8s.io/localsubjectaccessreviews',
-  'authorization.k8s.io/selfsubjectaccessreviews',
-  'authorization.k8s.io/selfsubjectrulesreviews',
-  'authorization.k8s.io/subjectaccessreviews',
+/** Resources by API group. */
+export const exemptFromWebhooks: ReadonlyMap<string, readonly string[]> = new Map([
+  [group, ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations', ...policyResources]],
+])
+export const exemptFromPolicies: ReadonlyMap<string, readonly string[]> = new Map([
+  [group, policyResources],
+  ['authentication.k8s.io', ['selfsubjectreviews', 'tokenreviews']],
+  ['authorization.k8s.io', [...accessReviews, 'selfsubjectrulesreviews']],
 ])
 
 /**
@@ -40,8 +43,6 @@ const reviewResources = new Set([
  * apiserver, admission/plugin/policy/generic, and kubernetes, pkg/kubeapiserver/admission/exclusion.
  */
 export function getPolicyExemption({ resource }: TraceRequest): string | null {
-  const isExempt =
-    (resource.group === 'admissionregistration.k8s.io' && policyResources.has(resource.resource)) ||
-    reviewResources.has(`${resource.group}/${resource.resource}`)
+  const isExempt = exemptFromPolicies.get(resource.group)?.includes(resource.resource)
   return isExempt ? `Policies are never evaluated for ${resource.resource}.` : null
 }

@@ -1,4 +1,5 @@
 import type { CompiledPolicy } from '#shared/admission/evaluation/compiled.ts'
+import { type ConditionsOutcome, usesAny } from '#shared/admission/evaluation/evaluate.ts'
 import { matchBinding, matchPolicy } from '#shared/admission/matching/policy.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import type { Binding, Policy, PolicyFlavor } from '#shared/admission/model/policies.ts'
@@ -6,7 +7,7 @@ import type { Phase, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import { type GroupVersionKind, getListError, itemsOf, type ObjectListState } from '#shared/kube/index.ts'
 import { collectParams, type Param, paramAssumption, resolveParamKind } from './params.ts'
-import { qualifyMismatch, type Run } from './run.ts'
+import { describeMismatch, type Run, type StepDetails } from './run.ts'
 
 /** A policy to be evaluated for one binding and parameter. */
 export interface Invocation {
@@ -45,11 +46,7 @@ export const policyStepLabels: Readonly<Record<PolicyFlavor, StepLabels>> = {
   validating: { phase: 'validatingPolicy', kind: 'ValidatingAdmissionPolicy' },
 }
 
-export function policyStep(
-  policy: Policy,
-  binding: Binding | null,
-  details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>,
-): TraceStep {
+export function policyStep(policy: Policy, binding: Binding | null, details: StepDetails): TraceStep {
   const certainty = details.outcome === 'unknown' ? 'unknown' : 'predicted'
   return {
     ...policyStepLabels[policy.flavor],
@@ -82,9 +79,7 @@ export function matchPolicies(flavor: PolicyFlavor, run: Run): readonly PolicyMa
   const bindings = run.compiled.bindings(itemsOf(knownBindings))
   return run.compiled
     .policies(itemsOf(read(kind)), run.cluster.minor)
-    .flatMap(policy =>
-      matchOnePolicy(policy, { bindings: bindings.get(policy.policy.name) ?? [], incompleteReason }, run),
-    )
+    .flatMap(policy => matchOnePolicy(policy, bindings.get(policy.policy.name) ?? [], incompleteReason, run))
 }
 
 /** Returns why the list of bindings may be incomplete, or null. */
@@ -94,124 +89,86 @@ function explainMissingBindings(list: ObjectListState): string | null {
   return gap === null ? null : `some bindings could not be loaded (${gap.message})`
 }
 
-interface Bindings {
-  readonly bindings: readonly Binding[]
-  readonly incompleteReason: string | null
-}
-
 function matchOnePolicy(
   compiled: CompiledPolicy,
-  { bindings, incompleteReason }: Bindings,
+  bindings: readonly Binding[],
+  incompleteReason: string | null,
   run: Run,
 ): readonly PolicyMatchItem[] {
   const { policy } = compiled
   const { cluster, request } = run
-  if (bindings.length === 0 && incompleteReason === null) {
-    const reason = 'The policy has no binding, so it has no effect.'
-    return [{ type: 'step', step: policyStep(policy, null, { outcome: 'notMatched', reason }) }]
+  const step = (binding: Binding | null, details: StepDetails): PolicyMatchItem[] => [
+    { type: 'step', step: policyStep(policy, binding, details) },
+  ]
+  const error = (binding: Binding | null, message: string, dependsOnContent: boolean): PolicyMatchItem[] => [
+    { type: 'error', error: { policy, binding, message, dependsOnContent } },
+  ]
+  const unmatched = (binding: Binding | null, result: Exclude<Match, { type: 'matched' }>) => {
+    if (result.type === 'error') return error(binding, result.status.message, true)
+    const field = `spec.${binding === null ? 'matchConstraints' : 'matchResources'}.${result.field}`
+    return step(binding, { ...describeMismatch(result, run), ...(result.field && { field }) })
   }
+  if (bindings.length === 0 && incompleteReason === null)
+    return step(null, { outcome: 'notMatched', reason: 'The policy has no binding, so it has no effect.' })
   const match = matchPolicy(policy, request, cluster)
-  if (match.type !== 'matched') return [toUnmatchedItem(policy, null, match, run)]
+  if (match.type !== 'matched') return unmatched(null, match)
   if (bindings.length === 0) {
-    const reason = `Cannot determine whether the policy has a binding: ${incompleteReason ?? 'none was found'}.`
-    return [{ type: 'step', step: policyStep(policy, null, { outcome: 'unknown', reason }) }]
+    const reason = `Cannot determine whether the policy has a binding: ${incompleteReason}.`
+    return step(null, { outcome: 'unknown', reason })
   }
-  const kind = resolveParamKind(policy, cluster)
-  if (kind.type === 'error') return [toErrorItem(policy, null, kind.message, match.dependsOnContent)]
-  return bindings.flatMap(binding => matchOneBinding({ compiled, binding, match, kind }, run))
-}
-
-interface BindingMatchInput {
-  readonly compiled: CompiledPolicy
-  readonly binding: Binding
-  readonly match: Extract<Match, { type: 'matched' }>
-  readonly kind: Exclude<ReturnType<typeof resolveParamKind>, { type: 'error' }>
-}
-
-function matchOneBinding(
-  { compiled, binding, match, kind }: BindingMatchInput,
-  run: Run,
-): readonly PolicyMatchItem[] {
-  const { policy } = compiled
-  const { request, cluster } = run
-  const bindingMatch = matchBinding(binding, request, cluster)
-  if (bindingMatch.type !== 'matched') return [toUnmatchedItem(policy, binding, bindingMatch, run)]
-  const dependsOnContent = match.dependsOnContent || bindingMatch.dependsOnContent
-  const lookup = collectParams(kind, binding, request, cluster)
-  if (binding.paramRef !== null) addParamAssumption(kind, run)
-  switch (lookup.type) {
-    case 'error':
-      return [toErrorItem(policy, binding, lookup.message, dependsOnContent)]
-    case 'unknown': {
-      const reason = `Result unknown: ${lookup.reason}.`
-      return [
-        {
-          type: 'step',
-          step: policyStep(policy, binding, { outcome: 'unknown', reason, field: 'spec.paramRef' }),
-        },
-      ]
-    }
-    default: {
-      if (lookup.params.length === 0) {
-        const reason =
-          'No parameter object was found. The request is allowed because parameterNotFoundAction is not Deny.'
-        return [
-          {
-            type: 'step',
-            step: policyStep(policy, binding, { outcome: 'passed', reason, field: 'spec.paramRef' }),
-          },
-        ]
-      }
-      const { resource, kind: matchedKind, isEquivalent } = match
-      return lookup.params.map(param => ({
-        type: 'invocation',
-        invocation: {
-          policy: compiled,
-          binding,
-          param,
-          resource,
-          kind: matchedKind,
-          isEquivalent,
-          dependsOnContent,
-        },
-      }))
-    }
-  }
-}
-
-function addParamAssumption(kind: BindingMatchInput['kind'], run: Run): void {
-  const assumption = paramAssumption(kind)
-  if (assumption !== null) run.assume(assumption)
-}
-
-function toUnmatchedItem(
-  policy: Policy,
-  binding: Binding | null,
-  match: Exclude<Match, { type: 'matched' }>,
-  run: Run,
-): PolicyMatchItem {
-  if (match.type === 'error') return toErrorItem(policy, binding, match.status.message, true)
-  const list = binding === null ? 'spec.matchConstraints' : 'spec.matchResources'
-  const field = match.field === '' ? {} : { field: `${list}.${match.field}` }
-  if (match.type === 'unknown')
-    return {
-      type: 'step',
-      step: policyStep(policy, binding, { outcome: 'unknown', reason: match.reason, ...field }),
-    }
-  const details = qualifyMismatch(match.reason, match.dependsOnContent === true, run)
-  return { type: 'step', step: policyStep(policy, binding, { outcome: 'notMatched', ...details, ...field }) }
-}
-
-function toErrorItem(
-  policy: Policy,
-  binding: Binding | null,
-  message: string,
-  dependsOnContent: boolean,
-): PolicyMatchItem {
-  return { type: 'error', error: { policy, binding, message, dependsOnContent } }
+  const paramKind = resolveParamKind(policy, cluster)
+  if (paramKind.type === 'error') return error(null, paramKind.message, match.dependsOnContent)
+  return bindings.flatMap(binding => {
+    const bindingMatch = matchBinding(binding, request, cluster)
+    if (bindingMatch.type !== 'matched') return unmatched(binding, bindingMatch)
+    const dependsOnContent = match.dependsOnContent || bindingMatch.dependsOnContent
+    const lookup = collectParams(paramKind, binding, request, cluster)
+    const assumption = binding.paramRef && paramAssumption(paramKind)
+    if (assumption !== null) run.assume(assumption)
+    if (lookup.type === 'error') return error(binding, lookup.message, dependsOnContent)
+    const field = 'spec.paramRef'
+    if (lookup.type === 'unknown')
+      return step(binding, { outcome: 'unknown', reason: `Result unknown: ${lookup.reason}.`, field })
+    if (lookup.params.length === 0) return step(binding, { outcome: 'passed', reason: noParamsReason, field })
+    const { resource, kind, isEquivalent } = match
+    return lookup.params.map(param => ({
+      type: 'invocation',
+      invocation: { policy: compiled, binding, param, resource, kind, isEquivalent, dependsOnContent },
+    }))
+  })
 }
 
 /** Formats the error as the API server does. */
 export function formatConfigurationError({ binding, message }: ConfigurationError): string {
   return `failed to configure ${binding === null ? 'policy' : 'binding'}: ${message}`
+}
+
+const noParamsReason =
+  'No parameter object was found. The request is allowed because parameterNotFoundAction is not Deny.'
+
+export const policyLabel = ({ flavor, name }: Policy): string => `${policyStepLabels[flavor].kind} ${name}`
+
+export const policyMatchedAs = ({ isEquivalent, resource }: Invocation): Partial<TraceStep> =>
+  isEquivalent ? { matchedAs: `${resource.group}/${resource.version} ${resource.resource}` } : {}
+
+/** The step of a policy whose match conditions are false or unknown. */
+export function describeUnmetCondition(
+  condition: ConditionsOutcome & { type: 'false' | 'unknown' },
+): StepDetails {
+  const field = `spec.matchConditions[${condition.index}].expression`
+  if (condition.type === 'false')
+    return { outcome: 'skipped', reason: `Match condition ${condition.name} is false.`, field }
+  return {
+    outcome: 'unknown',
+    reason: `Cannot determine whether the policy applies: ${condition.reason}.`,
+    field,
+  }
+}
+
+/** Whether the result depends on content that an earlier step may have changed. */
+export function isResultUncertain({ policy, dependsOnContent }: Invocation, run: Run): boolean {
+  if (run.contentUncertainty === null) return false
+  const { variables, matchConditions, validations, mutations } = policy.expressions()
+  const expressions = [...matchConditions, ...validations, ...mutations]
+  return dependsOnContent || expressions.some(expression => usesAny(expression, ['object'], variables))
 }

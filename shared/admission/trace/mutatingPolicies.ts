@@ -1,4 +1,4 @@
-import { evaluateConditions, usesAny } from '#shared/admission/evaluation/evaluate.ts'
+import { evaluateConditions } from '#shared/admission/evaluation/evaluate.ts'
 import {
   createEvaluationContext,
   forConditions,
@@ -16,13 +16,17 @@ import { isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { describeMutation } from './describeMutation.ts'
 import {
   type ConfigurationError,
+  describeUnmetCondition,
   formatConfigurationError,
   type Invocation,
+  isResultUncertain,
   matchPolicies,
+  policyLabel,
+  policyMatchedAs,
   policyStep,
 } from './invocations.ts'
 import type { Passes } from './reinvocation.ts'
-import type { Rejection, Run } from './run.ts'
+import type { Rejection, Run, StepDetails } from './run.ts'
 
 /** One pass through the mutating policies. Source: apiserver, policy/mutating/dispatcher.go. */
 export function runMutatingPolicies(run: Run, passes: Passes, round: 0 | 1): void {
@@ -36,8 +40,6 @@ export function runMutatingPolicies(run: Run, passes: Passes, round: 0 | 1): voi
   pass.invoke(invocations)
   pass.end()
 }
-
-const policyLabel = (policy: Policy): string => `MutatingAdmissionPolicy ${policy.name}`
 
 interface Failure {
   readonly message: string
@@ -177,14 +179,10 @@ class Pass {
   #invokeOne(invocation: Invocation, namespace: RequestNamespace): void {
     const { policy, binding, param } = invocation
     const run = this.#run
-    const createStep = (details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): TraceStep =>
+    const createStep = (details: StepDetails): TraceStep =>
       policyStep(policy.policy, binding, {
         ...(param.name === '' ? {} : { param: param.name }),
-        ...(invocation.isEquivalent
-          ? {
-              matchedAs: `${invocation.resource.group}/${invocation.resource.version} ${invocation.resource.resource}`,
-            }
-          : {}),
+        ...policyMatchedAs(invocation),
         ...details,
       })
     if (run.ended !== null) {
@@ -198,15 +196,11 @@ class Pass {
       run.end(namespace.status, policyLabel(policy.policy))
       return
     }
-    const step = this.#evaluate(invocation, namespace, createStep)
-    if (step !== null) this.addStep(step)
+    const details = this.#evaluate(invocation, namespace)
+    if (details !== null) this.addStep(createStep(details))
   }
 
-  #evaluate(
-    invocation: Invocation,
-    namespace: RequestNamespace,
-    createStep: (details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>) => TraceStep,
-  ): TraceStep | null {
+  #evaluate(invocation: Invocation, namespace: RequestNamespace): StepDetails | null {
     const { policy: compiled, binding, param } = invocation
     const { policy } = compiled
     const run = this.#run
@@ -220,50 +214,23 @@ class Pass {
       forConditions(createEvaluationContext(run, invocation, variables, param.object, object)),
       'spec.matchConditions',
     )
-    const isUncertain =
-      run.contentUncertainty !== null && (invocation.dependsOnContent || readsObject(invocation))
-    const certaintyOverride = isUncertain ? ({ certainty: 'unknown' } as const) : {}
-    const traces = conditions.expressions
+    const isCertain = !isResultUncertain(invocation, run)
+    const common = {
+      expressions: conditions.expressions,
+      ...(!isCertain && { certainty: 'unknown' as const }),
+    }
     if (conditions.type === 'error') {
-      const field = `spec.matchConditions[${conditions.index}].expression`
-      const failure = { message: conditions.message, reason: 'Invalid', isCertain: !isUncertain }
-      const outcome = this.#fail(policy, binding.name, failure)
-      return createStep({
-        ...outcome,
-        ...certaintyOverride,
-        reason: `Failed to evaluate a match condition: ${conditions.message}`,
-        field,
-        expressions: traces,
-      })
+      const { message, index } = conditions
+      const outcome = this.#fail(policy, binding.name, { message, reason: 'Invalid', isCertain })
+      const reason = `Failed to evaluate a match condition: ${message}`
+      return { ...outcome, reason, field: `spec.matchConditions[${index}].expression`, ...common }
     }
     const key = JSON.stringify([policy.name, binding.name, param.name])
     if (this.#round === 1 && !this.#passes.policies.shouldReinvoke(key)) return null
-    if (conditions.type === 'false') {
-      const field = `spec.matchConditions[${conditions.index}].expression`
-      return createStep({
-        outcome: 'skipped',
-        ...certaintyOverride,
-        reason: `Match condition ${conditions.name} is false.`,
-        field,
-        expressions: traces,
-      })
-    }
-    if (conditions.type === 'unknown') {
-      const field = `spec.matchConditions[${conditions.index}].expression`
-      return createStep({
-        outcome: 'unknown',
-        reason: `Cannot determine whether the policy applies: ${conditions.reason}.`,
-        field,
-        expressions: traces,
-      })
-    }
-    const mutated = this.#mutate(invocation, view, { namespace, isCertain: !isUncertain })
+    if (conditions.type !== 'true') return { ...describeUnmetCondition(conditions), ...common }
+    const mutated = this.#mutate(invocation, view, { namespace, isCertain })
     if (policy.reinvocationPolicy?.value === 'IfNeeded') this.#passes.policies.add(key)
-    return createStep({
-      ...mutated,
-      ...(mutated.outcome === 'unknown' ? {} : certaintyOverride),
-      expressions: [...traces, ...(mutated.expressions ?? [])],
-    })
+    return { ...mutated, ...common, expressions: [...common.expressions, ...(mutated.expressions ?? [])] }
   }
 
   /** Applies mutations in order. A failed mutation does not stop the later ones. */
@@ -271,7 +238,7 @@ class Pass {
     invocation: Invocation,
     view: VersionedObject | string | null,
     { namespace, isCertain }: { readonly namespace: RequestNamespace; readonly isCertain: boolean },
-  ): Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep> {
+  ): StepDetails {
     const { policy: compiled, binding, kind, param } = invocation
     const { policy } = compiled
     const run = this.#run
@@ -332,7 +299,7 @@ class Pass {
     policy: Policy,
     binding: string,
     { before, view, failures, isCertain }: MutationSummary,
-  ): Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep> {
+  ): StepDetails {
     const run = this.#run
     const isChanged = !isEqual(before, view.object)
     const change = isChanged ? { change: run.change(this.#toRequestVersion(view.object)) } : {}
@@ -362,14 +329,10 @@ class Pass {
 
   /** Denies the request with the first certain error, listing all errors as causes. */
   end(): void {
-    const [first] = this.#errors
-    if (first === undefined) return
-    const certainError = this.#errors.find(error => error.isCertain)
-    const reported = certainError ?? first
-    const allCertain = this.#errors.every(error => error.isCertain)
-    const causes = this.#errors.map(({ status: { message } }) => ({ message }))
-    const status = allCertain ? { ...reported.status, causes } : reported.status
-    this.#run.end(status, reported.source, certainError !== undefined)
+    const errors = this.#errors
+    const causes = errors.map(({ status: { message } }) => ({ message }))
+    const withCauses = (error: Rejection): Rejection => ({ ...error, status: { ...error.status, causes } })
+    this.#run.reject(errors.every(error => error.isCertain) ? errors.map(withCauses) : errors)
   }
 }
 
@@ -377,8 +340,3 @@ const unknownChange = (reason: string): Pick<TraceStep, 'outcome' | 'reason'> =>
   outcome: 'unknown',
   reason: `The policy runs, but its changes are unknown: ${reason}.`,
 })
-
-function readsObject({ policy }: Invocation): boolean {
-  const { variables, matchConditions, mutations } = policy.expressions()
-  return [...matchConditions, ...mutations].some(expression => usesAny(expression, ['object'], variables))
-}

@@ -1,5 +1,6 @@
 import type { EngineOptions, EngineState } from '#shared/admission/engines/model.ts'
 import type { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import type { Match } from '#shared/admission/matching/result.ts'
 import type {
   Branch,
   ClusterState,
@@ -31,6 +32,8 @@ export interface EngineSetup {
   /** Policies from test files. Each of an engine's webhooks then runs all its rules of that phase. */
   readonly offline?: EngineState
 }
+
+export type StepDetails = Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>
 
 export interface RunOptions {
   readonly engines?: EngineSetup
@@ -123,15 +126,10 @@ export class Run {
     return this.#steps.some(test)
   }
 
-  /** Replaces the object without recording a change. */
-  replace(object: JsonObject): void {
-    this.#object = object
-    this.#current = null
-  }
-
   /** Records a changed object and returns the value for the step's `change` field. */
   change(object: JsonObject): { readonly before: number; readonly after: number } {
-    this.replace(object)
+    this.#object = object
+    this.#current = null
     this.#objects.push(object)
     return { before: this.#objects.length - 2, after: this.#objects.length - 1 }
   }
@@ -141,6 +139,19 @@ export class Run {
     if (this.#ended !== null) return
     if (isCertain) this.#ended = { status, source, isComplete: this.#isComplete() }
     else this.#hasPossibleDenial = true
+  }
+
+  /** Denies the request with the first certain rejection, or else the first one. */
+  reject(rejections: readonly Rejection[]): void {
+    const first = rejections.find(({ isCertain }) => isCertain) ?? rejections[0]
+    if (first !== undefined) this.end(first.status, first.source, first.isCertain)
+  }
+
+  /** Adds a step of the schema phase. A step with a status denies the request in the name of `source`. */
+  addSchemaStep(details: StepDetails, source = ''): void {
+    const certainty = details.outcome === 'unknown' ? 'unknown' : 'predicted'
+    this.add({ phase: 'schema', kind: this.#request.kind.kind, name: '', round: 0, certainty, ...details })
+    if (details.status) this.end(details.status, source, details.certainty !== 'unknown')
   }
 
   warn(text: string): void {
@@ -235,4 +246,12 @@ export interface Rejection {
   readonly status: TraceStatus
   readonly source: string
   readonly isCertain: boolean
+}
+
+export function describeMismatch(match: Exclude<Match, { type: 'matched' }>, run: Run): StepDetails {
+  if (match.type === 'unknown') return { outcome: 'unknown', reason: match.reason }
+  if (match.type === 'notMatched')
+    return { outcome: 'notMatched', ...qualifyMismatch(match.reason, match.dependsOnContent === true, run) }
+  const reason = `${match.reason} The request fails regardless of failurePolicy.`
+  return { outcome: 'denied', reason, status: match.status }
 }

@@ -4,7 +4,7 @@ import { validateAdmissionConfig } from '#shared/admission/validation/validateAd
 import { validateCrd } from '#shared/apiserver/crd/problems.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { defaultsVersion } from '#shared/apiserver/defaults/table.ts'
-import type { SchemaLookup, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { SchemaLookup } from '#shared/apiserver/request/types.ts'
 import { type ValidateOptions, validateBuiltInSchema } from '#shared/apiserver/schema/builtIn.ts'
 import type { CustomKind } from '#shared/apiserver/schema/customResource.ts'
 import { validateBuiltInMetadata } from '#shared/apiserver/schema/metadata.ts'
@@ -23,14 +23,6 @@ import type { Run } from './run.ts'
 function isObjectWrite(run: Run): boolean {
   const { operation, object } = run.request
   return object !== null && (operation === 'CREATE' || operation === 'UPDATE')
-}
-
-function createStep(
-  run: Run,
-  details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>,
-): TraceStep {
-  const certainty = details.outcome === 'unknown' ? 'unknown' : 'predicted'
-  return { phase: 'schema', kind: run.request.kind.kind, name: '', round: 0, certainty, ...details }
 }
 
 /** Defaults to Warn, as the API server does. */
@@ -75,13 +67,8 @@ function decodeBuiltIn(object: JsonObject, run: Run): void {
   const schema = cluster.schema(request.kind)
   if (schema.state === 'known') {
     const problems = validateBuiltInSchema(schema, object, getValidateOptions(run))
-    if (
-      reportProblems(
-        problems.filter(error => error.stage !== 'validation'),
-        run,
-      )
-    )
-      return
+    const decodeErrors = problems.filter(error => error.stage !== 'validation')
+    if (reportProblems(decodeErrors, run)) return
   }
   const { object: defaulted, assumptions, problem } = withDefaults(request.kind, object)
   for (const assumption of assumptions) run.assume(assumption)
@@ -90,10 +77,8 @@ function decodeBuiltIn(object: JsonObject, run: Run): void {
     const status = badRequest(
       `${kind} in version ${JSON.stringify(version)} cannot be handled as a ${kind}: ${problem}`,
     )
-    run.add(
-      createStep(run, { outcome: 'denied', reason: `The object cannot be decoded: ${problem}`, status }),
-    )
-    run.end(status, 'decoding')
+    const reason = `The object cannot be decoded: ${problem}`
+    run.addSchemaStep({ outcome: 'denied', reason, status }, 'decoding')
     return
   }
   recordDecoded(defaulted, run)
@@ -107,13 +92,11 @@ function getValidateOptions({ request, cluster }: Run): ValidateOptions {
 function recordDecoded(object: JsonObject, run: Run): void {
   if (isEqual(run.object, object)) return
   const change = run.change(object)
-  run.add(
-    createStep(run, {
-      outcome: 'mutated',
-      reason: 'Defaults are applied and unknown fields are dropped.',
-      change,
-    }),
-  )
+  run.addSchemaStep({
+    outcome: 'mutated',
+    reason: 'Defaults are applied and unknown fields are dropped.',
+    change,
+  })
 }
 
 /** Returns true if the problems deny the request. Otherwise they become warnings. */
@@ -131,22 +114,14 @@ function reportProblems(problems: readonly FieldProblem[], run: Run): boolean {
   const status = toErrorStatus(problems, subject, fieldValidation)
   if (status === null) {
     if (unknownFields.length > 0)
-      run.add(createStep(run, { outcome: 'warned', reason: strictReason(unknownFields) }))
+      run.addSchemaStep({ outcome: 'warned', reason: strictReason(unknownFields) })
     return false
   }
   const [first] = problems
   const field = first === undefined || first.field === '' ? {} : { field: first.field }
   const certainty = run.contentUncertainty === null ? 'predicted' : 'unknown'
-  run.add(
-    createStep(run, {
-      outcome: 'denied',
-      reason: first?.message ?? status.message,
-      status,
-      certainty,
-      ...field,
-    }),
-  )
-  run.end(status, `the ${kind.kind} schema`, certainty === 'predicted')
+  const reason = first?.message ?? status.message
+  run.addSchemaStep({ outcome: 'denied', reason, status, certainty, ...field }, `the ${kind.kind} schema`)
   return true
 }
 
@@ -160,22 +135,14 @@ export function validateObject(run: Run): void {
   if (run.ended !== null || !isObjectWrite(run)) return
   const { request, object } = run
   if (!request.isObjectKnown) {
-    run.add(
-      createStep(run, {
-        outcome: 'unknown',
-        reason: 'Provide an object to validate it against the schema.',
-      }),
-    )
+    run.addSchemaStep({ outcome: 'unknown', reason: 'Provide an object to validate it against the schema.' })
     return
   }
   const kindInfo = resolveRequestKind(request, run.cluster)
   if (object === null) return
   if (kindInfo.type === 'custom') validateCustom(kindInfo.custom, object, run)
   else if (kindInfo.type === 'builtIn') validateBuiltIn(object, run)
-  else
-    run.add(
-      createStep(run, { outcome: 'unknown', reason: `Cannot validate the object: ${kindInfo.reason}.` }),
-    )
+  else run.addSchemaStep({ outcome: 'unknown', reason: `Cannot validate the object: ${kindInfo.reason}.` })
 }
 
 function validateCustom(custom: CustomKind, object: JsonObject, run: Run): void {
@@ -184,7 +151,7 @@ function validateCustom(custom: CustomKind, object: JsonObject, run: Run): void 
   for (const warning of warnings) run.warn(warning)
   if (reportProblems(errors, run)) return
   const reason = 'The object passes the CRD’s schema and validation rules.'
-  run.add(createStep(run, { outcome: 'passed', reason }))
+  run.addSchemaStep({ outcome: 'passed', reason })
 }
 
 function validateBuiltIn(object: JsonObject, run: Run): void {
@@ -198,17 +165,15 @@ function validateBuiltIn(object: JsonObject, run: Run): void {
     case 'none': {
       const reason = `The API server publishes no schema for ${request.kind.kind}, so the object is assumed to be valid.`
       run.assume(reason)
-      run.add(createStep(run, { outcome: 'passed', reason, isUnmodeled: true }))
+      run.addSchemaStep({ outcome: 'passed', reason, isUnmodeled: true })
       return
     }
     default: {
       const detail = schema.state === 'loading' ? 'is still loading' : 'could not be loaded'
-      run.add(
-        createStep(run, {
-          outcome: 'unknown',
-          reason: `Cannot validate the object: the ${request.kind.kind} schema ${detail}.`,
-        }),
-      )
+      run.addSchemaStep({
+        outcome: 'unknown',
+        reason: `Cannot validate the object: the ${request.kind.kind} schema ${detail}.`,
+      })
     }
   }
 }
@@ -250,17 +215,15 @@ function validateWithSchema(
   warnIfReservedName(object, run)
   addPodWarnings(object, run)
   if (isModeled) {
-    run.add(
-      createStep(run, {
-        outcome: 'passed',
-        reason: 'The object passes the schema and the validation rules that Gatehouse checks.',
-      }),
-    )
+    run.addSchemaStep({
+      outcome: 'passed',
+      reason: 'The object passes the schema and the validation rules that Gatehouse checks.',
+    })
     return
   }
   const subject = subresource === '' ? kind.kind : `the ${subresource} subresource`
   const reason = `The object passes the OpenAPI schema. The API server’s other validation rules for ${subject} are not checked. Run a dry run to check them.`
-  run.add(createStep(run, { outcome: 'passed', reason, isUnmodeled: true }))
+  run.addSchemaStep({ outcome: 'passed', reason, isUnmodeled: true })
 }
 
 const admissionConfigGroup = 'admissionregistration.k8s.io'

@@ -3,24 +3,27 @@ import {
   type PolicyDecision,
   type ValidationFailure,
 } from '#shared/admission/evaluation/decisions.ts'
-import { usesAny } from '#shared/admission/evaluation/evaluate.ts'
 import {
   createEvaluationContext,
   requestNamespace,
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
-import type { Policy } from '#shared/admission/model/policies.ts'
+import type { Binding, Policy } from '#shared/admission/model/policies.ts'
 import { structJson } from '#shared/apiserver/go/index.ts'
 import { admissionForbidden } from '#shared/apiserver/plugins/statuses.ts'
-import type { Certainty, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { TraceStatus } from '#shared/apiserver/request/types.ts'
 import {
   type ConfigurationError,
+  describeUnmetCondition,
   formatConfigurationError,
   type Invocation,
+  isResultUncertain,
   matchPolicies,
+  policyLabel,
+  policyMatchedAs,
   policyStep,
 } from './invocations.ts'
-import type { Rejection, Run } from './run.ts'
+import type { Rejection, Run, StepDetails } from './run.ts'
 
 const statusCodes: ReadonlyMap<string, number> = new Map([
   ['Forbidden', 403],
@@ -51,23 +54,12 @@ export function runValidatingPolicies(run: Run): void {
   }
   for (const [policy, keys] of annotations)
     for (const [key, values] of keys) run.annotate(`${policy}/${key}`, [...values].join(', '))
-  denyRequest(denials, run)
-}
-
-function denyRequest(denials: readonly Rejection[], run: Run): void {
-  const [first] = denials
-  if (first === undefined || run.ended !== null) return
-  const messages = new Set(denials.map(denial => denial.status.message))
-  if (messages.size > 1)
+  if (run.ended === null && new Set(denials.map(denial => denial.status.message)).size > 1)
     run.assume(
       'Several policies deny the request. The trace shows the denial from the first policy in alphabetical order, but the API server may report any of the denials.',
     )
-  const certainDenial = denials.find(denial => denial.isCertain)
-  const reported = certainDenial ?? first
-  run.end(reported.status, reported.source, certainDenial !== undefined)
+  run.reject(denials)
 }
-
-const policyLabel = (policy: Policy): string => `ValidatingAdmissionPolicy ${policy.name}`
 
 function configurationDenial(error: ConfigurationError, run: Run): Rejection | null {
   const { policy, binding } = error
@@ -81,15 +73,8 @@ function configurationDenial(error: ConfigurationError, run: Run): Rejection | n
   const status = createDenialStatus(policy, binding?.name ?? null, { message: text, reason: 'Invalid' }, run)
   const isCertain = run.contentUncertainty === null || !error.dependsOnContent
   const reason = `The policy is misconfigured, so the request is denied regardless of validationActions: ${text}.`
-  run.add(
-    policyStep(policy, binding, {
-      outcome: 'denied',
-      reason,
-      field,
-      status,
-      certainty: isCertain ? 'predicted' : 'unknown',
-    }),
-  )
+  const certainty = isCertain ? 'predicted' : 'unknown'
+  run.add(policyStep(policy, binding, { outcome: 'denied', reason, field, status, certainty }))
   return { status, source: policyLabel(policy), isCertain }
 }
 
@@ -126,24 +111,20 @@ function evaluateInvocation(
   const context = createEvaluationContext(run, invocation, variables, param.object)
   const decision = evaluateValidatingPolicy(compiled, withNamespace(context, namespace))
   collectAnnotations(policy, decision, annotations)
-  const certainty = certaintyOf(invocation, run)
-  const { step, denials } = applyDecision(invocation, decision, run)
-  run.add({ ...step, ...paramField, certainty: step.outcome === 'unknown' ? 'unknown' : certainty })
-  return denials.map(status => ({
-    status,
-    source: policyLabel(policy),
-    isCertain: certainty === 'predicted',
-  }))
-}
-
-/** Unknown if the result depends on content that an earlier step may have changed. */
-function certaintyOf({ policy, dependsOnContent }: Invocation, run: Run): Certainty {
-  if (run.contentUncertainty === null) return 'predicted'
-  const { variables, matchConditions, validations } = policy.expressions()
-  const readsObject = [...matchConditions, ...validations].some(expression =>
-    usesAny(expression, ['object'], variables),
+  const isCertain = !isResultUncertain(invocation, run)
+  const denials = applyActions(policy, binding, decision, run)
+  const { expressions, evidence = [] } = decision
+  run.add(
+    policyStep(policy, binding, {
+      expressions,
+      ...(evidence.length > 0 && { evidence }),
+      ...policyMatchedAs(invocation),
+      ...(denials[0] ?? describeDecision(policy, binding, decision)),
+      ...paramField,
+      ...(!isCertain && { certainty: 'unknown' }),
+    }),
   )
-  return readsObject || dependsOnContent ? 'unknown' : 'predicted'
+  return denials.map(({ status }) => ({ status, source: policyLabel(policy), isCertain }))
 }
 
 function collectAnnotations(
@@ -160,71 +141,6 @@ function collectAnnotations(
   }
 }
 
-interface InvocationResult {
-  readonly step: TraceStep
-  readonly denials: readonly TraceStatus[]
-}
-
-function applyDecision(
-  { policy: { policy }, binding, isEquivalent, resource }: Invocation,
-  decision: PolicyDecision,
-  run: Run,
-): InvocationResult {
-  const { conditions, expressions, failures, ignored, evidence = [] } = decision
-  const matchedAs = isEquivalent
-    ? { matchedAs: `${resource.group}/${resource.version} ${resource.resource}` }
-    : {}
-  const createStep = (details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): TraceStep =>
-    policyStep(policy, binding, {
-      expressions,
-      ...(evidence.length > 0 ? { evidence } : {}),
-      ...matchedAs,
-      ...details,
-    })
-  if (conditions.type === 'false') {
-    const reason = `Match condition ${conditions.name} is false.`
-    const field = `spec.matchConditions[${conditions.index}].expression`
-    return { step: createStep({ outcome: 'skipped', reason, field }), denials: [] }
-  }
-  if (conditions.type === 'unknown') {
-    const field = `spec.matchConditions[${conditions.index}].expression`
-    return {
-      step: createStep({
-        outcome: 'unknown',
-        reason: `Cannot determine whether the policy applies: ${conditions.reason}.`,
-        field,
-      }),
-      denials: [],
-    }
-  }
-  const denials = applyActions(policy, binding.name, decision, binding.validationActions, run)
-  const [first] = denials
-  if (first !== undefined) {
-    const { status, reason, field } = first
-    return {
-      step: createStep({ outcome: 'denied', reason, field, status }),
-      denials: denials.map(denial => denial.status),
-    }
-  }
-  if (decision.unknown !== null)
-    return {
-      step: createStep({ outcome: 'unknown', reason: `Result unknown: ${decision.unknown}.` }),
-      denials: [],
-    }
-  const [firstFailure] = failures
-  if (firstFailure !== undefined) {
-    const outcome = binding.validationActions.includes('Warn') ? 'warned' : 'audited'
-    const reason = `${endSentence(firstFailure.message)} The request is still allowed because the binding’s validationActions (${binding.validationActions.join(', ')}) do not include Deny.`
-    return { step: createStep({ outcome, reason, field: firstFailure.field }), denials: [] }
-  }
-  const [error] = ignored
-  if (error !== undefined) {
-    const reason = `Evaluation failed, but failurePolicy is Ignore: ${error.message}`
-    return { step: createStep({ outcome: 'error', reason, field: error.field }), denials: [] }
-  }
-  return { step: createStep({ outcome: 'passed', reason: passedReason(policy) }), denials: [] }
-}
-
 const endSentence = (text: string): string => (/[.!?…:]$/.test(text) ? text : `${text}.`)
 
 function passedReason({ validations }: Policy): string {
@@ -232,62 +148,41 @@ function passedReason({ validations }: Policy): string {
   return validations.length === 1 ? 'The validation passes.' : `All ${validations.length} validations pass.`
 }
 
-interface PolicyDenial {
-  readonly status: TraceStatus
-  readonly reason: string
-  readonly field: string
+/** Describes a decision that does not deny the request. */
+function describeDecision(policy: Policy, binding: Binding, decision: PolicyDecision): StepDetails {
+  const { conditions, failures, ignored, unknown } = decision
+  if (conditions.type === 'false' || conditions.type === 'unknown') return describeUnmetCondition(conditions)
+  if (unknown !== null) return { outcome: 'unknown', reason: `Result unknown: ${unknown}.` }
+  if (failures[0] !== undefined) {
+    const outcome = binding.validationActions.includes('Warn') ? 'warned' : 'audited'
+    const reason = `${endSentence(failures[0].message)} The request is still allowed because the binding’s validationActions (${binding.validationActions.join(', ')}) do not include Deny.`
+    return { outcome, reason, field: failures[0].field }
+  }
+  if (ignored[0] === undefined) return { outcome: 'passed', reason: passedReason(policy) }
+  const { message, field } = ignored[0]
+  return { outcome: 'error', reason: `Evaluation failed, but failurePolicy is Ignore: ${message}`, field }
 }
 
 /** Applies the binding's `validationActions` and returns the denials. */
-function applyActions(
-  policy: Policy,
-  binding: string,
-  { failures, annotations }: PolicyDecision,
-  actions: readonly string[],
-  run: Run,
-): readonly PolicyDenial[] {
-  const denials: PolicyDenial[] = []
-  for (const failure of failures) {
-    const { message, field } = failure
-    for (const action of actions) {
-      if (action === 'Deny')
-        denials.push({ status: createDenialStatus(policy, binding, failure, run), reason: message, field })
-      if (action === 'Warn')
-        run.warn(
-          `Validation failed for ValidatingAdmissionPolicy '${policy.name}' with binding '${binding}': ${message}`,
-        )
-      if (action === 'Audit')
-        run.annotate(
-          'validation.policy.admission.k8s.io/validation_failure',
-          failureAnnotation(policy, binding, failure, actions),
-        )
-    }
+function applyActions(policy: Policy, binding: Binding, { failures, annotations }: PolicyDecision, run: Run) {
+  const { name, validationActions } = binding
+  const denials: (StepDetails & { readonly status: TraceStatus })[] = []
+  const deny = (message: string, reason: string, field: string): void => {
+    const status = createDenialStatus(policy, name, { message, reason }, run)
+    denials.push({ outcome: 'denied', reason: message, field, status })
+  }
+  for (const { message, reason, field, index } of failures) {
+    if (validationActions.includes('Deny')) deny(message, reason, field)
+    if (validationActions.includes('Warn'))
+      run.warn(
+        `Validation failed for ValidatingAdmissionPolicy '${policy.name}' with binding '${name}': ${message}`,
+      )
+    if (!validationActions.includes('Audit')) continue
+    const entry = { message, policy: policy.name, binding: name, expressionIndex: index, validationActions }
+    run.annotate('validation.policy.admission.k8s.io/validation_failure', structJson([entry]))
   }
   // An audit annotation error denies the request regardless of `validationActions`.
-  for (const annotation of policy.failurePolicy.value === 'Ignore' ? [] : annotations) {
-    if (annotation.type !== 'failed') continue
-    const { message, field } = annotation
-    denials.push({
-      status: createDenialStatus(policy, binding, { message, reason: 'Invalid' }, run),
-      reason: message,
-      field,
-    })
-  }
+  for (const annotation of policy.failurePolicy.value === 'Ignore' ? [] : annotations)
+    if (annotation.type === 'failed') deny(annotation.message, 'Invalid', annotation.field)
   return denials
-}
-
-function failureAnnotation(
-  policy: Policy,
-  binding: string,
-  { message, index }: ValidationFailure,
-  actions: readonly string[],
-): string {
-  const failure = {
-    message,
-    policy: policy.name,
-    binding,
-    expressionIndex: index,
-    validationActions: actions,
-  }
-  return structJson([failure])
 }

@@ -40,18 +40,6 @@ export type CallResult = {
 
 const dryRunHint = 'Run a dry run to see the webhook’s response.'
 
-/** The reason of a step whose webhook is called but whose response is unknown. */
-export function unknownResponse(
-  match: Pick<Match, 'reason'>,
-  isCertain: boolean,
-  explanation: string,
-): { readonly reason: string; readonly matchReason: string } {
-  const matchReason = isCertain
-    ? match.reason
-    : `${match.reason} An earlier mutation could change whether the webhook matches.`
-  return { reason: `${matchReason} ${explanation}`, matchReason }
-}
-
 /** Simulates a webhook call. Source: apiserver, admission/plugin/webhook/{mutating,validating}. */
 export function callWebhook(
   webhook: Webhook,

@@ -1,10 +1,5 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
-import {
-  type ConditionsOutcome,
-  evaluateConditions,
-  noVariables,
-  usesAny,
-} from '#shared/admission/evaluation/evaluate.ts'
+import { evaluateConditions, noVariables, usesAny } from '#shared/admission/evaluation/evaluate.ts'
 import { createEvaluationContext, forConditions } from '#shared/admission/evaluation/evaluationContext.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
@@ -13,7 +8,7 @@ import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
 import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import { itemsOf } from '#shared/kube/index.ts'
-import { qualifyMismatch, type Run } from './run.ts'
+import { describeMismatch, qualifyMismatch, type Run, type StepDetails } from './run.ts'
 
 const kinds: Readonly<Record<WebhookPhase, string>> = {
   mutating: 'MutatingWebhookConfiguration',
@@ -37,10 +32,7 @@ export function listWebhooks(phase: WebhookPhase, run: Run): readonly CompiledWe
 
 const nameOf = ([first]: readonly CompiledWebhook[]): string => first?.webhook.configuration ?? ''
 
-export function webhookStep(
-  { webhook }: CompiledWebhook,
-  details: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>,
-): TraceStep {
+export function webhookStep({ webhook }: CompiledWebhook, details: StepDetails): TraceStep {
   const { phase, configuration, name, failurePolicy, timeoutSeconds } = webhook
   const isUnknown = details.outcome === 'unknown' || details.outcome === 'called'
   return {
@@ -82,98 +74,55 @@ export type Selection =
 /** Evaluates a webhook's rules, selectors and match conditions against the current request. */
 export function selectWebhook(hook: CompiledWebhook, run: Run): Selection {
   const { webhook } = hook
+  const notCalled = (details: StepDetails): Selection => {
+    const step = webhookStep(hook, details)
+    const { status, certainty } = step
+    return status
+      ? { type: 'ended', step, status, isCertain: certainty !== 'unknown' }
+      : { type: 'step', step }
+  }
   const match = matchWebhook(webhook, run.request, run.cluster)
   const path = `webhooks[${webhook.index}]`
-  const field = 'field' in match && match.field !== '' ? { field: `${path}.${match.field}` } : {}
-  if (match.type === 'notMatched') {
-    const details = qualifyMismatch(match.reason, match.dependsOnContent === true, run)
-    return { type: 'step', step: webhookStep(hook, { outcome: 'notMatched', ...details, ...field }) }
-  }
-  if (match.type === 'unknown')
-    return { type: 'step', step: webhookStep(hook, { outcome: 'unknown', reason: match.reason, ...field }) }
-  if (match.type === 'error') {
-    const { status } = match
-    const reason = `${match.reason} The request fails regardless of failurePolicy.`
-    return {
-      type: 'ended',
-      status,
-      isCertain: true,
-      step: webhookStep(hook, { outcome: 'denied', reason, status, ...field }),
-    }
-  }
-  const matchedAs = matchedAsField(match)
-  if (webhook.matchConditions.length === 0)
-    return {
-      type: 'call',
-      match,
-      expressions: [],
-      isCertain: run.contentUncertainty === null || !match.dependsOnContent,
-    }
+  if (match.type !== 'matched')
+    return notCalled({
+      ...describeMismatch(match, run),
+      ...(match.field && { field: `${path}.${match.field}` }),
+    })
+  const isCertain = run.contentUncertainty === null || !(match.dependsOnContent || readsContent(hook))
+  if (webhook.matchConditions.length === 0) return { type: 'call', match, expressions: [], isCertain }
   const conditions = evaluateConditions(
     webhook.matchConditions,
     hook.matchConditions(),
     forConditions(createEvaluationContext(run, match, noVariables)),
     `${path}.matchConditions`,
   )
-  const isCertain = run.contentUncertainty === null || !(match.dependsOnContent || readsContent(hook))
-  return selectByConditions(hook, { match, conditions, isCertain, matchedAs }, run)
+  const { expressions } = conditions
+  if (conditions.type === 'true') return { type: 'call', match, expressions, isCertain }
+  const details: Partial<TraceStep> = {
+    field: `${path}.matchConditions[${conditions.index}].expression`,
+    expressions,
+    ...matchedAsField(match),
+    ...(!isCertain && { certainty: 'unknown' }),
+  }
+  if (conditions.type === 'false') {
+    const { reason } = qualifyMismatch(`Match condition ${conditions.name} is false.`, !isCertain, run)
+    return notCalled({ outcome: 'skipped', ...details, reason })
+  }
+  if (conditions.type === 'unknown') {
+    const reason = `Cannot determine whether the webhook is called: ${conditions.reason}.`
+    return notCalled({ outcome: 'unknown', reason, ...details })
+  }
+  if (webhook.failurePolicy.value === 'Ignore') {
+    const reason = `Skipped because a match condition failed to evaluate and failurePolicy is Ignore: ${conditions.message}`
+    return notCalled({ outcome: 'skipped', reason, ...details })
+  }
+  const status = forbiddenNamed(run.request, conditions.message)
+  const reason = `Failed to evaluate a match condition: ${conditions.message}`
+  return notCalled({ outcome: 'denied', reason, status, ...details })
 }
 
 const readsContent = (hook: CompiledWebhook): boolean =>
   hook.matchConditions().some(condition => usesAny(condition, ['object'], noVariables))
-
-interface ConditionsInput {
-  readonly match: Matched
-  readonly conditions: ConditionsOutcome
-  readonly isCertain: boolean
-  readonly matchedAs: { readonly matchedAs?: string }
-}
-
-function selectByConditions(
-  hook: CompiledWebhook,
-  { match, conditions, isCertain, matchedAs }: ConditionsInput,
-  run: Run,
-): Selection {
-  const { webhook } = hook
-  const { expressions } = conditions
-  const certaintyOverride = isCertain ? {} : ({ certainty: 'unknown' } as const)
-  const qualify = (reason: string) => qualifyMismatch(reason, !isCertain, run)
-  const conditionPath = (index: number): string =>
-    `webhooks[${webhook.index}].matchConditions[${index}].expression`
-  switch (conditions.type) {
-    case 'true':
-      return { type: 'call', match, expressions, isCertain }
-    case 'false': {
-      const details = { field: conditionPath(conditions.index), expressions, ...matchedAs }
-      const reason = qualify(`Match condition ${conditions.name} is false.`)
-      return { type: 'step', step: webhookStep(hook, { outcome: 'skipped', ...details, ...reason }) }
-    }
-    case 'unknown': {
-      const reason = `Cannot determine whether the webhook is called: ${conditions.reason}.`
-      const field = conditionPath(conditions.index)
-      return {
-        type: 'step',
-        step: webhookStep(hook, { outcome: 'unknown', reason, field, expressions, ...matchedAs }),
-      }
-    }
-    default: {
-      const field = conditionPath(conditions.index)
-      const details = { field, expressions, ...matchedAs, ...certaintyOverride }
-      if (webhook.failurePolicy.value === 'Ignore') {
-        const reason = `Skipped because a match condition failed to evaluate and failurePolicy is Ignore: ${conditions.message}`
-        return { type: 'step', step: webhookStep(hook, { outcome: 'skipped', reason, ...details }) }
-      }
-      const status = forbiddenNamed(run.request, conditions.message)
-      const reason = `Failed to evaluate a match condition: ${conditions.message}`
-      return {
-        type: 'ended',
-        status,
-        isCertain,
-        step: webhookStep(hook, { outcome: 'denied', reason, status, ...details }),
-      }
-    }
-  }
-}
 
 /** Sets `matchedAs` if the webhook matched an equivalent version. */
 export function matchedAsField({ isEquivalent, resource }: Matched): { readonly matchedAs?: string } {

@@ -1,6 +1,22 @@
-import type { ClusterState, TraceRequest, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
+import type {
+  ClusterState,
+  StepOutcome,
+  TraceRequest,
+  TraceStatus,
+  TraceStep,
+} from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { JsonObject } from '#shared/kube/index.ts'
+import {
+  checkIncomplete,
+  type GroupVersionKind,
+  type JsonObject,
+  type KubeObject,
+  listObjects,
+  objectOf,
+  textAt,
+  type UnknownLookup,
+} from '#shared/kube/index.ts'
+import { admissionForbidden } from './statuses.ts'
 
 export interface PluginResult {
   readonly steps: readonly TraceStep[]
@@ -23,4 +39,103 @@ export interface AdmissionPlugin {
   readonly name: string
   /** @param object The object after earlier mutations, or null for a delete. */
   readonly run: (request: TraceRequest, object: JsonObject | null, cluster: ClusterState) => PluginResult
+}
+
+/** To match a subresource, pass `resource/subresource`. */
+export function isRequestFor(request: TraceRequest, resource: string, group = ''): boolean {
+  const suffix = request.subresource === '' ? '' : `/${request.subresource}`
+  return request.resource.group === group && request.resource.resource + suffix === resource
+}
+
+/** Defines a plugin that handles creates and updates that have an object. */
+export const writePlugin = (name: string, admit: (run: PluginRun) => PluginResult): AdmissionPlugin => ({
+  name,
+  run: (request, object, cluster) =>
+    object !== null && (request.operation === 'CREATE' || request.operation === 'UPDATE')
+      ? admit(new PluginRun(name, request, object, cluster))
+      : { steps: [], object },
+})
+
+type StepDetails = Partial<Pick<TraceStep, 'name' | 'field' | 'status' | 'chargedQuota'>>
+
+/** One plugin handling one request. Methods that record something return the result so far. */
+export class PluginRun {
+  readonly #plugin: string
+  readonly request: TraceRequest
+  readonly cluster: ClusterState
+  result: PluginResult
+
+  constructor(plugin: string, request: TraceRequest, object: JsonObject | null, cluster: ClusterState) {
+    this.#plugin = plugin
+    this.request = request
+    this.cluster = cluster
+    this.result = { steps: [], object }
+  }
+
+  /** Includes the plugin's own mutations so far. */
+  get object(): JsonObject {
+    return objectOf(this.result.object)
+  }
+
+  get spec(): JsonObject {
+    return objectOf(this.object.spec)
+  }
+
+  get objectName(): string {
+    return this.request.name || textAt(this.object.metadata, 'name')
+  }
+
+  creates(resource: string, group = ''): boolean {
+    return this.request.operation === 'CREATE' && isRequestFor(this.request, resource, group)
+  }
+
+  updates(resource: string): boolean {
+    return this.request.operation === 'UPDATE' && isRequestFor(this.request, resource)
+  }
+
+  set(fields: Partial<PluginResult>): PluginResult {
+    this.result = { ...this.result, ...fields }
+    return this.result
+  }
+
+  /** Sets fields of the spec or the metadata, on a copy of the object. */
+  patch(section: 'spec' | 'metadata', fields: JsonObject): void {
+    this.set({ object: { ...this.object, [section]: { ...objectOf(this.object[section]), ...fields } } })
+  }
+
+  step(outcome: StepOutcome, reason: string, details: StepDetails = {}): PluginResult {
+    const certainty = outcome === 'unknown' ? 'unknown' : 'predicted'
+    const step = { phase: 'builtIn', kind: this.#plugin, name: '', round: 0, outcome, certainty } as const
+    return this.set({ steps: [...this.result.steps, { ...step, reason, ...details }] })
+  }
+
+  deny(status: TraceStatus, reason: string, details?: StepDetails): PluginResult {
+    this.step('denied', reason, { ...details, status })
+    return this.set({ denied: status })
+  }
+
+  /** Denies the request with the API server's standard 403 response. */
+  forbid(message: string, details?: StepDetails, request = this.request): PluginResult {
+    const sentence = message.charAt(0).toUpperCase() + message.slice(1) + (/[.!?]$/.test(message) ? '' : '.')
+    return this.deny(admissionForbidden(request, this.object, message), sentence, details)
+  }
+
+  /** Required objects are still loading or cannot be read. */
+  unknown({ reason, gap }: UnknownLookup, details?: StepDetails): PluginResult {
+    if (gap !== undefined) this.set({ gaps: [gap] })
+    return this.step('unknown', reason, details)
+  }
+
+  /** The plugin needs the object's content, but the trace has no object. */
+  dependsOn(content: string, prefix = 'The result depends on'): PluginResult {
+    return this.step('unknown', `${prefix} ${content}. Provide an object to evaluate this step.`)
+  }
+
+  /** Records an unknown step and returns null if the list may be incomplete. */
+  list(kind: GroupVersionKind, namespace: string, details?: StepDetails): readonly KubeObject[] | null {
+    const found = listObjects(this.cluster, kind, namespace)
+    const missing = checkIncomplete(found)
+    if (missing !== null) this.unknown(missing, details)
+    return found.state === 'known' && missing === null ? found.items : null
+  }
 }

@@ -1,23 +1,4 @@
-import { type Json, type JsonObject, objectOf, ownValue } from '#shared/kube/index.ts'
-
-/** Returns a copy of the object with one field set. */
-export function withField(object: JsonObject, name: string, value: Json): JsonObject {
-  const copy: Record<string, Json> = Object.create(null)
-  for (const [key, entry] of Object.entries(object)) copy[key] = entry
-  copy[name] = value
-  return copy
-}
-
-/** Immutably updates a nested object, which may be absent. Returns the input if unchanged. */
-export function updateField(
-  object: JsonObject,
-  field: string,
-  update: (before: JsonObject) => JsonObject,
-): JsonObject {
-  const before = objectOf(ownValue(object, field))
-  const after = update(before)
-  return after === before ? object : withField(object, field, after)
-}
+import { type JsonObject, ownValue } from '#shared/kube/index.ts'
 
 export function booleanAt(object: JsonObject, name: string): boolean | undefined {
   const value = ownValue(object, name)

@@ -37,14 +37,3 @@ function nameOf(request: TraceRequest, object: JsonObject | null): string {
   const metadata = fieldsOf(fieldsOf(object).metadata)
   return stringOf(metadata.name) || stringOf(metadata.generateName) || 'Unknown'
 }
-
-export function notFound(
-  resource: { readonly group: string; readonly resource: string },
-  name: string,
-): TraceStatus {
-  return {
-    code: 404,
-    reason: 'NotFound',
-    message: `${formatGroupResource(resource)} ${JSON.stringify(name)} not found`,
-  }
-}

@@ -2,7 +2,11 @@ import { parseAddress } from '#shared/ip/address.ts'
 
 /** Validates addresses like Go's `net` package, whose older versions allowed leading zeros. */
 
+const maxAddressLength = 45
+
 export function isIpAddress(text: string, allowLeadingZeros: boolean): boolean {
+  // The parser quotes the text in its error, which is slow for long input.
+  if (!/^[\da-f:.]+$/i.test(text) || text.replaceAll('0', '').length > maxAddressLength) return false
   const normalized = allowLeadingZeros
     ? text.replace(/(?<=^|:)\d+(\.\d+){3}$/, ipv4 => ipv4.split('.').map(Number).join('.'))
     : text

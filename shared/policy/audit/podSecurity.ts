@@ -3,14 +3,13 @@ import { findViolations } from '#shared/apiserver/plugins/podSecurity/evaluate.t
 import {
   compareLevels,
   formatLevel,
-  isSameLevel,
   type LevelVersion,
   type PodSecurityPolicy,
   readPolicy,
 } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import { toCheckedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
-import { type KubeObject, objectOf, type ResourceInfo } from '#shared/kube/index.ts'
+import { isEqual, type KubeObject, objectOf, type ResourceInfo } from '#shared/kube/index.ts'
 import type { ImpactItem } from './impact.ts'
 import type { ObjectChange } from './types.ts'
 
@@ -29,7 +28,7 @@ export function getLevelChange(change: ObjectChange): LevelChange | null {
   const before = readPolicy(objectOf(change.before.metadata.labels))
   const after = readPolicy(objectOf(change.after.metadata.labels))
   const modes = (['enforce', 'warn', 'audit'] as const)
-    .filter(mode => !isSameLevel(before[mode], after[mode]))
+    .filter(mode => !isEqual(before[mode], after[mode]))
     .map(mode => `${mode} from ${formatLevel(before[mode])} to ${formatLevel(after[mode])}`)
   const isRelaxed = compareLevels(after.enforce.level, before.enforce.level) < 0
   return modes.length === 0

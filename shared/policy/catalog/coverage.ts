@@ -1,5 +1,6 @@
 /** Whether a policy applies in a namespace, and why. */
 
+import { matchesWildcard } from '#shared/admission/engines/matcher.ts'
 import { selectorError } from '#shared/admission/matching/selectorError.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import {
@@ -143,7 +144,7 @@ function test(condition: NamespaceCondition, namespace: CatalogNamespace): TestR
   const { field } = condition
   if (condition.type === 'selector') return testSelector(field, condition.selector, namespace)
   if (condition.type === 'names') {
-    const match = condition.names.find(pattern => wildcardMatches(pattern, namespace.name))
+    const match = condition.names.find(pattern => matchesWildcard(pattern, namespace.name))
     return match === undefined
       ? { matches: false, reason: `Namespace ${namespace.name} is not in ${field}.` }
       : {
@@ -177,16 +178,4 @@ function testSelector(field: string, selector: LabelSelector, { labels }: Catalo
     matches: false,
     reason: `${field} requires ${describeRequirement(unmet)}. The namespace has ${actual}.`,
   }
-}
-
-/** Avoids regular expressions, because a pattern with many wildcards could backtrack for a long time. */
-function wildcardMatches(pattern: string, name: string): boolean {
-  let [p, n, star, resume] = [0, 0, -1, 0]
-  while (n < name.length) {
-    if (pattern[p] === '*') [star, resume, p] = [p, n, p + 1]
-    else if (pattern[p] === '?' || pattern[p] === name[n]) [p, n] = [p + 1, n + 1]
-    else if (star < 0) return false
-    else [p, n, resume] = [star + 1, resume + 1, resume + 1]
-  }
-  return /^\**$/.test(pattern.slice(p))
 }

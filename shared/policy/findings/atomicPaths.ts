@@ -28,9 +28,28 @@ const atomicContainerPaths: readonly string[] = [
   'startupProbe.httpGet.httpHeaders',
 ]
 
+const under = (parent: string, paths: readonly string[]) => paths.map(path => `${parent}.${path}`)
+
+/** Shared by Pod volumes and PersistentVolumes. */
+const volumeSourcePaths = [
+  'cephfs.monitors',
+  'cephfs.secretRef',
+  'cinder.secretRef',
+  'csi.nodePublishSecretRef',
+  'fc.targetWWNs',
+  'fc.wwids',
+  'flexVolume.secretRef',
+  'iscsi.portals',
+  'iscsi.secretRef',
+  'rbd.monitors',
+  'rbd.secretRef',
+  'scaleIO.secretRef',
+  'storageos.secretRef',
+]
+
 export const atomicPodSpecPaths: readonly string[] = [
   ...['containers', 'initContainers', 'ephemeralContainers'].flatMap(list =>
-    atomicContainerPaths.map(field => `${list}.${field}`),
+    under(list, atomicContainerPaths),
   ),
   'affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution',
   'affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution',
@@ -50,27 +69,33 @@ export const atomicPodSpecPaths: readonly string[] = [
   'tolerations',
   'topologySpreadConstraints.labelSelector',
   'topologySpreadConstraints.matchLabelKeys',
-  'volumes.cephfs.monitors',
-  'volumes.cephfs.secretRef',
-  'volumes.cinder.secretRef',
-  'volumes.configMap.items',
-  'volumes.csi.nodePublishSecretRef',
-  'volumes.downwardAPI.items',
-  'volumes.ephemeral.volumeClaimTemplate.spec.accessModes',
-  'volumes.ephemeral.volumeClaimTemplate.spec.dataSource',
-  'volumes.ephemeral.volumeClaimTemplate.spec.selector',
-  'volumes.fc.targetWWNs',
-  'volumes.fc.wwids',
-  'volumes.flexVolume.secretRef',
-  'volumes.iscsi.portals',
-  'volumes.iscsi.secretRef',
-  'volumes.projected.sources',
-  'volumes.rbd.monitors',
-  'volumes.rbd.secretRef',
-  'volumes.scaleIO.secretRef',
-  'volumes.secret.items',
-  'volumes.storageos.secretRef',
+  ...under('volumes', volumeSourcePaths),
+  ...under('volumes', ['configMap.items', 'downwardAPI.items', 'projected.sources', 'secret.items']),
+  ...under('volumes.ephemeral.volumeClaimTemplate.spec', ['accessModes', 'dataSource', 'selector']),
 ]
+
+const volumeSpecPaths = [
+  ...volumeSourcePaths,
+  'accessModes',
+  'csi.controllerExpandSecretRef',
+  'csi.controllerPublishSecretRef',
+  'csi.nodeExpandSecretRef',
+  'csi.nodeStageSecretRef',
+  'mountOptions',
+  'nodeAffinity.required',
+]
+
+const reviewPaths = [
+  'spec.resourceAttributes.fieldSelector.requirements',
+  'spec.resourceAttributes.labelSelector.requirements',
+]
+const webhookPaths = under('webhooks', [
+  'admissionReviewVersions',
+  'namespaceSelector',
+  'objectSelector',
+  'rules',
+])
+const jobPaths = ['podFailurePolicy.rules', 'selector', 'successPolicy.rules']
 
 /** Atomic paths outside the Pod spec. */
 export const atomicPathsByResource: ReadonlyMap<string, readonly string[]> = new Map([
@@ -80,31 +105,7 @@ export const atomicPathsByResource: ReadonlyMap<string, readonly string[]> = new
   ['namespaces', ['spec.finalizers']],
   ['nodes', ['spec.taints']],
   ['persistentvolumeclaims', ['spec.accessModes', 'spec.dataSource', 'spec.selector']],
-  [
-    'persistentvolumes',
-    [
-      'spec.accessModes',
-      'spec.cephfs.monitors',
-      'spec.cephfs.secretRef',
-      'spec.cinder.secretRef',
-      'spec.csi.controllerExpandSecretRef',
-      'spec.csi.controllerPublishSecretRef',
-      'spec.csi.nodeExpandSecretRef',
-      'spec.csi.nodePublishSecretRef',
-      'spec.csi.nodeStageSecretRef',
-      'spec.fc.targetWWNs',
-      'spec.fc.wwids',
-      'spec.flexVolume.secretRef',
-      'spec.iscsi.portals',
-      'spec.iscsi.secretRef',
-      'spec.mountOptions',
-      'spec.nodeAffinity.required',
-      'spec.rbd.monitors',
-      'spec.rbd.secretRef',
-      'spec.scaleIO.secretRef',
-      'spec.storageos.secretRef',
-    ],
-  ],
+  ['persistentvolumes', under('spec', volumeSpecPaths)],
   ['replicationcontrollers', ['spec.selector']],
   ['resourcequotas', ['spec.scopeSelector', 'spec.scopes']],
   ['serviceaccounts', ['imagePullSecrets', 'secrets']],
@@ -123,42 +124,15 @@ export const atomicPathsByResource: ReadonlyMap<string, readonly string[]> = new
   ['replicasets', ['spec.selector']],
   ['statefulsets', ['spec.selector', 'spec.volumeClaimTemplates']],
   ['tokenreviews', ['spec.audiences']],
-  [
-    'localsubjectaccessreviews',
-    [
-      'spec.groups',
-      'spec.resourceAttributes.fieldSelector.requirements',
-      'spec.resourceAttributes.labelSelector.requirements',
-    ],
-  ],
-  [
-    'selfsubjectaccessreviews',
-    [
-      'spec.resourceAttributes.fieldSelector.requirements',
-      'spec.resourceAttributes.labelSelector.requirements',
-    ],
-  ],
-  [
-    'subjectaccessreviews',
-    [
-      'spec.groups',
-      'spec.resourceAttributes.fieldSelector.requirements',
-      'spec.resourceAttributes.labelSelector.requirements',
-    ],
-  ],
+  ['localsubjectaccessreviews', ['spec.groups', ...reviewPaths]],
+  ['selfsubjectaccessreviews', reviewPaths],
+  ['subjectaccessreviews', ['spec.groups', ...reviewPaths]],
   [
     'horizontalpodautoscalers',
     ['spec.behavior.scaleDown.policies', 'spec.behavior.scaleUp.policies', 'spec.metrics'],
   ],
-  [
-    'cronjobs',
-    [
-      'spec.jobTemplate.spec.podFailurePolicy.rules',
-      'spec.jobTemplate.spec.selector',
-      'spec.jobTemplate.spec.successPolicy.rules',
-    ],
-  ],
-  ['jobs', ['spec.podFailurePolicy.rules', 'spec.selector', 'spec.successPolicy.rules']],
+  ['cronjobs', under('spec.jobTemplate.spec', jobPaths)],
+  ['jobs', under('spec', jobPaths)],
   [
     'ingresses',
     ['spec.defaultBackend.resource', 'spec.defaultBackend.service.port', 'spec.rules', 'spec.tls'],
@@ -174,45 +148,13 @@ export const atomicPathsByResource: ReadonlyMap<string, readonly string[]> = new
   ['csinodes', ['spec.drivers.topologyKeys']],
   ['csistoragecapacities', ['nodeTopology']],
   ['storageclasses', ['allowedTopologies', 'mountOptions']],
-  [
-    'volumeattachments',
-    [
-      'spec.source.inlineVolumeSpec.accessModes',
-      'spec.source.inlineVolumeSpec.cephfs.monitors',
-      'spec.source.inlineVolumeSpec.cephfs.secretRef',
-      'spec.source.inlineVolumeSpec.cinder.secretRef',
-      'spec.source.inlineVolumeSpec.csi.controllerExpandSecretRef',
-      'spec.source.inlineVolumeSpec.csi.controllerPublishSecretRef',
-      'spec.source.inlineVolumeSpec.csi.nodeExpandSecretRef',
-      'spec.source.inlineVolumeSpec.csi.nodePublishSecretRef',
-      'spec.source.inlineVolumeSpec.csi.nodeStageSecretRef',
-      'spec.source.inlineVolumeSpec.fc.targetWWNs',
-      'spec.source.inlineVolumeSpec.fc.wwids',
-      'spec.source.inlineVolumeSpec.flexVolume.secretRef',
-      'spec.source.inlineVolumeSpec.iscsi.portals',
-      'spec.source.inlineVolumeSpec.iscsi.secretRef',
-      'spec.source.inlineVolumeSpec.mountOptions',
-      'spec.source.inlineVolumeSpec.nodeAffinity.required',
-      'spec.source.inlineVolumeSpec.rbd.monitors',
-      'spec.source.inlineVolumeSpec.rbd.secretRef',
-      'spec.source.inlineVolumeSpec.scaleIO.secretRef',
-      'spec.source.inlineVolumeSpec.storageos.secretRef',
-    ],
-  ],
+  ['volumeattachments', under('spec.source.inlineVolumeSpec', volumeSpecPaths)],
   [
     'mutatingadmissionpolicies',
     ['spec.matchConstraints', 'spec.mutations', 'spec.paramKind', 'spec.variables'],
   ],
   ['mutatingadmissionpolicybindings', ['spec.matchResources', 'spec.paramRef']],
-  [
-    'mutatingwebhookconfigurations',
-    [
-      'webhooks.admissionReviewVersions',
-      'webhooks.namespaceSelector',
-      'webhooks.objectSelector',
-      'webhooks.rules',
-    ],
-  ],
+  ['mutatingwebhookconfigurations', webhookPaths],
   [
     'validatingadmissionpolicies',
     [
@@ -224,15 +166,7 @@ export const atomicPathsByResource: ReadonlyMap<string, readonly string[]> = new
     ],
   ],
   ['validatingadmissionpolicybindings', ['spec.matchResources', 'spec.paramRef']],
-  [
-    'validatingwebhookconfigurations',
-    [
-      'webhooks.admissionReviewVersions',
-      'webhooks.namespaceSelector',
-      'webhooks.objectSelector',
-      'webhooks.rules',
-    ],
-  ],
+  ['validatingwebhookconfigurations', webhookPaths],
   [
     'customresourcedefinitions',
     [

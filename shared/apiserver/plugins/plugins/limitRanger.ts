@@ -1,27 +1,15 @@
-import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
+import { joinErrors } from '#shared/apiserver/go/index.ts'
 import {
-  checkIncomplete,
-  compareNames,
   identityOf,
   isSet,
-  type Json,
   type JsonObject,
   type KubeObject,
-  listObjects,
+  objectAt,
   objectOf,
   objectsAt,
-  ownValue,
-  textAt,
+  stringOf,
 } from '#shared/kube/index.ts'
-import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
-import { updateField, withField } from '../json.ts'
-import {
-  createPluginStep,
-  dependsOnContent,
-  isRequestFor,
-  notApplicable,
-  unknownResult,
-} from '../pluginResults.ts'
+import { isRequestFor, type PluginRun, writePlugin } from '../admissionPlugin.ts'
 import { admissionForbidden } from '../statuses.ts'
 import { findLimitViolations } from './limits.ts'
 
@@ -30,173 +18,68 @@ const rangeKind = { group: '', version: 'v1', kind: 'LimitRange' }
 const annotation = 'kubernetes.io/limit-ranger'
 
 /** Applies default requests and limits. Source: kubernetes, plugin/pkg/admission/limitranger. */
-export const limitDefaults: AdmissionPlugin = {
-  name: plugin,
-  run: (request, object, cluster) =>
-    withRanges(request, object, cluster, (input, ranges) => {
-      if (request.resource.resource !== 'pods') return notApplicable(input)
-      let pod = input
-      const steps = ranges.flatMap(range => {
-        const defaulted = applyPodDefaults(pod, range)
-        if (defaulted === null) return []
-        pod = defaulted.pod
-        const { name } = identityOf(range)
-        return [
-          createPluginStep(plugin, 'mutated', `Sets ${defaulted.changes.join('; ')}.`, {
-            name,
-            field: 'spec.limits',
-          }),
-        ]
-      })
-      return { steps, object: pod }
-    }),
-}
+export const limitDefaults = writePlugin(plugin, run => {
+  for (const range of findRanges(run))
+    if (run.request.resource.resource === 'pods') applyPodDefaults(run, range)
+  return run.result
+})
 
 /** Denies objects that violate a LimitRange. */
-export const limitBounds: AdmissionPlugin = {
-  name: plugin,
-  run: (request, object, cluster) =>
-    withRanges(request, object, cluster, (input, ranges) => {
-      const steps: ReturnType<typeof createPluginStep>[] = []
-      for (const range of ranges) {
-        const { name } = identityOf(range)
-        const problems = findLimitViolations(range, request.resource.resource, input, cluster.minor)
-        const [first] = problems
-        if (first === undefined) {
-          steps.push(
-            createPluginStep(plugin, 'passed', `The object is within the limits of LimitRange ${name}.`, {
-              name,
-            }),
-          )
-          continue
-        }
-        const messages = [...new Set(problems.map(({ message }) => message))]
-        const detail = messages.length === 1 ? first.message : `[${messages.join(', ')}]`
-        const denied = admissionForbidden(request, input, detail)
-        const reason = `LimitRange ${name}: ${messages.join('; ')}.`
-        const step = createPluginStep(plugin, 'denied', reason, { name, field: first.field, status: denied })
-        return { steps: [...steps, step], object: input, denied }
-      }
-      return { steps, object: input }
-    }),
-}
-
-function withRanges(
-  request: TraceRequest,
-  object: JsonObject | null,
-  cluster: ClusterState,
-  evaluate: (object: JsonObject, ranges: readonly KubeObject[]) => PluginResult,
-): PluginResult {
-  const isCreate =
-    request.operation === 'CREATE' &&
-    (isRequestFor(request, '', 'pods') || isRequestFor(request, '', 'persistentvolumeclaims'))
-  const isUpdate =
-    request.operation === 'UPDATE' &&
-    (isRequestFor(request, '', 'pods/resize') || isRequestFor(request, '', 'persistentvolumeclaims'))
-  const isDeleting = isSet(objectOf(ownValue(objectOf(request.oldObject), 'metadata')), 'deletionTimestamp')
-  if ((!isCreate && !isUpdate) || object === null || isDeleting) return notApplicable(object)
-  const result = listObjects(cluster, rangeKind, request.namespace)
-  const missing = checkIncomplete(result)
-  if (result.state === 'unknown' || missing !== null)
-    return unknownResult(plugin, object, missing ?? { state: 'unknown', reason: '' })
-  if (result.items.length === 0) return notApplicable(object)
-  if (!request.isObjectKnown)
-    return dependsOnContent(plugin, object, 'The result depends on the object’s resource requests and limits')
-  return evaluate(object, result.items)
-}
-
-interface DefaultingResult {
-  readonly pod: JsonObject
-  /** The applied defaults, such as `cpu request for container web`. */
-  readonly changes: readonly string[]
-}
-
-function applyPodDefaults(pod: JsonObject, range: KubeObject): DefaultingResult | null {
-  const defaults = readDefaults(range)
-  const changes: string[] = []
-  const defaulted = updateField(pod, 'spec', spec =>
-    (
-      [
-        ['containers', 'container'],
-        ['initContainers', 'init container'],
-      ] as const
-    ).reduce(
-      (fields, [listField, label]) => applyContainerDefaults(fields, listField, label, defaults, changes),
-      spec,
-    ),
-  )
-  if (changes.length === 0) return null
-  const text = `LimitRanger plugin set: ${changes.join('; ')}`
-  const annotated = updateField(defaulted, 'metadata', metadata =>
-    updateField(metadata, 'annotations', annotations => withField(annotations, annotation, text)),
-  )
-  return { pod: annotated, changes }
-}
-
-interface Defaults {
-  readonly requests: ReadonlyMap<string, Json>
-  readonly limits: ReadonlyMap<string, Json>
-}
-
-function readDefaults(range: KubeObject): Defaults {
-  const requests = new Map<string, Json>()
-  const limits = new Map<string, Json>()
-  for (const limit of objectsAt(objectOf(ownValue(objectOf(range), 'spec')), 'limits')) {
-    if (textAt(limit, 'type') !== 'Container') continue
-    for (const [name, value] of Object.entries(objectOf(ownValue(limit, 'defaultRequest'))))
-      requests.set(name, value)
-    for (const [name, value] of Object.entries(objectOf(ownValue(limit, 'default')))) limits.set(name, value)
+export const limitBounds = writePlugin(plugin, run => {
+  const { request, object, cluster } = run
+  for (const range of findRanges(run)) {
+    const { name } = identityOf(range)
+    const problems = findLimitViolations(range, request.resource.resource, object, cluster.minor)
+    if (problems[0] !== undefined) {
+      const messages = [...new Set(problems.map(({ message }) => message))]
+      const status = admissionForbidden(request, object, joinErrors(messages))
+      return run.deny(status, `LimitRange ${name}: ${messages.join('; ')}.`, {
+        name,
+        field: problems[0].field,
+      })
+    }
+    run.step('passed', `The object is within the limits of LimitRange ${name}.`, { name })
   }
-  return { requests, limits }
+  return run.result
+})
+
+/** The ranges to evaluate. Records an unknown step if they or the object are unknown. */
+function findRanges(run: PluginRun): readonly KubeObject[] {
+  const { request } = run
+  const isHandled =
+    run.creates('pods') || run.updates('pods/resize') || isRequestFor(request, 'persistentvolumeclaims')
+  if (!isHandled || isSet(request.oldObject, 'metadata', 'deletionTimestamp')) return []
+  const ranges = run.list(rangeKind, request.namespace) ?? []
+  if (ranges.length === 0 || request.isObjectKnown) return ranges
+  run.dependsOn('the object’s resource requests and limits')
+  return []
 }
 
-function applyContainerDefaults(
-  spec: JsonObject,
-  listField: string,
-  label: string,
-  defaults: Defaults,
-  changes: string[],
-): JsonObject {
-  const containers = objectsAt(spec, listField)
-  const defaulted = containers.map(container =>
-    updateField(container, 'resources', resources => {
-      const containerLabel = `${label} ${textAt(container, 'name')}`
-      const withRequests = applyResourceDefaults(
-        resources,
-        'requests',
-        defaults.requests,
-        `request for ${containerLabel}`,
-        changes,
-      )
-      return applyResourceDefaults(
-        withRequests,
-        'limits',
-        defaults.limits,
-        `limit for ${containerLabel}`,
-        changes,
-      )
-    }),
-  )
-  return defaulted.every((container, index) => container === containers[index])
-    ? spec
-    : withField(spec, listField, defaulted)
-}
-
-function applyResourceDefaults(
-  resources: JsonObject,
-  field: string,
-  defaults: ReadonlyMap<string, Json>,
-  label: string,
-  changes: string[],
-): JsonObject {
-  const existing = objectOf(ownValue(resources, field))
-  const missing = [...defaults].filter(([name]) => ownValue(existing, name) === undefined)
-  if (missing.length === 0) return resources
-  const names = missing.map(([name]) => name).toSorted(compareNames)
-  changes.push(`${names.join(', ')} ${label}`)
-  return withField(
-    resources,
-    field,
-    missing.reduce((quantities, [name, value]) => withField(quantities, name, value), existing),
-  )
+function applyPodDefaults(run: PluginRun, range: KubeObject): void {
+  const limits = objectsAt(range.spec, 'limits').filter(({ type }) => type === 'Container')
+  const changes: string[] = []
+  const withDefaults = (container: JsonObject, label: string): JsonObject => {
+    const resources = { ...objectOf(container.resources) }
+    const previousChanges = changes.length
+    for (const [noun, source] of Object.entries({ request: 'defaultRequest', limit: 'default' })) {
+      const existing = objectOf(resources[`${noun}s`])
+      const defaults = limits.flatMap(limit => Object.entries(objectOf(limit[source])))
+      const missing = Object.fromEntries(defaults.filter(([name]) => !Object.hasOwn(existing, name)))
+      const names = Object.keys(missing).sort()
+      if (names.length === 0) continue
+      resources[`${noun}s`] = { ...existing, ...missing }
+      changes.push(`${names.join(', ')} ${noun} for ${label} ${stringOf(container.name)}`)
+    }
+    return changes.length === previousChanges ? container : { ...container, resources }
+  }
+  for (const [list, label] of Object.entries({ containers: 'container', initContainers: 'init container' })) {
+    const previousChanges = changes.length
+    const containers = objectsAt(run.spec, list).map(container => withDefaults(container, label))
+    if (changes.length > previousChanges) run.patch('spec', { [list]: containers })
+  }
+  if (changes.length === 0) return
+  const summary = changes.join('; ')
+  const existing = objectAt(run.object.metadata, 'annotations')
+  run.patch('metadata', { annotations: { ...existing, [annotation]: `LimitRanger plugin set: ${summary}` } })
+  run.step('mutated', `Sets ${summary}.`, { name: identityOf(range).name, field: 'spec.limits' })
 }

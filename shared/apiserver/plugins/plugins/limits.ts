@@ -5,6 +5,7 @@ import {
   objectOf,
   objectsAt,
   ownValue,
+  stringOf,
   textAt,
 } from '#shared/kube/index.ts'
 import { resourcesOf, sumPodResources } from '#shared/quantity/podResources.ts'
@@ -34,9 +35,7 @@ export function findLimitViolations(
   return limits.flatMap((limit, index) => {
     const type = textAt(limit, 'type')
     return getRequirements(type, resource, object, minor).flatMap(requirements =>
-      type === 'PersistentVolumeClaim'
-        ? checkClaimLimits(limit, requirements, index)
-        : checkPodLimits(limit, type, requirements, index),
+      checkLimit(limit, requirements, `spec.limits[${index}]`),
     )
   })
 }
@@ -63,103 +62,48 @@ function getRequirements(
   return [{ requests: sum('requests'), limits: sum('limits') }]
 }
 
-type Check = (name: string, bound: Quantity) => string | null
+type Usage = Readonly<Record<'request' | 'limit', Quantity | undefined>>
 
-function checkConstraint(
-  limit: JsonObject,
-  constraint: string,
-  index: number,
-  check: Check,
-): readonly LimitViolation[] {
-  return [...resourceListAt(limit, constraint)]
-    .toSorted(([a], [b]) => compareNames(a, b))
-    .flatMap(([name, bound]) => {
-      const message = check(name, bound)
-      return message === null ? [] : [{ message, field: `spec.limits[${index}].${constraint}.${name}` }]
-    })
-}
-
-function checkPodLimits(
-  limit: JsonObject,
-  type: string,
-  { requests, limits }: ResourceRequirements,
-  index: number,
-): readonly LimitViolation[] {
+function checkLimit(limit: JsonObject, { requests, limits }: ResourceRequirements, path: string) {
+  const type = stringOf(limit.type)
+  // Only the requests of a PVC count.
+  const isClaim = type === 'PersistentVolumeClaim'
+  const check = (constraint: string, subject: (name: string) => string, test: typeof checkRatio) =>
+    [...resourceListAt(limit, constraint)]
+      .sort(([a], [b]) => compareNames(a, b))
+      .flatMap(([name, bound]): LimitViolation[] => {
+        const detail = test(bound, {
+          request: requests.get(name),
+          limit: isClaim ? undefined : limits.get(name),
+        })
+        if (detail === null) return []
+        const message = `${subject(name)} per ${type} is ${printQuantity(bound)}${detail}`
+        return [{ message, field: `${path}.${constraint}.${name}` }]
+      })
   return [
-    ...checkConstraint(limit, 'min', index, (name, bound) =>
-      checkMinimum(type, name, bound, requests.get(name), limits.get(name)),
-    ),
-    ...checkConstraint(limit, 'max', index, (name, bound) =>
-      checkMaximum(type, name, bound, requests.get(name), limits.get(name)),
-    ),
-    ...checkConstraint(limit, 'maxLimitRequestRatio', index, (name, bound) =>
-      checkRatio(type, name, bound, requests.get(name), limits.get(name)),
-    ),
+    ...check('min', name => `minimum ${name} usage`, checkBound(-1, 'request')),
+    ...check('max', name => `maximum ${name} usage`, checkBound(1, isClaim ? 'request' : 'limit')),
+    ...(isClaim
+      ? []
+      : check('maxLimitRequestRatio', name => `${name} max limit to request ratio`, checkRatio)),
   ]
 }
 
-function checkClaimLimits(
-  limit: JsonObject,
-  { requests }: ResourceRequirements,
-  index: number,
-): readonly LimitViolation[] {
-  const type = 'PersistentVolumeClaim'
-  return [
-    ...checkConstraint(limit, 'min', index, (name, bound) =>
-      checkMinimum(type, name, bound, requests.get(name), undefined),
-    ),
-    ...checkConstraint(limit, 'max', index, (name, bound) => {
-      const usage = `maximum ${name} usage per ${type} is ${printQuantity(bound)}`
-      const request = requests.get(name)
-      if (request === undefined) return `${usage}.  No request is specified`
-      return compareAmounts(request, bound) > 0 ? `${usage}, but request is ${printQuantity(request)}` : null
-    }),
-  ]
-}
-
-function checkMinimum(
-  type: string,
-  name: string,
-  bound: Quantity,
-  request: Quantity | undefined,
-  limit: Quantity | undefined,
-): string | null {
-  const usage = `minimum ${name} usage per ${type} is ${printQuantity(bound)}`
-  if (request === undefined) return `${usage}.  No request is specified`
-  if (compareAmounts(request, bound) < 0) return `${usage}, but request is ${printQuantity(request)}`
-  if (limit !== undefined && compareAmounts(limit, bound) < 0)
-    return `${usage}, but limit is ${printQuantity(limit)}`
+/** @param forbiddenSide -1 for a minimum, 1 for a maximum. */
+const checkBound = (forbiddenSide: number, required: keyof Usage) => (bound: Quantity, usage: Usage) => {
+  if (usage[required] === undefined) return `.  No ${required} is specified`
+  for (const part of [required, required === 'limit' ? 'request' : 'limit'] as const) {
+    const value = usage[part]
+    if (value && compareAmounts(value, bound) === forbiddenSide)
+      return `, but ${part} is ${printQuantity(value)}`
+  }
   return null
 }
 
-function checkMaximum(
-  type: string,
-  name: string,
-  bound: Quantity,
-  request: Quantity | undefined,
-  limit: Quantity | undefined,
-): string | null {
-  const usage = `maximum ${name} usage per ${type} is ${printQuantity(bound)}`
-  if (limit === undefined) return `${usage}.  No limit is specified`
-  if (compareAmounts(limit, bound) > 0) return `${usage}, but limit is ${printQuantity(limit)}`
-  if (request !== undefined && compareAmounts(request, bound) > 0)
-    return `${usage}, but request is ${printQuantity(request)}`
-  return null
-}
-
-function checkRatio(
-  type: string,
-  name: string,
-  bound: Quantity,
-  request: Quantity | undefined,
-  limit: Quantity | undefined,
-): string | null {
-  const usage = `${name} max limit to request ratio per ${type} is ${printQuantity(bound)}`
-  const [requestMilli, limitMilli] = [request, limit].map(quantity =>
-    quantity === undefined ? 0 : milliValue(quantity),
-  )
-  if (!requestMilli) return `${usage}, but no request is specified or request is 0`
-  if (!limitMilli) return `${usage}, but no limit is specified or limit is 0`
-  const ratio = limitMilli / requestMilli
-  return ratio * 1000 > milliValue(bound) ? `${usage}, but provided ratio is ${ratio.toFixed(6)}` : null
+function checkRatio(bound: Quantity, usage: Usage): string | null {
+  const [request, limit] = [usage.request, usage.limit].map(quantity => quantity && milliValue(quantity))
+  if (!request) return ', but no request is specified or request is 0'
+  if (!limit) return ', but no limit is specified or limit is 0'
+  const ratio = limit / request
+  return ratio * 1000 > milliValue(bound) ? `, but provided ratio is ${ratio.toFixed(6)}` : null
 }

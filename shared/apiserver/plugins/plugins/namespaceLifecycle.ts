@@ -1,7 +1,6 @@
-import { fieldsOf, findObject, stringOf } from '#shared/kube/index.ts'
-import type { AdmissionPlugin } from '../admissionPlugin.ts'
-import { denyForbidden, denyWithStatus, notApplicable, passed, unknownResult } from '../pluginResults.ts'
-import { notFound } from '../statuses.ts'
+import { at, findObject } from '#shared/kube/index.ts'
+import { type AdmissionPlugin, type PluginResult, PluginRun } from '../admissionPlugin.ts'
+import { formatGroupResource } from '../statuses.ts'
 
 const plugin = 'NamespaceLifecycle'
 const namespaceKind = { group: '', version: 'v1', kind: 'Namespace' }
@@ -13,36 +12,26 @@ const immortalNamespaces: ReadonlySet<string> = new Set(['default', 'kube-system
  */
 export const namespaceLifecycle: AdmissionPlugin = {
   name: plugin,
-  run: (request, object, cluster) => {
-    const { operation, namespace, kind, resource } = request
-    const isNamespace = kind.group === '' && kind.kind === 'Namespace'
-    if (isNamespace && operation === 'DELETE' && immortalNamespaces.has(request.name))
-      return denyForbidden(plugin, request, object, 'this namespace may not be deleted', {
-        name: request.name,
-      })
-    const isReview =
-      resource.group === 'authorization.k8s.io' && resource.resource === 'localsubjectaccessreviews'
-    const isApplicable = (operation === 'CREATE' || operation === 'UPDATE') && !isReview
-    if (!isApplicable || isNamespace || namespace === '') return notApplicable(object)
-    const found = findObject(cluster, namespaceKind, '', namespace)
-    if (found.state === 'unknown') return unknownResult(plugin, object, found, { name: namespace })
-    if (found.state === 'absent') {
-      const reason = `Namespace ${namespace} does not exist.`
-      return denyWithStatus(
-        plugin,
-        object,
-        notFound({ group: '', resource: 'namespaces' }, namespace),
-        reason,
-        {
-          name: namespace,
-        },
-      )
-    }
-    const phase = stringOf(fieldsOf(found.object.status).phase)
-    if (operation === 'CREATE' && phase === 'Terminating') {
-      const message = `unable to create new content in namespace ${namespace} because it is being terminated`
-      return denyForbidden(plugin, request, object, message, { name: namespace, field: 'status.phase' })
-    }
-    return passed(plugin, object, `Namespace ${namespace} exists.`, { name: namespace })
-  },
+  run: (request, object, cluster) => admit(new PluginRun(plugin, request, object, cluster)),
+}
+
+function admit(run: PluginRun): PluginResult {
+  const { operation, namespace: name, kind, resource } = run.request
+  const isNamespace = kind.group === '' && kind.kind === 'Namespace'
+  if (isNamespace && operation === 'DELETE' && immortalNamespaces.has(run.request.name))
+    return run.forbid('this namespace may not be deleted', { name: run.request.name })
+  const isReview = formatGroupResource(resource) === 'localsubjectaccessreviews.authorization.k8s.io'
+  const isWrite = operation === 'CREATE' || operation === 'UPDATE'
+  if (!isWrite || isReview || isNamespace || name === '') return run.result
+  const found = findObject(run.cluster, namespaceKind, '', name)
+  if (found.state === 'unknown') return run.unknown(found, { name })
+  if (found.state === 'absent') {
+    const status = { code: 404, reason: 'NotFound', message: `namespaces ${JSON.stringify(name)} not found` }
+    return run.deny(status, `Namespace ${name} does not exist.`, { name })
+  }
+  if (operation === 'CREATE' && at(found.object.status, 'phase') === 'Terminating') {
+    const message = `unable to create new content in namespace ${name} because it is being terminated`
+    return run.forbid(message, { name, field: 'status.phase' })
+  }
+  return run.step('passed', `Namespace ${name} exists.`, { name })
 }

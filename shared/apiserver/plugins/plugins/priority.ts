@@ -1,30 +1,16 @@
-import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   checkIncomplete,
   findObject,
   identityOf,
   isSet,
-  type Json,
-  type JsonObject,
   type KubeObject,
   listObjects,
   numberOf,
-  objectOf,
-  ownValue,
+  objectAt,
   stringOf,
-  textAt,
 } from '#shared/kube/index.ts'
-import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
-import { integerAt, updateField, withField } from '../json.ts'
-import {
-  denyForbidden,
-  dependsOnContent,
-  isRequestFor,
-  mutated,
-  notApplicable,
-  passed,
-  unknownResult,
-} from '../pluginResults.ts'
+import { isRequestFor, type PluginResult, type PluginRun, writePlugin } from '../admissionPlugin.ts'
+import { integerAt } from '../json.ts'
 
 const plugin = 'Priority'
 const classKind = { group: 'scheduling.k8s.io', version: 'v1', kind: 'PriorityClass' }
@@ -36,116 +22,67 @@ interface ResolvedPriority {
   readonly preemptionPolicy: string
 }
 
+const noPriority: ResolvedPriority = { name: '', value: 0, preemptionPolicy: 'PreemptLowerPriority' }
+
 /** Sets a Pod's priority from its class. Source: kubernetes, plugin/pkg/admission/priority. */
-export const priority: AdmissionPlugin = {
-  name: plugin,
-  run: (request, object, cluster) => {
-    const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE'
-    if (!isWrite || !isRequestFor(request, '', 'pods') || object === null) return notApplicable(object)
-    if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'The result depends on the Pod’s PriorityClass')
-    return request.operation === 'UPDATE'
-      ? preservePriority(request, object)
-      : resolvePriority(request, object, cluster)
-  },
-}
+export const priority = writePlugin(plugin, run => {
+  if (!isRequestFor(run.request, 'pods')) return run.result
+  if (!run.request.isObjectKnown) return run.dependsOn('the Pod’s PriorityClass')
+  if (run.request.operation === 'UPDATE') return preservePriority(run)
+  const name = stringOf(run.spec.priorityClassName)
+  if (name === '') {
+    const classes = run.list(classKind, '')
+    return classes === null ? run.result : applyPriority(run, findLowestDefault(classes) ?? noPriority)
+  }
+  const found = findObject(run.cluster, classKind, '', name)
+  if (found.state === 'unknown') return run.unknown(found, { name })
+  if (found.state === 'found') return applyPriority(run, readPriority(found.object))
+  return run.forbid(`no PriorityClass with name ${name} was found`, { name, field: 'spec.priorityClassName' })
+})
 
 /** Allows at most one default PriorityClass. */
-export const priorityClassDefault: AdmissionPlugin = {
-  name: plugin,
-  run: (request, object, cluster) => {
-    const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE'
-    if (!isWrite || !isRequestFor(request, 'scheduling.k8s.io', 'priorityclasses'))
-      return notApplicable(object)
-    if (object === null || ownValue(object, 'globalDefault') !== true) return notApplicable(object)
-    const found = listObjects(cluster, classKind, '')
-    const missing = checkIncomplete(found)
-    const existingDefault = found.state === 'known' ? findLowestDefault(found.items) : undefined
-    const name = existingDefault === undefined ? '' : identityOf(existingDefault).name
-    const requestName = request.name || textAt(objectOf(ownValue(object, 'metadata')), 'name')
-    if (existingDefault !== undefined && (request.operation === 'CREATE' || name !== requestName)) {
-      const message = `PriorityClass ${name} is already marked as default. Only one default can exist`
-      return denyForbidden(plugin, request, object, message, { name, field: 'globalDefault' })
-    }
-    if (missing !== null) return unknownResult(plugin, object, missing)
-    return passed(plugin, object, 'No other PriorityClass is the default.')
-  },
+export const priorityClassDefault = writePlugin(plugin, run => {
+  if (!isRequestFor(run.request, 'priorityclasses', classKind.group) || run.object.globalDefault !== true)
+    return run.result
+  const found = listObjects(run.cluster, classKind, '')
+  const name = found.state === 'known' ? findLowestDefault(found.items)?.name : undefined
+  if (name !== undefined && (run.request.operation === 'CREATE' || name !== run.objectName)) {
+    const message = `PriorityClass ${name} is already marked as default. Only one default can exist`
+    return run.forbid(message, { name, field: 'globalDefault' })
+  }
+  const missing = checkIncomplete(found)
+  return missing ? run.unknown(missing) : run.step('passed', 'No other PriorityClass is the default.')
+})
+
+function preservePriority(run: PluginRun): PluginResult {
+  const oldSpec = objectAt(run.request.oldObject, 'spec')
+  const names = ['priority', 'preemptionPolicy'].filter(
+    name => !isSet(run.spec, name) && isSet(oldSpec, name),
+  )
+  if (names.length === 0) return run.result
+  for (const name of names) run.patch('spec', { [name]: oldSpec[name] ?? null })
+  return run.step('mutated', `Keeps ${names.join(' and ')} from the existing Pod.`)
 }
 
-function preservePriority(request: TraceRequest, object: JsonObject): PluginResult {
-  const oldSpec = objectOf(ownValue(objectOf(request.oldObject), 'spec'))
-  const spec = objectOf(ownValue(object, 'spec'))
-  const preservedFields = ['priority', 'preemptionPolicy'].filter(
-    name => !isSet(spec, name) && isSet(oldSpec, name),
-  )
-  if (preservedFields.length === 0) return notApplicable(object)
-  const updated = updateField(object, 'spec', before =>
-    preservedFields.reduce(
-      (fields, name) => withField(fields, name, ownValue(oldSpec, name) ?? null),
-      before,
-    ),
-  )
-  return mutated(plugin, updated, `Keeps ${preservedFields.join(' and ')} from the existing Pod.`)
-}
-
-function resolvePriority(request: TraceRequest, object: JsonObject, cluster: ClusterState): PluginResult {
-  const spec = objectOf(ownValue(object, 'spec'))
-  const className = textAt(spec, 'priorityClassName')
-  const found = className === '' ? findDefaultPriority(cluster) : findPriorityByName(cluster, className)
-  if (found.state === 'unknown') return unknownResult(plugin, object, found, { name: className })
-  if (found.state === 'absent')
-    return denyForbidden(plugin, request, object, `no PriorityClass with name ${className} was found`, {
-      name: className,
-      field: 'spec.priorityClassName',
-    })
-  const { name, value, preemptionPolicy } = found.resolved
-  const details = { name, ...(name === '' ? {} : { field: 'value' }) }
+function applyPriority(run: PluginRun, { name, value, preemptionPolicy }: ResolvedPriority): PluginResult {
+  const { spec, object } = run
   const specPriority = integerAt(spec, 'priority')
   if (specPriority !== null && specPriority !== value) {
     const message = `the integer value of priority (${specPriority}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`
-    return denyForbidden(plugin, request, object, message, details)
+    return run.forbid(message, name === '' ? {} : { name, field: 'value' })
   }
-  const policy = textAt(spec, 'preemptionPolicy')
+  const policy = stringOf(spec.preemptionPolicy)
   if (preemptionPolicy !== '' && policy !== '' && policy !== preemptionPolicy) {
     const message = `the string value of PreemptionPolicy (${policy}) must not be provided in pod spec; priority admission controller computed ${preemptionPolicy} from the given PriorityClass name`
-    return denyForbidden(plugin, request, object, message, { ...details, field: 'preemptionPolicy' })
+    return run.forbid(message, { name, field: 'preemptionPolicy' })
   }
-  return applyPriority(object, spec, found.resolved)
-}
-
-function applyPriority(object: JsonObject, spec: JsonObject, resolved: ResolvedPriority): PluginResult {
-  const { name, value, preemptionPolicy } = resolved
-  const updates: (readonly [string, Json])[] = []
-  if (name !== '' && textAt(spec, 'priorityClassName') !== name) updates.push(['priorityClassName', name])
-  if (integerAt(spec, 'priority') !== value) updates.push(['priority', value])
-  if (preemptionPolicy !== '' && textAt(spec, 'preemptionPolicy') !== preemptionPolicy)
-    updates.push(['preemptionPolicy', preemptionPolicy])
+  if (name !== '' && spec.priorityClassName !== name) run.patch('spec', { priorityClassName: name })
+  if (specPriority === null) run.patch('spec', { priority: value })
+  if (preemptionPolicy !== '' && policy === '') run.patch('spec', { preemptionPolicy })
   const source = name === '' ? 'no default PriorityClass' : `PriorityClass ${name}`
-  if (updates.length === 0)
-    return passed(plugin, object, `The Pod has priority ${value} (${source}).`, { name })
-  const updated = updateField(object, 'spec', before =>
-    updates.reduce((fields, [key, fieldValue]) => withField(fields, key, fieldValue), before),
-  )
-  return mutated(plugin, updated, `Sets the Pod’s priority to ${value} (${source}).`, { name })
-}
-
-type PriorityLookup =
-  | { readonly state: 'found'; readonly resolved: ResolvedPriority }
-  | { readonly state: 'absent' }
-  | Extract<ReturnType<typeof findObject>, { state: 'unknown' }>
-
-function findPriorityByName(cluster: ClusterState, name: string): PriorityLookup {
-  const found = findObject(cluster, classKind, '', name)
-  return found.state === 'found' ? { state: 'found', resolved: readPriority(found.object) } : found
-}
-
-function findDefaultPriority(cluster: ClusterState): PriorityLookup {
-  const found = listObjects(cluster, classKind, '')
-  const missing = checkIncomplete(found)
-  if (found.state === 'unknown' || missing !== null) return missing ?? { state: 'absent' }
-  const defaultClass = findLowestDefault(found.items)
-  const fallback = { name: '', value: 0, preemptionPolicy: 'PreemptLowerPriority' }
-  return { state: 'found', resolved: defaultClass === undefined ? fallback : readPriority(defaultClass) }
+  return run.object === object
+    ? run.step('passed', `The Pod has priority ${value} (${source}).`, { name })
+    : run.step('mutated', `Sets the Pod’s priority to ${value} (${source}).`, { name })
 }
 
 function readPriority(object: KubeObject): ResolvedPriority {
@@ -153,8 +90,7 @@ function readPriority(object: KubeObject): ResolvedPriority {
   return { name: identityOf(object).name, value, preemptionPolicy: stringOf(object.preemptionPolicy) }
 }
 
-function findLowestDefault(classes: readonly KubeObject[]): KubeObject | undefined {
-  return classes
-    .filter(item => item.globalDefault === true)
-    .toSorted((a, b) => readPriority(a).value - readPriority(b).value)[0]
+function findLowestDefault(classes: readonly KubeObject[]): ResolvedPriority | undefined {
+  const defaults = classes.filter(item => item.globalDefault === true).map(readPriority)
+  return defaults.sort((a, b) => a.value - b.value)[0]
 }

@@ -1,25 +1,18 @@
-import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
+  at,
   findObject,
+  isEqual,
   isSet,
-  type Json,
   type JsonObject,
+  listAt,
+  listOf,
   objectOf,
   objectsAt,
-  ownValue,
+  stringOf,
   textAt,
 } from '#shared/kube/index.ts'
-import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
-import { booleanAt, updateField, withField } from '../json.ts'
-import {
-  denyForbidden,
-  dependsOnContent,
-  isRequestFor,
-  mutated,
-  notApplicable,
-  passed,
-  unknownResult,
-} from '../pluginResults.ts'
+import { type PluginResult, type PluginRun, writePlugin } from '../admissionPlugin.ts'
+import { booleanAt } from '../json.ts'
 import { checkMountableSecrets, getReferencedSecrets } from './mountableSecrets.ts'
 
 const plugin = 'ServiceAccount'
@@ -36,197 +29,109 @@ const tokenExpirationSeconds = 3607
  * Sets a Pod's ServiceAccount, token volume and image pull secrets. Source: kubernetes,
  * plugin/pkg/admission/serviceaccount.
  */
-export const serviceAccount: AdmissionPlugin = {
-  name: plugin,
-  run: (request, object, cluster) => {
-    if (request.operation !== 'CREATE' || !isRequestFor(request, '', 'pods') || object === null)
-      return notApplicable(object)
-    if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'The result depends on the Pod’s ServiceAccount')
-    if (isMirror(object)) return validateMirrorPod(request, object)
-    const spec = objectOf(ownValue(object, 'spec'))
-    const name = textAt(spec, 'serviceAccountName') || 'default'
-    const podWithAccount = updateField(object, 'spec', before =>
-      textAt(before, 'serviceAccountName') === name ? before : withAccountName(before, name),
-    )
-    const result = withAccount(request, object, cluster, name, account =>
-      admit(request, object, podWithAccount, account, name),
-    )
-    // The plugin sets the default name before it looks up the ServiceAccount.
-    return result.steps[0]?.outcome === 'unknown' ? { ...result, object: podWithAccount } : result
-  },
-}
+export const serviceAccount = writePlugin(plugin, run => {
+  if (!run.creates('pods')) return run.result
+  if (!run.request.isObjectKnown) return run.dependsOn('the Pod’s ServiceAccount')
+  if (isMirror(run.object)) return validateMirrorPod(run)
+  const { spec } = run
+  const name = stringOf(spec.serviceAccountName) || 'default'
+  const account = findAccount(run, name)
+  // The name is set even if the account is unknown. The deprecated `serviceAccount` field is kept in sync.
+  if (!run.result.denied && spec.serviceAccountName !== name)
+    run.patch('spec', { serviceAccountName: name, serviceAccount: name })
+  return account === null ? run.result : admit(run, account, name, spec)
+})
 
 /** Rechecks mountable secrets after all mutations have been applied. */
-export const serviceAccountSecrets: AdmissionPlugin = {
-  name: plugin,
-  run: (request, object, cluster) => {
-    const isCreate = request.operation === 'CREATE' && isRequestFor(request, '', 'pods')
-    const isEphemeralUpdate =
-      request.operation === 'UPDATE' && isRequestFor(request, '', 'pods/ephemeralcontainers')
-    if ((!isCreate && !isEphemeralUpdate) || object === null) return notApplicable(object)
-    if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'The result depends on the Pod’s ServiceAccount')
-    if (isCreate && isMirror(object)) return validateMirrorPod(request, object)
-    const name = textAt(objectOf(ownValue(object, 'spec')), 'serviceAccountName')
-    if (name === '') {
-      const podName = textAt(objectOf(ownValue(object, 'metadata')), 'name')
-      const message = `no service account specified for pod ${request.namespace}/${podName}`
-      return denyForbidden(plugin, request, object, message, { field: 'spec.serviceAccountName' })
-    }
-    return withAccount(request, object, cluster, name, account =>
-      enforceSecrets(request, object, account, name, isEphemeralUpdate),
-    )
-  },
-}
-
-const isMirror = (pod: JsonObject): boolean =>
-  ownValue(objectOf(ownValue(objectOf(ownValue(pod, 'metadata')), 'annotations')), mirrorAnnotation) !==
-  undefined
-
-function validateMirrorPod(request: TraceRequest, pod: JsonObject): PluginResult {
-  const spec = objectOf(ownValue(pod, 'spec'))
-  const deny = (message: string) => denyForbidden(plugin, request, pod, message)
-  if (textAt(spec, 'serviceAccountName') !== '')
-    return deny('a mirror pod may not reference service accounts')
-  if (getReferencedSecrets(spec).length > 0) return deny('a mirror pod may not reference secrets')
-  const projectsToken = objectsAt(spec, 'volumes').some(volume =>
-    objectsAt(objectOf(ownValue(volume, 'projected')), 'sources').some(source =>
-      isSet(source, 'serviceAccountToken'),
-    ),
-  )
-  return projectsToken
-    ? deny('a mirror pod may not use ServiceAccountToken volume projections')
-    : passed(plugin, pod, 'The mirror Pod references no ServiceAccount or Secret.')
-}
-
-function withAccount(
-  request: TraceRequest,
-  object: JsonObject,
-  cluster: ClusterState,
-  name: string,
-  evaluate: (account: JsonObject) => PluginResult,
-): PluginResult {
-  const qualifiedName = `${request.namespace}/${name}`
-  const found = findObject(cluster, accountKind, request.namespace, name)
-  if (found.state === 'unknown') return unknownResult(plugin, object, found, { name: qualifiedName })
-  if (found.state === 'found') return evaluate(objectOf(found.object))
-  const message = `error looking up service account ${qualifiedName}: serviceaccount ${JSON.stringify(name)} not found`
-  return denyForbidden(plugin, request, object, message, {
-    name: qualifiedName,
-    field: 'spec.serviceAccountName',
-  })
-}
-
-function admit(
-  request: TraceRequest,
-  object: JsonObject,
-  podWithAccount: JsonObject,
-  account: JsonObject,
-  name: string,
-): PluginResult {
-  const qualifiedName = `${request.namespace}/${name}`
-  const shouldMount = shouldAutomount(account, objectOf(ownValue(podWithAccount, 'spec')))
-  const podWithToken = shouldMount ? updateField(podWithAccount, 'spec', mountToken) : podWithAccount
-  const updated = updateField(podWithToken, 'spec', spec => addPullSecrets(spec, account))
-  const secretsResult = enforceSecrets(request, updated, account, name, false)
-  if (secretsResult.denied !== undefined) return secretsResult
-  const before = objectOf(ownValue(object, 'spec'))
-  const after = objectOf(ownValue(updated, 'spec'))
-  const added = ['serviceAccountName', 'volumes', 'imagePullSecrets'].filter(
-    field => ownValue(before, field) !== ownValue(after, field),
-  )
-  if (after === before)
-    return passed(plugin, object, `ServiceAccount ${name} exists.`, { name: qualifiedName })
-  const changeSummary = added.length === 0 ? 'token volume mounts' : added.join(', ')
-  const hasGeneratedName = added.includes('volumes') && shouldMount
-  return {
-    ...mutated(plugin, updated, `Sets ${changeSummary} for ServiceAccount ${name}.`, { name: qualifiedName }),
-    ...(hasGeneratedName
-      ? {
-          assumptions: [
-            `The API server generates a random suffix for the token volume name. The trace shows the name as ${volumePrefix}${suffixPlaceholder}.`,
-          ],
-        }
-      : {}),
+export const serviceAccountSecrets = writePlugin(plugin, run => {
+  const { namespace, isObjectKnown } = run.request
+  if (!run.creates('pods') && !run.updates('pods/ephemeralcontainers')) return run.result
+  if (!isObjectKnown) return run.dependsOn('the Pod’s ServiceAccount')
+  if (run.creates('pods') && isMirror(run.object)) return validateMirrorPod(run)
+  const name = stringOf(run.spec.serviceAccountName)
+  if (name === '') {
+    const message = `no service account specified for pod ${namespace}/${textAt(run.object.metadata, 'name')}`
+    return run.forbid(message, { field: 'spec.serviceAccountName' })
   }
+  const account = findAccount(run, name)
+  if (account === null || !limitsSecrets(account)) return run.result
+  const reason = `ServiceAccount ${name} lists every Secret that the Pod uses.`
+  return enforceSecrets(run, account, name) ?? run.step('passed', reason, { name: `${namespace}/${name}` })
+})
+
+const isMirror = (pod: JsonObject): boolean => at(pod.metadata, 'annotations', mirrorAnnotation) !== undefined
+
+function validateMirrorPod(run: PluginRun): PluginResult {
+  const { spec } = run
+  if (stringOf(spec.serviceAccountName)) return run.forbid('a mirror pod may not reference service accounts')
+  if (getReferencedSecrets(spec).length > 0) return run.forbid('a mirror pod may not reference secrets')
+  const sources = objectsAt(spec, 'volumes').flatMap(volume => listAt(volume.projected, 'sources'))
+  return sources.some(source => isSet(source, 'serviceAccountToken'))
+    ? run.forbid('a mirror pod may not use ServiceAccountToken volume projections')
+    : run.step('passed', 'The mirror Pod references no ServiceAccount or Secret.')
 }
 
-function enforceSecrets(
-  request: TraceRequest,
-  pod: JsonObject,
-  account: JsonObject,
-  name: string,
-  isEphemeralUpdate: boolean,
-): PluginResult {
-  const qualifiedName = `${request.namespace}/${name}`
-  const enforceAnnotation = 'kubernetes.io/enforce-mountable-secrets'
-  const annotations = objectOf(ownValue(objectOf(ownValue(account, 'metadata')), 'annotations'))
-  const isEnforced = /^(1|t|T|TRUE|true|True)$/.test(textAt(annotations, enforceAnnotation))
-  if (!isEnforced) return notApplicable(pod)
-  const message = checkMountableSecrets(pod, account, name, isEphemeralUpdate)
-  if (message !== null)
-    return denyForbidden(plugin, request, pod, message, {
-      name: qualifiedName,
-      field: `metadata.annotations["${enforceAnnotation}"]`,
-    })
-  return passed(plugin, pod, `ServiceAccount ${name} lists every Secret that the Pod uses.`, {
-    name: qualifiedName,
-  })
+/** Records a step and returns null if the account is missing or unknown. */
+function findAccount(run: PluginRun, accountName: string): JsonObject | null {
+  const found = findObject(run.cluster, accountKind, run.request.namespace, accountName)
+  if (found.state === 'found') return objectOf(found.object)
+  const name = `${run.request.namespace}/${accountName}`
+  const message = `error looking up service account ${name}: serviceaccount ${JSON.stringify(accountName)} not found`
+  if (found.state === 'unknown') run.unknown(found, { name })
+  else run.forbid(message, { name, field: 'spec.serviceAccountName' })
+  return null
 }
 
-/** The API server keeps the deprecated `serviceAccount` field in sync. */
-const withAccountName = (spec: JsonObject, name: string): JsonObject =>
-  withField(withField(spec, 'serviceAccountName', name), 'serviceAccount', name)
+function admit(run: PluginRun, account: JsonObject, name: string, originalSpec: JsonObject): PluginResult {
+  if (shouldAutomount(account, run.spec)) mountToken(run)
+  const pullSecrets = objectsAt(account, 'imagePullSecrets').map(secret => ({ name: stringOf(secret.name) }))
+  if (pullSecrets.length > 0 && listOf(run.spec.imagePullSecrets).length === 0)
+    run.patch('spec', { imagePullSecrets: pullSecrets })
+  if (limitsSecrets(account) && enforceSecrets(run, account, name)) return run.result
+  const details = { name: `${run.request.namespace}/${name}` }
+  if (run.spec === originalSpec) return run.step('passed', `ServiceAccount ${name} exists.`, details)
+  const added = ['serviceAccountName', 'volumes', 'imagePullSecrets'].filter(
+    field => originalSpec[field] !== run.spec[field],
+  )
+  const assumption = `The API server generates a random suffix for the token volume name. The trace shows the name as ${volumePrefix}${suffixPlaceholder}.`
+  if (added.includes('volumes')) run.set({ assumptions: [assumption] })
+  const summary = added.join(', ') || 'token volume mounts'
+  return run.step('mutated', `Sets ${summary} for ServiceAccount ${name}.`, details)
+}
+
+const enforceAnnotation = 'kubernetes.io/enforce-mountable-secrets'
+
+const limitsSecrets = (account: JsonObject): boolean =>
+  /^(1|t|T|TRUE|true|True)$/.test(textAt(account.metadata, 'annotations', enforceAnnotation))
+
+/** Returns the denial, or null. */
+function enforceSecrets(run: PluginRun, account: JsonObject, name: string): PluginResult | null {
+  const message = checkMountableSecrets(run.object, account, name, run.request.operation === 'UPDATE')
+  const field = `metadata.annotations["${enforceAnnotation}"]`
+  return message === null ? null : run.forbid(message, { name: `${run.request.namespace}/${name}`, field })
+}
 
 function shouldAutomount(account: JsonObject, spec: JsonObject): boolean {
   const field = 'automountServiceAccountToken'
   return booleanAt(spec, field) ?? booleanAt(account, field) ?? true
 }
 
-function addPullSecrets(spec: JsonObject, account: JsonObject): JsonObject {
-  const podSecrets = objectsAt(spec, 'imagePullSecrets')
-  const accountSecrets = objectsAt(account, 'imagePullSecrets')
-  if (podSecrets.length > 0 || accountSecrets.length === 0) return spec
-  return withField(
-    spec,
-    'imagePullSecrets',
-    accountSecrets.map(secret => ({ name: textAt(secret, 'name') })),
-  )
-}
-
-function mountToken(spec: JsonObject): JsonObject {
-  const volumes = ownValue(spec, 'volumes')
-  const currentVolumes = Array.isArray(volumes) ? volumes : []
-  const existingVolume = objectsAt(spec, 'volumes').find(volume =>
-    textAt(volume, 'name').startsWith(volumePrefix),
-  )
-  const name =
-    existingVolume === undefined ? `${volumePrefix}${suffixPlaceholder}` : textAt(existingVolume, 'name')
-  const mounted = ['initContainers', 'containers'].reduce(
-    (fields, list) => addTokenMounts(fields, list, name),
-    spec,
-  )
-  return existingVolume !== undefined || mounted === spec
-    ? mounted
-    : withField(mounted, 'volumes', [...currentVolumes, createTokenVolume(name)])
-}
-
-function addTokenMounts(spec: JsonObject, list: string, name: string): JsonObject {
-  const containers = objectsAt(spec, list)
-  const isMounted = (container: JsonObject): boolean =>
-    objectsAt(container, 'volumeMounts').some(mount => textAt(mount, 'mountPath') === mountPath)
-  if (containers.every(isMounted)) return spec
-  const mount: Json = { name, readOnly: true, mountPath }
-  return withField(
-    spec,
-    list,
-    containers.map(container =>
-      isMounted(container)
-        ? container
-        : withField(container, 'volumeMounts', [...objectsAt(container, 'volumeMounts'), mount]),
-    ),
-  )
+function mountToken(run: PluginRun): void {
+  const { spec } = run
+  const volumes = objectsAt(spec, 'volumes')
+  const existing = volumes.map(volume => stringOf(volume.name)).find(text => text.startsWith(volumePrefix))
+  const name = existing ?? `${volumePrefix}${suffixPlaceholder}`
+  const withMount = (container: JsonObject): JsonObject => {
+    const mounts = objectsAt(container, 'volumeMounts')
+    if (mounts.some(mount => mount.mountPath === mountPath)) return container
+    return { ...container, volumeMounts: [...mounts, { name, readOnly: true, mountPath }] }
+  }
+  for (const list of ['initContainers', 'containers']) {
+    const containers = objectsAt(spec, list).map(withMount)
+    if (!isEqual(containers, listOf(spec[list]))) run.patch('spec', { [list]: containers })
+  }
+  if (existing !== undefined || run.spec === spec) return
+  run.patch('spec', { volumes: [...volumes, createTokenVolume(name)] })
 }
 
 const createTokenVolume = (name: string): JsonObject => ({

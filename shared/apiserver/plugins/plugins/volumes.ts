@@ -1,17 +1,7 @@
-import { findObject, type JsonObject, objectOf, ownValue, textAt } from '#shared/kube/index.ts'
+import { at, findObject, type JsonObject, objectOf, ownValue, stringsOf, textAt } from '#shared/kube/index.ts'
 import { compareScaled as compareAmounts } from '#shared/quantity/quantity.ts'
-import { resourceListAt } from '#shared/quantity/resourceList.ts'
-import type { AdmissionPlugin } from '../admissionPlugin.ts'
-import { updateField, withField } from '../json.ts'
-import {
-  denyForbidden,
-  dependsOnContent,
-  isRequestFor,
-  mutated,
-  notApplicable,
-  passed,
-  unknownResult,
-} from '../pluginResults.ts'
+import { toQuantity } from '#shared/quantity/resourceList.ts'
+import { writePlugin } from '../admissionPlugin.ts'
 
 const finalizers: readonly (readonly [string, string, string])[] = [
   ['', 'persistentvolumes', 'kubernetes.io/pv-protection'],
@@ -23,22 +13,13 @@ const finalizers: readonly (readonly [string, string, string])[] = [
  * Adds finalizers that prevent deletion of storage in use. Source: kubernetes,
  * plugin/pkg/admission/storage/storageobjectinuseprotection.
  */
-export const storageObjectInUse: AdmissionPlugin = {
-  name: 'StorageObjectInUseProtection',
-  run: (request, object) => {
-    const plugin = 'StorageObjectInUseProtection'
-    if (request.operation !== 'CREATE' || object === null) return notApplicable(object)
-    const finalizer = finalizers.find(([group, resource]) => isRequestFor(request, group, resource))?.[2]
-    if (finalizer === undefined) return notApplicable(object)
-    const list = ownValue(objectOf(ownValue(object, 'metadata')), 'finalizers')
-    const existing = Array.isArray(list) ? list : []
-    if (existing.includes(finalizer)) return notApplicable(object)
-    const updated = updateField(object, 'metadata', metadata =>
-      withField(metadata, 'finalizers', [...existing, finalizer]),
-    )
-    return mutated(plugin, updated, `Adds the finalizer ${finalizer}.`)
-  },
-}
+export const storageObjectInUse = writePlugin('StorageObjectInUseProtection', run => {
+  const finalizer = finalizers.find(([group, resource]) => run.creates(resource, group))?.[2]
+  const existing = stringsOf(at(run.object.metadata, 'finalizers'))
+  if (finalizer === undefined || existing.includes(finalizer)) return run.result
+  run.patch('metadata', { finalizers: [...existing, finalizer] })
+  return run.step('mutated', `Adds the finalizer ${finalizer}.`)
+})
 
 const classKind = { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass' }
 
@@ -46,43 +27,30 @@ const classKind = { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass'
  * Allows expansion only for a bound PVC whose StorageClass supports it. Source: kubernetes,
  * plugin/pkg/admission/storage/persistentvolume/resize.
  */
-export const volumeClaimResize: AdmissionPlugin = {
-  name: 'PersistentVolumeClaimResize',
-  run: (request, object, cluster) => {
-    const plugin = 'PersistentVolumeClaimResize'
-    const { operation, oldObject } = request
-    if (operation !== 'UPDATE' || !isRequestFor(request, '', 'persistentvolumeclaims'))
-      return notApplicable(object)
-    if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'The result depends on the PVC’s requested size')
-    if (object === null || oldObject === null || !isExpansion(object, oldObject)) return notApplicable(object)
-    if (textAt(objectOf(ownValue(oldObject, 'status')), 'phase') !== 'Bound')
-      return denyForbidden(plugin, request, object, 'Only bound persistent volume claims can be expanded', {
-        field: 'status.phase',
-      })
-    const message =
-      'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
-    const name = getStorageClassName(object)
-    if (name === '' || name !== getStorageClassName(oldObject))
-      return denyForbidden(plugin, request, object, message)
-    const found = findObject(cluster, classKind, '', name)
-    if (found.state === 'unknown') return unknownResult(plugin, object, found, { name })
-    const isAllowed = found.state === 'found' && found.object.allowVolumeExpansion === true
-    if (!isAllowed)
-      return denyForbidden(plugin, request, object, message, { name, field: 'allowVolumeExpansion' })
-    return passed(plugin, object, `StorageClass ${name} allows volume expansion.`, { name })
-  },
-}
+export const volumeClaimResize = writePlugin('PersistentVolumeClaimResize', run => {
+  const { oldObject, isObjectKnown } = run.request
+  if (!run.updates('persistentvolumeclaims')) return run.result
+  if (!isObjectKnown) return run.dependsOn('the PVC’s requested size')
+  if (oldObject === null || !isExpansion(run.object, oldObject)) return run.result
+  if (at(oldObject.status, 'phase') !== 'Bound')
+    return run.forbid('Only bound persistent volume claims can be expanded', { field: 'status.phase' })
+  const message =
+    'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
+  const name = getStorageClassName(run.object)
+  if (name === '' || name !== getStorageClassName(oldObject)) return run.forbid(message)
+  const found = findObject(run.cluster, classKind, '', name)
+  if (found.state === 'unknown') return run.unknown(found, { name })
+  return found.state === 'found' && found.object.allowVolumeExpansion === true
+    ? run.step('passed', `StorageClass ${name} allows volume expansion.`, { name })
+    : run.forbid(message, { name, field: 'allowVolumeExpansion' })
+})
 
 function isExpansion(object: JsonObject, old: JsonObject): boolean {
-  const size = (claim: JsonObject) =>
-    resourceListAt(objectOf(ownValue(objectOf(ownValue(claim, 'spec')), 'resources')), 'requests').get(
-      'storage',
-    )
+  const size = (claim: JsonObject) => toQuantity(at(claim.spec, 'resources', 'requests', 'storage'))
   const newSize = size(object)
   const oldSize = size(old)
-  if (newSize === undefined) return false
-  return oldSize === undefined ? newSize.unscaled > 0n : compareAmounts(newSize, oldSize) > 0
+  if (newSize === null) return false
+  return oldSize === null ? newSize.unscaled > 0n : compareAmounts(newSize, oldSize) > 0
 }
 
 /** The legacy annotation takes precedence over `spec.storageClassName`. */

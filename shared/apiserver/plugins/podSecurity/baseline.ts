@@ -2,6 +2,8 @@ import { isSet, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#
 import { integerAt } from '../json.ts'
 import {
   type Check,
+  type CheckedPod,
+  findForbidden,
   formatContainers,
   formatSetters,
   getSecurityContext,
@@ -41,20 +43,17 @@ export const hostPathVolumes: Check = pod => {
   }
 }
 
+const formatUse = (names: readonly string[], noun: string, count: number): string =>
+  `${formatContainers(names)} ${plural('uses', 'use', names.length)} ${plural(noun, `${noun}s`, count)}`
+
 export const hostPorts: Check = pod => {
-  const ports = new Set<string>()
-  const violators = pod.containers.filter(container => {
-    const containerPorts = objectsAt(container, 'ports').map(port => integerAt(port, 'hostPort') ?? 0)
-    for (const port of containerPorts) if (port !== 0) ports.add(String(port))
-    return containerPorts.some(port => port !== 0)
-  })
-  if (violators.length === 0) return null
-  const noun = plural('hostPort', 'hostPorts', ports.size)
-  const verb = plural('uses', 'use', violators.length)
-  return {
-    reason: 'hostPort',
-    detail: `${formatContainers(namesOf(violators))} ${verb} ${noun} ${sorted(ports).join(', ')}`,
-  }
+  const { names, values } = findForbidden(pod, container =>
+    objectsAt(container, 'ports')
+      .flatMap(port => integerAt(port, 'hostPort') || [])
+      .map(String),
+  )
+  if (names.length === 0) return null
+  return { reason: 'hostPort', detail: `${formatUse(names, 'hostPort', values.length)} ${values.join(', ')}` }
 }
 
 const getHandlers = (container: JsonObject): readonly JsonObject[] => {
@@ -66,24 +65,16 @@ const getHandlers = (container: JsonObject): readonly JsonObject[] => {
 }
 
 export const hostProbes: Check = pod => {
-  const hosts = new Set<string>()
-  const violators = new Set<string>()
-  for (const container of pod.containers) {
-    for (const handler of getHandlers(container)) {
-      for (const action of ['httpGet', 'tcpSocket']) {
-        const host = textAt(objectOf(ownValue(handler, action)), 'host')
-        if (host === '') continue
-        hosts.add(host)
-        violators.add(textAt(container, 'name'))
-      }
-    }
-  }
-  if (violators.size === 0) return null
-  const noun = plural('probe or lifecycle host', 'probe or lifecycle hosts', hosts.size)
-  const verb = plural('uses', 'use', violators.size)
+  const { names, values } = findForbidden(pod, container =>
+    getHandlers(container)
+      .flatMap(({ httpGet, tcpSocket }) => [textAt(httpGet, 'host'), textAt(tcpSocket, 'host')])
+      .filter(host => host !== ''),
+  )
+  if (names.length === 0) return null
+  const reason = 'probe or lifecycle host'
   return {
-    reason: 'probe or lifecycle host',
-    detail: `${formatContainers(sorted(violators))} ${verb} ${noun} ${joinQuoted(sorted(hosts))}`,
+    reason,
+    detail: `${formatUse(sorted(new Set(names)), reason, values.length)} ${joinQuoted(values)}`,
   }
 }
 
@@ -97,21 +88,18 @@ export function getCapabilities(container: JsonObject, list: 'add' | 'drop'): re
   return Array.isArray(capabilities) ? capabilities.map(String) : []
 }
 
+/** Empty if the containers add only allowed capabilities. */
+export function describeAddedCapabilities(pod: CheckedPod, allowed: ReadonlySet<string>): string {
+  const { names, values } = findForbidden(pod, container =>
+    getCapabilities(container, 'add').filter(capability => !allowed.has(capability)),
+  )
+  if (names.length === 0) return ''
+  return `${formatContainers(names)} must not include ${joinQuoted(values)} in securityContext.capabilities.add`
+}
+
 export const capabilitiesBaseline: Check = pod => {
-  const violators: string[] = []
-  const added = new Set<string>()
-  for (const container of pod.containers) {
-    const forbidden = getCapabilities(container, 'add').filter(
-      capability => !allowedCapabilities.has(capability),
-    )
-    for (const capability of forbidden) added.add(capability)
-    if (forbidden.length > 0) violators.push(textAt(container, 'name'))
-  }
-  if (violators.length === 0) return null
-  return {
-    reason: 'non-default capabilities',
-    detail: `${formatContainers(violators)} must not include ${joinQuoted(sorted(added))} in securityContext.capabilities.add`,
-  }
+  const detail = describeAddedCapabilities(pod, allowedCapabilities)
+  return detail === '' ? null : { reason: 'non-default capabilities', detail }
 }
 
 export const procMount: Check = pod => {
@@ -230,36 +218,6 @@ export const seccompProfile: Check = pod => {
   return { reason: 'seccompProfile', detail }
 }
 
-const sysctls10 = [
-  'kernel.shm_rmid_forced',
-  ...['ip_local_port_range', 'tcp_syncookies', 'ping_group_range', 'ip_unprivileged_port_start'].map(
-    name => `net.ipv4.${name}`,
-  ),
-]
-const sysctls27 = [...sysctls10, 'net.ipv4.ip_local_reserved_ports']
-const sysctls29 = [
-  ...sysctls27,
-  ...['time', 'intvl', 'probes'].map(name => `net.ipv4.tcp_keepalive_${name}`),
-  'net.ipv4.tcp_fin_timeout',
-]
-const sysctls32 = [...sysctls29, 'net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem']
-
-/** Revisions of the sysctl allowlist, each with the minor version that introduced it. */
-export const sysctlChecks: readonly (readonly [number, Check])[] = [
-  [0, sysctlCheck(sysctls10)],
-  [27, sysctlCheck(sysctls27)],
-  [29, sysctlCheck(sysctls29)],
-  [32, sysctlCheck(sysctls32)],
-]
-
-function sysctlCheck(allowed: readonly string[]): Check {
-  return pod => {
-    const names = namesOf(objectsAt(getSecurityContext(pod.spec), 'sysctls'))
-    const violators = names.filter(name => !allowed.includes(name))
-    return violators.length === 0 ? null : { reason: 'forbidden sysctls', detail: violators.join(', ') }
-  }
-}
-
 export const windowsHostProcess: Check = pod => {
   const isForbidden = (owner: JsonObject): boolean =>
     ownValue(getSecurityField(owner, 'windowsOptions') ?? {}, 'hostProcess') === true
@@ -269,4 +227,26 @@ export const windowsHostProcess: Check = pod => {
     reason: 'hostProcess',
     detail: `${setters} must not set securityContext.windowsOptions.hostProcess=true`,
   }
+}
+
+/** The minor version from which each sysctl is allowed. */
+const safeSysctls: Readonly<Record<string, number>> = {
+  'kernel.shm_rmid_forced': 0,
+  'net.ipv4.ip_local_port_range': 0,
+  'net.ipv4.tcp_syncookies': 0,
+  'net.ipv4.ping_group_range': 0,
+  'net.ipv4.ip_unprivileged_port_start': 0,
+  'net.ipv4.ip_local_reserved_ports': 27,
+  'net.ipv4.tcp_keepalive_time': 29,
+  'net.ipv4.tcp_keepalive_intvl': 29,
+  'net.ipv4.tcp_keepalive_probes': 29,
+  'net.ipv4.tcp_fin_timeout': 29,
+  'net.ipv4.tcp_rmem': 32,
+  'net.ipv4.tcp_wmem': 32,
+}
+
+export const sysctls = (minor: number) => (pod: CheckedPod) => {
+  const names = namesOf(objectsAt(pod.spec.securityContext, 'sysctls'))
+  const violators = names.filter(name => minor < (ownValue(safeSysctls, name) ?? Number.POSITIVE_INFINITY))
+  return violators.length === 0 ? null : { reason: 'forbidden sysctls', detail: violators.join(', ') }
 }

@@ -24,9 +24,6 @@ export const labelPrefix = 'pod-security.kubernetes.io/'
 export const formatLevel = ({ level, version }: LevelVersion): string =>
   `${level}:${version === 'latest' ? 'latest' : `v1.${version}`}`
 
-export const isSameLevel = (a: LevelVersion, b: LevelVersion): boolean =>
-  a.level === b.level && a.version === b.version
-
 /** Positive if `a` is stricter than `b`. */
 export const compareLevels = (a: Level, b: Level): number => Math.sign(levels.indexOf(a) - levels.indexOf(b))
 

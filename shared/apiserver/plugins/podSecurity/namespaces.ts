@@ -1,96 +1,42 @@
-import type { ClusterState, TraceRequest, TraceStatus } from '#shared/apiserver/request/types.ts'
-import {
-  checkIncomplete,
-  compareNames,
-  identityOf,
-  type JsonObject,
-  type KubeObject,
-  listObjects,
-  objectOf,
-  ownValue,
-  textAt,
-} from '#shared/kube/index.ts'
-import type { PluginResult } from '../admissionPlugin.ts'
-import {
-  createPluginStep,
-  denyWithStatus,
-  dependsOnContent,
-  notApplicable,
-  passed,
-  unknownResult,
-} from '../pluginResults.ts'
+import { joinErrors } from '#shared/apiserver/go/index.ts'
+import { compareNames, identityOf, isEqual, type KubeObject, objectAt, objectOf } from '#shared/kube/index.ts'
+import type { PluginResult, PluginRun } from '../admissionPlugin.ts'
 import { findViolations } from './evaluate.ts'
-import {
-  compareLevels,
-  formatLevel,
-  isSameLevel,
-  type LevelVersion,
-  labelPrefix,
-  readPolicy,
-} from './levels.ts'
+import { compareLevels, formatLevel, type LevelVersion, labelPrefix, readPolicy } from './levels.ts'
 import { toCheckedPod } from './pod.ts'
 
-export const plugin = 'PodSecurity'
 const podKind = { group: '', version: 'v1', kind: 'Pod' }
 const field = `metadata.labels["${labelPrefix}enforce"]`
 
 /** Validates Pod Security labels and warns about existing Pods that violate a stricter level. */
-export function validateNamespaceLabels(
-  request: TraceRequest,
-  object: JsonObject,
-  cluster: ClusterState,
-): PluginResult {
-  if (!request.isObjectKnown)
-    return dependsOnContent(plugin, object, 'The result depends on the namespace’s labels')
-  const name = request.name || textAt(objectOf(ownValue(object, 'metadata')), 'name')
-  const policy = readPolicy(labelsOf(object))
-  const isNew = request.operation === 'CREATE'
-  const oldPolicy = isNew ? null : readPolicy(labelsOf(objectOf(request.oldObject)))
-  const hasSameErrors = oldPolicy !== null && String(oldPolicy.errors) === String(policy.errors)
-  if (policy.errors.length > 0 && !hasSameErrors) {
-    const reason = `The Pod Security labels are invalid: ${policy.errors.join('; ')}.`
-    return denyWithStatus(plugin, object, invalidStatus(name, policy.errors), reason, {
-      name,
-      field: 'metadata.labels',
-    })
+export function validateNamespaceLabels(run: PluginRun): PluginResult {
+  const { request, objectName: name } = run
+  if (!request.isObjectKnown) return run.dependsOn('the namespace’s labels')
+  const { enforce, errors } = readPolicy(objectAt(run.object.metadata, 'labels'))
+  const old =
+    request.operation === 'CREATE' ? null : readPolicy(objectAt(request.oldObject, 'metadata', 'labels'))
+  if (errors.length > 0 && !isEqual(errors, old?.errors)) {
+    const reason = `The Pod Security labels are invalid: ${errors.join('; ')}.`
+    const message = `Namespace ${JSON.stringify(name)} is invalid: ${joinErrors(errors)}`
+    return run.deny({ code: 422, reason: 'Invalid', message }, reason, { name, field: 'metadata.labels' })
   }
-  const { enforce } = policy
-  if (oldPolicy === null || enforce.level === 'privileged' || isSameLevel(enforce, oldPolicy.enforce))
-    return notApplicable(object)
-  const isRelaxed =
-    enforce.version === oldPolicy.enforce.version && compareLevels(enforce.level, oldPolicy.enforce.level) < 1
-  return isRelaxed ? notApplicable(object) : checkExistingPods(object, cluster, name, enforce)
+  if (old === null || enforce.level === 'privileged') return run.result
+  const mayBeStricter =
+    enforce.version !== old.enforce.version || compareLevels(enforce.level, old.enforce.level) > 0
+  return mayBeStricter ? checkExistingPods(run, name, enforce) : run.result
 }
 
-const labelsOf = (namespace: JsonObject): JsonObject =>
-  objectOf(ownValue(objectOf(ownValue(namespace, 'metadata')), 'labels'))
-
-function invalidStatus(name: string, errors: readonly string[]): TraceStatus {
-  const detail = errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`
-  return { code: 422, reason: 'Invalid', message: `Namespace ${JSON.stringify(name)} is invalid: ${detail}` }
-}
-
-function checkExistingPods(
-  object: JsonObject,
-  cluster: ClusterState,
-  name: string,
-  enforce: LevelVersion,
-): PluginResult {
-  const found = listObjects(cluster, podKind, name)
-  const missing = checkIncomplete(found)
-  if (found.state === 'unknown' || missing !== null)
-    return unknownResult(plugin, object, missing ?? { state: 'unknown', reason: '' }, { name, field })
-  const warnings = podWarnings(found.items, enforce, cluster.minor)
+function checkExistingPods(run: PluginRun, name: string, enforce: LevelVersion): PluginResult {
+  const pods = run.list(podKind, name, { name, field })
+  if (pods === null) return run.result
+  const warnings = podWarnings(pods, enforce, run.cluster.minor)
   const level = formatLevel(enforce)
   if (warnings.length === 0)
-    return passed(plugin, object, `All Pods in the namespace comply with ${level}.`, { name, field })
+    return run.step('passed', `All Pods in the namespace comply with ${level}.`, { name, field })
   const summary = `existing pods in namespace ${JSON.stringify(name)} violate the new PodSecurity enforce level ${JSON.stringify(level)}`
   const reason = `Existing Pods in the namespace violate ${level}. These Pods are not evicted.`
-  return {
-    steps: [createPluginStep(plugin, 'warned', reason, { name, field })],
-    object,
-    warnings: [summary, ...warnings],
-  }
+  run.set({ warnings: [summary, ...warnings] })
+  return run.step('warned', reason, { name, field })
 }
 
 function podWarnings(pods: readonly KubeObject[], enforce: LevelVersion, minor: number): readonly string[] {

@@ -63,8 +63,8 @@ export function formatSetters(includesPod: boolean, names: readonly string[]): s
   )
 }
 
-/** Root in a user namespace has no privileges on the host. */
-export const usesUserNamespace = (pod: CheckedPod): boolean => ownValue(pod.spec, 'hostUsers') === false
-
-export const isWindows = (pod: CheckedPod): boolean =>
-  textAt(objectOf(ownValue(pod.spec, 'os')), 'name') === 'windows'
+/** The containers for which `getForbidden` returns values, and those values, sorted. */
+export function findForbidden(pod: CheckedPod, getForbidden: (container: JsonObject) => readonly string[]) {
+  const violators = pod.containers.filter(container => getForbidden(container).length > 0)
+  return { names: namesOf(violators), values: sorted(new Set(violators.flatMap(getForbidden))) }
+}

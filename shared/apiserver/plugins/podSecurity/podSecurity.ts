@@ -1,21 +1,22 @@
+import { joinErrors } from '#shared/apiserver/go/index.ts'
 import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
-import type { ClusterState, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import {
+  at,
   findObject,
+  isEqual,
   isSet,
   type JsonObject,
+  objectAt,
   objectOf,
   objectsAt,
-  ownValue,
-  textAt,
+  stringOf,
 } from '#shared/kube/index.ts'
-import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
-import { createPluginStep, dependsOnContent, notApplicable, passed, unknownResult } from '../pluginResults.ts'
+import { isRequestFor, type PluginResult, type PluginRun, writePlugin } from '../admissionPlugin.ts'
 import { forbidden } from '../statuses.ts'
 import { findViolations, formatViolations } from './evaluate.ts'
-import { formatLevel, labelPrefix, type PodSecurityPolicy, readPolicy } from './levels.ts'
-import { plugin, validateNamespaceLabels } from './namespaces.ts'
-import { type CheckedPod, toCheckedPod } from './pod.ts'
+import { formatLevel, type LevelVersion, labelPrefix, type PodSecurityPolicy, readPolicy } from './levels.ts'
+import { validateNamespaceLabels } from './namespaces.ts'
+import { toCheckedPod } from './pod.ts'
 
 const namespaceKind = { group: '', version: 'v1', kind: 'Namespace' }
 /** Pod subresources that cannot change any checked field. */
@@ -28,185 +29,92 @@ const defaultConfigAssumption = 'PodSecurity is assumed to have no exemptions an
  * Enforces the namespace's levels on Pods. Pod templates get only warnings and audit annotations. Source:
  * k8s.io/pod-security-admission, admission/admission.go.
  */
-export const podSecurity: AdmissionPlugin = {
-  name: plugin,
-  run: (request, object, cluster) => {
-    const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE'
-    const { group, resource } = request.resource
-    if (!isWrite || object === null) return notApplicable(object)
-    if (group === '' && resource === 'namespaces')
-      return request.subresource === ''
-        ? validateNamespaceLabels(request, object, cluster)
-        : notApplicable(object)
-    if (group === '' && resource === 'pods') return validatePod(request, object, cluster)
-    const path = podTemplatePath(resource, group)
-    if (path === undefined || request.subresource !== '') return notApplicable(object)
-    return validatePodTemplate(request, object, cluster, path)
-  },
-}
-
-function validatePod(request: TraceRequest, object: JsonObject, cluster: ClusterState): PluginResult {
-  if (ignoredSubresources.has(request.subresource)) return notApplicable(object)
-  return withPolicy(request, object, cluster, policy => {
-    const { enforce, audit, warn, errors } = policy
-    const isUnrestricted = [enforce, audit, warn].every(({ level }) => level === 'privileged')
-    if (errors.length === 0 && isUnrestricted)
-      return {
-        ...passed(
-          plugin,
-          object,
-          `Namespace ${request.namespace} enforces no Pod Security restrictions (privileged).`,
-          {
-            name: request.namespace,
-          },
-        ),
-        auditAnnotations: { [`${labelPrefix}enforce-policy`]: 'privileged:latest' },
-        assumptions: [defaultConfigAssumption],
-      }
-    if (!request.isObjectKnown)
-      return dependsOnContent(
-        plugin,
-        object,
-        `The result of enforcing ${formatLevel(enforce)} depends on the Pod spec`,
-      )
-    if (request.operation === 'UPDATE' && !isSignificantUpdate(object, objectOf(request.oldObject)))
-      return passed(
-        plugin,
-        object,
-        'The update does not change images or containers, so PodSecurity does not check the Pod.',
-        {
-          name: request.namespace,
-        },
-      )
-    const metadata = objectOf(ownValue(object, 'metadata'))
-    const pod = toCheckedPod(metadata, objectOf(ownValue(object, 'spec')))
-    return evaluate(request, object, cluster, policy, pod, true)
-  })
-}
-
-function validatePodTemplate(
-  request: TraceRequest,
-  object: JsonObject,
-  cluster: ClusterState,
-  path: readonly string[],
-): PluginResult {
-  return withPolicy(request, object, cluster, policy => {
-    const { audit, warn, errors } = policy
-    if (errors.length === 0 && audit.level === 'privileged' && warn.level === 'privileged')
-      return notApplicable(object)
-    if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, `Warnings for ${formatLevel(warn)} depend on the Pod template`)
-    const owner = path.slice(0, -1).reduce((part, name) => objectOf(ownValue(part, name)), object)
-    const last = path.at(-1) ?? ''
-    // Only the template of a replication controller is optional.
-    if (!isSet(owner, last)) return notApplicable(object)
-    const template = objectOf(ownValue(owner, last))
-    const pod = toCheckedPod(objectOf(ownValue(template, 'metadata')), objectOf(ownValue(template, 'spec')))
-    return evaluate(request, object, cluster, policy, pod, false)
-  })
-}
-
-function withPolicy(
-  request: TraceRequest,
-  object: JsonObject,
-  cluster: ClusterState,
-  callback: (policy: PodSecurityPolicy) => PluginResult,
-): PluginResult {
-  const found = findObject(cluster, namespaceKind, '', request.namespace)
-  if (found.state === 'unknown') return unknownResult(plugin, object, found, { name: request.namespace })
+export const podSecurity = writePlugin('PodSecurity', run => {
+  const { resource, subresource, namespace } = run.request
+  if (isRequestFor(run.request, 'namespaces')) return validateNamespaceLabels(run)
+  const path = podTemplatePath(resource.resource, resource.group)
+  const isPod = path?.length === 0
+  if (!path || (isPod ? ignoredSubresources.has(subresource) : subresource !== '')) return run.result
+  const found = findObject(run.cluster, namespaceKind, '', namespace)
+  if (found.state === 'unknown') return run.unknown(found, { name: namespace })
   // NamespaceLifecycle has already denied requests for a missing namespace.
-  if (found.state === 'absent') return notApplicable(object)
-  return callback(readPolicy(objectOf(ownValue(objectOf(found.object.metadata), 'labels'))))
+  if (found.state === 'absent') return run.result
+  const policy = readPolicy(objectAt(found.object.metadata, 'labels'))
+  return isPod ? validatePod(run, policy) : validatePodTemplate(run, policy, at(run.object, ...path))
+})
+
+function validatePod(run: PluginRun, policy: PodSecurityPolicy): PluginResult {
+  const { enforce, audit, warn, errors } = policy
+  const { namespace: name, isObjectKnown, operation, oldObject } = run.request
+  if (errors.length === 0 && [enforce, audit, warn].every(({ level }) => level === 'privileged')) {
+    run.step('passed', `Namespace ${name} enforces no Pod Security restrictions (privileged).`, { name })
+    const auditAnnotations = { [`${labelPrefix}enforce-policy`]: 'privileged:latest' }
+    return run.set({ auditAnnotations, assumptions: [defaultConfigAssumption] })
+  }
+  if (!isObjectKnown)
+    return run.dependsOn('the Pod spec', `The result of enforcing ${formatLevel(enforce)} depends on`)
+  if (operation === 'CREATE' || isSignificantUpdate(run.object, objectOf(oldObject)))
+    return evaluate(run, policy, run.object, true)
+  const reason = 'The update does not change images or containers, so PodSecurity does not check the Pod.'
+  return run.step('passed', reason, { name })
+}
+
+function validatePodTemplate(run: PluginRun, policy: PodSecurityPolicy, template: unknown): PluginResult {
+  const { audit, warn, errors } = policy
+  if (errors.length === 0 && audit.level === 'privileged' && warn.level === 'privileged') return run.result
+  if (!run.request.isObjectKnown)
+    return run.dependsOn('the Pod template', `Warnings for ${formatLevel(warn)} depend on`)
+  // Only the template of a replication controller is optional.
+  return isSet(template) ? evaluate(run, policy, objectOf(template), false) : run.result
 }
 
 function evaluate(
-  request: TraceRequest,
-  object: JsonObject,
-  cluster: ClusterState,
+  run: PluginRun,
   policy: PodSecurityPolicy,
-  pod: CheckedPod,
-  shouldEnforce: boolean,
+  source: JsonObject,
+  isPod: boolean,
 ): PluginResult {
   const { enforce, audit, warn, errors } = policy
-  const stepDetails = (mode: string) => ({
-    name: request.namespace,
-    field: `metadata.labels["${labelPrefix}${mode}"]`,
-  })
-  const describeViolations = (level: typeof enforce): string =>
-    formatViolations(findViolations(level, pod, cluster.minor))
-  const annotations: Record<string, string> = {}
-  if (errors.length > 0)
-    annotations[`${labelPrefix}error`] = `Failed to parse policy: ${formatErrors(errors)}`
-  if (shouldEnforce) annotations[`${labelPrefix}enforce-policy`] = formatLevel(enforce)
-  const steps: TraceStep[] = []
-  const auditViolations = describeViolations(audit)
-  if (auditViolations !== '') {
-    const text = `would violate PodSecurity ${JSON.stringify(formatLevel(audit))}: ${auditViolations}`
-    annotations[`${labelPrefix}audit-violations`] = text
-    steps.push(createPluginStep(plugin, 'audited', `The object ${text}.`, stepDetails('audit')))
+  const { namespace, resource } = run.request
+  const pod = toCheckedPod(objectOf(source.metadata), objectOf(source.spec))
+  const details = (mode: string) => ({ name: namespace, field: `metadata.labels["${labelPrefix}${mode}"]` })
+  const check = (level: LevelVersion, verb: string): string => {
+    const violations = formatViolations(findViolations(level, pod, run.cluster.minor))
+    return violations && `${verb} PodSecurity "${formatLevel(level)}": ${violations}`
   }
-  const base = { object, auditAnnotations: annotations, assumptions: [defaultConfigAssumption] }
-  const enforceViolations = shouldEnforce ? describeViolations(enforce) : ''
-  if (enforceViolations !== '') {
-    const message = `violates PodSecurity ${JSON.stringify(formatLevel(enforce))}: ${enforceViolations}`
-    const name = request.name || textAt(objectOf(ownValue(object, 'metadata')), 'name')
-    const denied = forbidden(request.resource, name, message)
-    const step = createPluginStep(plugin, 'denied', `The Pod ${message}.`, {
-      ...stepDetails('enforce'),
-      status: denied,
-    })
-    return { ...base, steps: [...steps, step], denied }
+  const denial = isPod ? check(enforce, 'violates') : ''
+  const audited = check(audit, 'would violate')
+  const auditAnnotations = {
+    ...(errors.length > 0 && { [`${labelPrefix}error`]: `Failed to parse policy: ${joinErrors(errors)}` }),
+    ...(isPod && { [`${labelPrefix}enforce-policy`]: formatLevel(enforce) }),
+    ...(audited && { [`${labelPrefix}audit-violations`]: audited }),
   }
-  const enforceStep = createPluginStep(
-    plugin,
-    'passed',
-    `The Pod complies with ${formatLevel(enforce)}.`,
-    stepDetails('enforce'),
-  )
-  const warnViolations = describeViolations(warn)
-  const priorSteps = shouldEnforce ? [enforceStep, ...steps] : steps
-  if (warnViolations === '') {
-    const warnStep = createPluginStep(
-      plugin,
-      'passed',
-      `The Pod template complies with ${formatLevel(warn)}.`,
-      stepDetails('warn'),
-    )
-    return { ...base, steps: shouldEnforce ? priorSteps : [...priorSteps, warnStep] }
-  }
-  const warning = `would violate PodSecurity ${JSON.stringify(formatLevel(warn))}: ${warnViolations}`
-  const step = createPluginStep(
-    plugin,
-    'warned',
-    `${shouldEnforce ? 'The Pod' : 'The Pod template'} ${warning}.`,
-    stepDetails('warn'),
-  )
-  return { ...base, steps: [...priorSteps, step], warnings: [warning] }
+  run.set({ auditAnnotations, assumptions: [defaultConfigAssumption] })
+  if (isPod && !denial)
+    run.step('passed', `The Pod complies with ${formatLevel(enforce)}.`, details('enforce'))
+  if (audited) run.step('audited', `The object ${audited}.`, details('audit'))
+  if (denial)
+    return run.deny(forbidden(resource, run.objectName, denial), `The Pod ${denial}.`, details('enforce'))
+  const warning = check(warn, 'would violate')
+  if (warning) {
+    run.set({ warnings: [warning] })
+    run.step('warned', `${isPod ? 'The Pod' : 'The Pod template'} ${warning}.`, details('warn'))
+  } else if (!isPod)
+    run.step('passed', `The Pod template complies with ${formatLevel(warn)}.`, details('warn'))
+  return run.result
 }
-
-const formatErrors = (errors: readonly string[]): string =>
-  errors.length === 1 ? (errors[0] ?? '') : `[${errors.join(', ')}]`
 
 /** An update is checked only if it changes an image or the set of containers. */
 function isSignificantUpdate(pod: JsonObject, old: JsonObject): boolean {
-  const getContainers = (object: JsonObject, name: string) =>
-    objectsAt(objectOf(ownValue(object, 'spec')), name)
-  for (const name of ['containers', 'initContainers']) {
-    const containers = getContainers(pod, name)
-    const oldContainers = getContainers(old, name)
-    if (containers.length !== oldContainers.length) return true
-    if (
-      containers.some(
-        (container, index) => textAt(container, 'image') !== textAt(oldContainers[index] ?? {}, 'image'),
-      )
+  const images = ({ spec }: JsonObject) =>
+    ['containers', 'initContainers'].map(list => objectsAt(spec, list).map(({ image }) => stringOf(image)))
+  const ephemeral = ({ spec }: JsonObject) =>
+    objectsAt(spec, 'ephemeralContainers').map(
+      ({ name, image }) => [stringOf(name), stringOf(image)] as const,
     )
-      return true
-  }
-  const oldContainers = new Map(
-    getContainers(old, 'ephemeralContainers').map(container => [textAt(container, 'name'), container]),
+  const oldImages = new Map(ephemeral(old))
+  return (
+    !isEqual(images(pod), images(old)) ||
+    ephemeral(pod).some(([name, image]) => oldImages.get(name) !== image)
   )
-  return getContainers(pod, 'ephemeralContainers').some(container => {
-    const oldContainer = oldContainers.get(textAt(container, 'name'))
-    return oldContainer === undefined || textAt(oldContainer, 'image') !== textAt(container, 'image')
-  })
 }

@@ -1,17 +1,21 @@
 import { isSet, objectsAt, ownValue } from '#shared/kube/index.ts'
 import { booleanAt, integerAt } from '../json.ts'
-import { getCapabilities, isAllowedSeccompType, seccompProfile, seccompType } from './baseline.ts'
+import {
+  describeAddedCapabilities,
+  getCapabilities,
+  isAllowedSeccompType,
+  seccompProfile,
+  seccompType,
+} from './baseline.ts'
 import {
   type Check,
   formatContainers,
   formatSetters,
   getSecurityContext,
-  isWindows,
   joinQuoted,
   namesOf,
   plural,
   sorted,
-  usesUserNamespace,
 } from './pod.ts'
 
 /** Checks of the restricted level. Source: k8s.io/pod-security-admission, policy. */
@@ -30,23 +34,11 @@ export const allowPrivilegeEscalation: Check = pod => {
 }
 
 export const capabilitiesRestricted: Check = pod => {
-  const added = new Set<string>()
-  const missingDropAll = pod.containers.filter(item => !getCapabilities(item, 'drop').includes('ALL'))
-  const withForbiddenAdds = pod.containers.filter(container => {
-    const forbidden = getCapabilities(container, 'add').filter(item => item !== 'NET_BIND_SERVICE')
-    for (const item of forbidden) added.add(item)
-    return forbidden.length > 0
-  })
+  const names = namesOf(pod.containers.filter(item => !getCapabilities(item, 'drop').includes('ALL')))
   const details = [
-    ...(missingDropAll.length > 0
-      ? [`${formatContainers(namesOf(missingDropAll))} must set securityContext.capabilities.drop=["ALL"]`]
-      : []),
-    ...(withForbiddenAdds.length > 0
-      ? [
-          `${formatContainers(namesOf(withForbiddenAdds))} must not include ${joinQuoted(sorted(added))} in securityContext.capabilities.add`,
-        ]
-      : []),
-  ]
+    names.length > 0 && `${formatContainers(names)} must set securityContext.capabilities.drop=["ALL"]`,
+    describeAddedCapabilities(pod, new Set(['NET_BIND_SERVICE'])),
+  ].filter(Boolean)
   return details.length === 0 ? null : { reason: 'unrestricted capabilities', detail: details.join('; ') }
 }
 
@@ -121,15 +113,3 @@ export const seccompRestricted: Check = pod => {
     detail: `${subject} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
   }
 }
-
-/** Since 1.25, Windows Pods are exempt from Linux-only settings. */
-export const exceptWindows =
-  (check: Check): Check =>
-  pod =>
-    isWindows(pod) ? null : check(pod)
-
-/** Since 1.35, Pods in a user namespace may run as root. */
-export const exceptUserNamespaces =
-  (check: Check): Check =>
-  pod =>
-    usesUserNamespace(pod) ? null : check(pod)

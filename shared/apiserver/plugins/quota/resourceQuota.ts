@@ -1,11 +1,9 @@
-import type { TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
-  checkIncomplete,
   compareNames,
   identityOf,
   type JsonObject,
   type KubeObject,
-  listObjects,
   objectOf,
   ownValue,
   textAt,
@@ -18,19 +16,11 @@ import {
   resourceListAt,
   subtractLists,
 } from '#shared/quantity/resourceList.ts'
-import type { AdmissionPlugin, PluginResult } from '../admissionPlugin.ts'
-import {
-  createPluginStep,
-  denyForbidden,
-  dependsOnContent,
-  notApplicable,
-  unknownResult,
-} from '../pluginResults.ts'
+import { type PluginResult, type PluginRun, writePlugin } from '../admissionPlugin.ts'
 import { formatGroupResource } from '../statuses.ts'
 import { readScopes } from './scopes.ts'
 import { createEvaluator, type Evaluator } from './usage.ts'
 
-const plugin = 'ResourceQuota'
 const quotaKind = { group: '', version: 'v1', kind: 'ResourceQuota' }
 
 /** Quotas ignore events and resources that are not persisted. */
@@ -47,70 +37,48 @@ const ignoredResources: ReadonlySet<string> = new Set([
  * Denies a request that would exceed any matching quota. Runs after all other plugins. Source: apiserver,
  * pkg/admission/plugin/resourcequota/controller.go.
  */
-export const resourceQuota: AdmissionPlugin = {
-  name: plugin,
-  run: (request, object, cluster) => {
-    const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE'
-    const isNewNamespace = request.operation === 'CREATE' && request.kind.kind === 'Namespace'
-    if (!isWrite || request.namespace === '' || isNewNamespace || object === null)
-      return notApplicable(object)
-    const evaluator = createEvaluator(request, object, cluster)
-    if (ignoredResources.has(formatGroupResource(request.resource)) || !evaluator.handles)
-      return notApplicable(object)
-    const found = listObjects(cluster, quotaKind, request.namespace)
-    const missing = checkIncomplete(found)
-    if (found.state === 'unknown' || missing !== null)
-      return unknownResult(plugin, object, missing ?? { state: 'unknown', reason: '' })
-    const quotas = found.items.filter(quota => getResourceNames(quota, 'hard').some(evaluator.tracks))
-    if (quotas.length === 0) return notApplicable(object)
-    if (!request.isObjectKnown && usageDependsOnSpec(request))
-      return dependsOnContent(plugin, object, 'The result depends on the resources that the object requests')
-    return checkQuotas(request, object, quotas, evaluator)
-  },
-}
+export const resourceQuota = writePlugin('ResourceQuota', run => {
+  const { request } = run
+  const isNewNamespace = request.operation === 'CREATE' && request.kind.kind === 'Namespace'
+  if (request.namespace === '' || isNewNamespace) return run.result
+  const evaluator = createEvaluator(request, run.object, run.cluster)
+  if (ignoredResources.has(formatGroupResource(request.resource)) || !evaluator.handles) return run.result
+  const quotas = run
+    .list(quotaKind, request.namespace)
+    ?.filter(quota => getResourceNames(quota, 'hard').some(evaluator.tracks))
+  if (!quotas?.length) return run.result
+  if (!request.isObjectKnown && usageDependsOnSpec(request))
+    return run.dependsOn('the resources that the object requests')
+  return checkQuotas(run, quotas, evaluator)
+})
 
 // Other resources are tracked by object count only.
 const usageDependsOnSpec = ({ resource }: TraceRequest): boolean =>
   resource.group === '' && ['pods', 'services', 'persistentvolumeclaims'].includes(resource.resource)
 
-function checkQuotas(
-  request: TraceRequest,
-  object: JsonObject,
-  quotas: readonly KubeObject[],
-  evaluator: Evaluator,
-): PluginResult {
-  const steps: TraceStep[] = []
+function checkQuotas(run: PluginRun, quotas: readonly KubeObject[], evaluator: Evaluator): PluginResult {
+  const { request, object } = run
   const matchingQuotas: KubeObject[] = []
   for (const quota of quotas) {
     const { name } = identityOf(quota)
     const unmatchedScope = readScopes(quota).find(scope => !evaluator.inScope(scope, object))
     if (unmatchedScope !== undefined) {
       const reason = `The object is outside the ${unmatchedScope.name} scope of ResourceQuota ${name}.`
-      steps.push(createPluginStep(plugin, 'notMatched', reason, { name, field: unmatchedScope.field }))
+      run.step('notMatched', reason, { name, field: unmatchedScope.field })
       continue
     }
     const error = checkConstraints(quota, object, evaluator)
-    if (error !== null) return withSteps(steps, denyForbidden(plugin, request, object, error, { name }))
+    if (error !== null) return run.forbid(error, { name })
     matchingQuotas.push(quota)
   }
   const usage = evaluator.usage(object)
   const negative = [...usage].filter(([, quantity]) => quantity.unscaled < 0n).map(([name]) => name)
-  if (negative.length > 0) {
-    const message = `quota usage is negative for resource(s): ${sortNames(negative).join(',')}`
-    return withSteps(steps, denyForbidden(plugin, request, object, message))
-  }
-  for (const quota of matchingQuotas) {
-    const result = checkQuota(request, object, quota, getUsageDelta(request, quota, evaluator, usage))
-    steps.push(...result.steps)
-    if (result.denied !== undefined) return { ...result, steps }
-  }
-  return { steps, object }
+  if (negative.length > 0)
+    return run.forbid(`quota usage is negative for resource(s): ${sortNames(negative).join(',')}`)
+  for (const quota of matchingQuotas)
+    if (checkQuota(run, quota, getUsageDelta(request, quota, evaluator, usage)).denied) break
+  return run.result
 }
-
-const withSteps = (steps: readonly TraceStep[], result: PluginResult): PluginResult => ({
-  ...result,
-  steps: [...steps, ...result.steps],
-})
 
 /** Returns an error if the object omits required resources or the quota's usage is unknown. */
 function checkConstraints(quota: KubeObject, object: JsonObject, evaluator: Evaluator): string | null {
@@ -140,12 +108,7 @@ function getUsageDelta(
   return new Map([...added].filter(([, quantity]) => quantity.unscaled !== 0n))
 }
 
-function checkQuota(
-  request: TraceRequest,
-  object: JsonObject,
-  quota: KubeObject,
-  added: ResourceList,
-): PluginResult {
+function checkQuota(run: PluginRun, quota: KubeObject, added: ResourceList): PluginResult {
   const { name } = identityOf(quota)
   const status = objectOf(ownValue(objectOf(quota), 'status'))
   const [hard, used] = [resourceListAt(status, 'hard'), resourceListAt(status, 'used')]
@@ -160,14 +123,13 @@ function checkQuota(
     const formatExceeded = (quantities: ResourceList): string =>
       formatQuantities(maskResources(quantities, exceeded))
     const message = `exceeded quota: ${name}, requested: ${formatExceeded(requested)}, used: ${formatExceeded(used)}, limited: ${formatExceeded(hard)}`
-    return denyForbidden(plugin, request, object, message, { name, field })
+    return run.forbid(message, { name, field })
   }
   const reason =
     requested.size === 0
       ? `The request does not count against ResourceQuota ${name}.`
       : `The request counts ${formatQuantities(requested)} against ResourceQuota ${name}. Used: ${formatQuantities(maskResources(used, requested.keys()))} of ${formatQuantities(maskResources(hard, requested.keys()))}.`
-  const step = createPluginStep(plugin, 'passed', reason, { name, field })
-  if (requested.size === 0) return { steps: [step], object }
+  if (requested.size === 0) return run.step('passed', reason, { name, field })
   const total = Object.fromEntries(
     [...newUsage].map(([resource, quantity]) => [resource, printQuantity(quantity)]),
   )
@@ -179,7 +141,7 @@ function checkQuota(
     spec,
     status: { used: total },
   })
-  return { steps: [{ ...step, chargedQuota }], object }
+  return run.step('passed', reason, { name, field, chargedQuota })
 }
 
 const getResourceNames = (quota: KubeObject, part: 'hard' | 'used'): readonly string[] =>

@@ -1,26 +1,26 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import { computeRevision } from '#shared/admission/health/health.ts'
 import { getCallVerdict } from '#shared/admission/health/verdict.ts'
+import {
+  type Backend,
+  checkBackendHealth,
+  toBackend,
+  toWebhookTarget,
+} from '#shared/admission/inventory/backendHealth.ts'
 import { resolveCallPath } from '#shared/admission/inventory/callPath.ts'
-import {
-  checkCaBundle,
-  checkCallPath,
-  checkReviewVersions,
-  type WebhookTarget,
-} from '#shared/admission/inventory/webhookFindings.ts'
+import { checkReviewVersions } from '#shared/admission/inventory/webhookFindings.ts'
 import { readClient } from '#shared/admission/model/webhooks.ts'
-import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import {
-  type Fields,
   fieldsOf,
   getWriters,
   identityOf,
   itemsOf,
+  type KubeObject,
   listOf,
+  type ObjectRef,
   stringOf,
   stringsOf,
 } from '#shared/kube/index.ts'
-import { pointer } from '../change.ts'
 import { type CheckInput, type FindingDraft, serviceObject } from '../checkInput.ts'
 import { toFindingDraft } from './entries.ts'
 
@@ -52,21 +52,6 @@ function createRef(group: string, resource: string, name: string): ObjectRef {
   return { resource: { group, version: 'v1', resource }, namespace: '', name }
 }
 
-function toWebhookTarget(
-  fields: Fields,
-  overrides: Pick<WebhookTarget, 'reviewVersions' | 'consequence'>,
-  object: KubeObject,
-): WebhookTarget {
-  const annotations = Object.keys(fieldsOf(fieldsOf(object.metadata).annotations))
-  const isInjected = annotations.some(key => key.startsWith('cert-manager.io/inject-'))
-  return {
-    client: readClient(fields),
-    caInjector: isInjected ? 'cert-manager' : '',
-    failurePolicy: { value: 'Fail', isExplicit: true },
-    ...overrides,
-  }
-}
-
 function checkConversionWebhook(input: CheckInput, object: KubeObject): readonly FindingDraft[] {
   const { name } = identityOf(object)
   const spec = fieldsOf(object.spec)
@@ -75,14 +60,10 @@ function checkConversionWebhook(input: CheckInput, object: KubeObject): readonly
   const webhook = fieldsOf(settings.webhook)
   const client = fieldsOf(webhook.clientConfig)
   const versions = listOf(spec.versions).map(item => stringOf(fieldsOf(item).name))
-  const target = toWebhookTarget(
-    client,
-    {
-      reviewVersions: { value: stringsOf(webhook.conversionReviewVersions), isExplicit: true },
-      consequence: `${name} objects cannot be read or written when they need conversion between API versions (${versions.join(', ')}).`,
-    },
-    object,
-  )
+  const backend = toBackend(object, client)
+  const consequence = `${name} objects cannot be read or written when they need conversion between API versions (${versions.join(', ')}).`
+  const reviewVersions = { value: stringsOf(webhook.conversionReviewVersions), isExplicit: true }
+  const target = { ...toWebhookTarget(backend, consequence), reviewVersions }
   const crd: FindingObject = {
     kind: 'CustomResourceDefinition',
     ref: createRef('apiextensions.k8s.io', 'customresourcedefinitions', name),
@@ -91,7 +72,7 @@ function checkConversionWebhook(input: CheckInput, object: KubeObject): readonly
   // A CRD with one version needs no conversion.
   if (versions.length < 2) return []
   const drafts = [
-    ...checkConnection(input, target, stringOf(client.caBundle), crd, object),
+    ...checkConnection(input, backend, consequence, crd),
     ...checkReviewVersions(target, 'ConversionReview').flatMap(
       problem => toFindingDraft(problem, [crd]) ?? [],
     ),
@@ -118,54 +99,33 @@ function checkApiService(input: CheckInput, object: KubeObject): readonly Findin
   // Without a Service, the API server serves the API locally.
   if (stringOf(service.name) === '') return []
   const consequence = `The resources of ${name} are unavailable, which also blocks namespace deletion.`
-  const target = toWebhookTarget(
-    spec,
-    { reviewVersions: { value: ['v1'], isExplicit: true }, consequence },
-    object,
-  )
+  const backend = toBackend(object, spec)
   const apiServiceRef: FindingObject = {
     kind: 'APIService',
     ref: createRef('apiregistration.k8s.io', 'apiservices', name),
   }
-  const isInsecure = spec.insecureSkipTLSVerify === true
-  // No CA bundle is needed if TLS verification is skipped.
-  const bundle = isInsecure ? null : stringOf(spec.caBundle)
-  return [
-    ...checkConnection(input, target, bundle, apiServiceRef, object),
+  const drafts = [
+    ...checkConnection(input, backend, consequence, apiServiceRef),
     ...checkAvailability(object, apiServiceRef),
-    ...(isInsecure
-      ? [
-          {
-            id: 'api-service-insecure',
-            objects: [{ ...apiServiceRef, field: 'spec.insecureSkipTLSVerify' }],
-            evidence: [`APIService ${name} has insecureSkipTLSVerify: true.`],
-            change: {
-              target: object,
-              operations: [{ op: 'remove', path: pointer('spec', 'insecureSkipTLSVerify') }],
-            },
-          } as const,
-        ]
-      : []),
   ]
+  if (!backend.skipsVerification) return drafts
+  return drafts.concat({
+    id: 'api-service-insecure',
+    objects: [{ ...apiServiceRef, field: 'spec.insecureSkipTLSVerify' }],
+    evidence: [`APIService ${name} has insecureSkipTLSVerify: true.`],
+    change: { target: object, operations: [{ op: 'remove', path: '/spec/insecureSkipTLSVerify' }] },
+  })
 }
 
 function checkConnection(
-  input: CheckInput,
-  target: WebhookTarget,
-  caBundle: string | null,
+  { sources }: CheckInput,
+  backend: Backend,
+  consequence: string,
   object: FindingObject,
-  content: KubeObject,
-): readonly FindingDraft[] {
-  const { sources } = input
-  const path = resolveCallPath(target, sources)
-  const isManifest = stringOf(fieldsOf(content.metadata).creationTimestamp) === ''
-  const canBeInjectedLater = sources.served.isPartial === true && isManifest
-  const bundle = caBundle === null || caBundle === '' ? null : sources.decode(caBundle)
-  const problems = [
-    ...checkCallPath(target, path),
-    ...(caBundle === null ? [] : checkCaBundle(target, bundle, sources.now, canBeInjectedLater)),
-  ]
-  const objects = path.service === null ? [object] : [object, serviceObject(path.service.ref)]
+) {
+  const { service } = resolveCallPath({ client: readClient(backend.clientConfig) }, sources)
+  const objects = service === null ? [object] : [object, serviceObject(service.ref)]
+  const { problems } = checkBackendHealth(backend, sources, consequence)
   return problems.flatMap(problem => toFindingDraft(problem, objects) ?? [])
 }
 

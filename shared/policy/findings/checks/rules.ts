@@ -1,6 +1,7 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { BindingEntry, PolicyEntry } from '#shared/admission/inventory/policyInventory.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { exemptFromPolicies, exemptFromWebhooks } from '#shared/admission/matching/exempt.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import { isEmptySelector } from '#shared/admission/model/selectors.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
@@ -15,30 +16,6 @@ import {
   webhookRef,
 } from '../checkInput.ts'
 import { covers, rulesOverlap } from '../ruleSets.ts'
-
-const policyKinds = [
-  'validatingadmissionpolicies',
-  'mutatingadmissionpolicies',
-  'validatingadmissionpolicybindings',
-  'mutatingadmissionpolicybindings',
-]
-const admissionGroup = 'admissionregistration.k8s.io'
-const exemptFromWebhooks: ReadonlyMap<string, readonly string[]> = new Map([
-  [admissionGroup, ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations', ...policyKinds]],
-])
-const exemptFromPolicies: ReadonlyMap<string, readonly string[]> = new Map([
-  [admissionGroup, policyKinds],
-  ['authentication.k8s.io', ['selfsubjectreviews', 'tokenreviews']],
-  [
-    'authorization.k8s.io',
-    [
-      'localsubjectaccessreviews',
-      'selfsubjectaccessreviews',
-      'selfsubjectrulesreviews',
-      'subjectaccessreviews',
-    ],
-  ],
-])
 
 /** Checks for rules that are redundant or can never match. */
 export function checkRules(input: CheckInput): readonly FindingDraft[] {

@@ -1,0 +1,89 @@
+import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
+import { internalError } from '#shared/admission/model/statuses.ts'
+import type { TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { Rejection, Run, StepDetails } from './run.ts'
+import { type CallResult, callWebhook, getWebhookBranches } from './webhookCall.ts'
+import { matchedAsField, type Selection, webhookLabel, webhookStep } from './webhookSteps.ts'
+
+export type CallSelection = Extract<Selection, { type: 'call' }>
+
+interface Turn {
+  readonly run: Run
+  readonly round: 0 | 1
+  /** The webhook's index in the names of audit annotations. */
+  readonly position: number
+}
+
+/** One call to a mutating or validating webhook, and the step that reports it. */
+export class WebhookInvocation {
+  readonly hook: CompiledWebhook
+  readonly selection: CallSelection
+  readonly turn: Turn
+  readonly rejections: Rejection[] = []
+  result: CallResult | undefined
+
+  constructor(hook: CompiledWebhook, selection: CallSelection, turn: Turn) {
+    this.hook = hook
+    this.selection = selection
+    this.turn = turn
+  }
+
+  /** Returns a result that allows the request. Reports any other result and returns null. */
+  call(): Extract<CallResult, { type: 'allowed' }> | null {
+    const { webhook } = this.hook
+    const { match, isCertain } = this.selection
+    const result = callWebhook(webhook, match, this.turn.round, this.turn.run)
+    this.result = result
+    if (result.type === 'allowed') return result
+    if (result.type === 'rejected') this.deny(result.status, result.reason)
+    else if (result.type === 'failed') this.fail(result.message)
+    else {
+      const matchReason = isCertain
+        ? match.reason
+        : `${match.reason} An earlier mutation could change whether the webhook matches.`
+      const branches = getWebhookBranches(webhook, this.turn.run)
+      this.report({ outcome: 'called', reason: `${matchReason} ${result.reason}`, matchReason, branches })
+    }
+    return null
+  }
+
+  get #isCertain(): boolean {
+    const hasResponse = this.result && 'hasResponse' in this.result ? this.result.hasResponse : true
+    return this.selection.isCertain && !(hasResponse && this.turn.run.contentUncertainty !== null)
+  }
+
+  report(details: StepDetails): void {
+    const { match, expressions } = this.selection
+    const common: Partial<TraceStep> = {
+      round: this.turn.round,
+      ...matchedAsField(match),
+      ...(expressions.length > 0 && { expressions }),
+      ...(!this.#isCertain && { certainty: 'unknown' }),
+    }
+    this.turn.run.add(webhookStep(this.hook, { ...common, ...details, ...this.result?.predicted }))
+  }
+
+  pass(): void {
+    this.report({ outcome: 'passed', reason: 'The webhook allows the request.' })
+  }
+
+  deny(status: TraceStatus, reason: string): void {
+    this.report({ outcome: 'denied', reason, status })
+    this.rejections.push({ status, source: webhookLabel(this.hook), isCertain: this.#isCertain })
+  }
+
+  /** A call error denies the request unless `failurePolicy` is Ignore. */
+  fail(message: string): void {
+    const { name, phase, failurePolicy } = this.hook.webhook
+    const text = `failed calling webhook ${JSON.stringify(name)}: ${message}`
+    if (failurePolicy.value === 'Ignore') {
+      this.annotate(`failed-open.${phase === 'mutating' ? 'mutation' : phase}`, name)
+      this.report({ outcome: 'error', reason: `The call fails, but failurePolicy is Ignore: ${text}` })
+    } else this.deny(internalError(text), text)
+  }
+
+  annotate(prefix: string, value: string): void {
+    const { run, round, position } = this.turn
+    run.annotate(`${prefix}.webhook.admission.k8s.io/round_${round}_index_${position}`, value)
+  }
+}
