@@ -133,3 +133,9 @@ export function omitUndefined<T extends object>(
   for (const key in fields) if (fields[key] !== undefined) defined[key] = fields[key]
   return defined as ReturnType<typeof omitUndefined<T>>
 }
+
+/** The `$ref` of an OpenAPI schema, or of its single-element `allOf`. */
+export function referenceOf({ $ref, allOf }: Fields): string | null {
+  const reference = $ref ?? (Array.isArray(allOf) && allOf.length === 1 ? at(allOf[0], '$ref') : null)
+  return typeof reference === 'string' ? reference : null
+}

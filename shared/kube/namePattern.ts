@@ -1,5 +1,6 @@
 /** Matches the whole name against a glob with `*` and `?`. A regular expression could backtrack for a long time. */
 export function matchesName(pattern: string, name: string): boolean {
+  if (pattern === '*') return true
   if (!/[*?]/.test(pattern)) return pattern === name
   const [glob, text] = [[...pattern], [...name]]
   let [p, n, star, resume] = [0, 0, -1, 0]

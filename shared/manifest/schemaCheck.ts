@@ -1,6 +1,6 @@
-import { RE2JS } from 're2js'
-import { isMapping } from '#shared/kube/index.ts'
+import { isMapping, isNumeric } from '#shared/kube/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
+import { getPatternError, matchesPattern } from './patterns.ts'
 import type { ProblemList } from './problems.ts'
 import type { FieldSchema } from './schema.ts'
 import type { ListNode, MapEntry, MapNode, ScalarNode, TreeNode } from './tree.ts'
@@ -14,7 +14,7 @@ const maxPatternInputLength = 100_000
 /** Validates a document's nodes against a schema. */
 export class SchemaCheck {
   readonly #problems: ProblemList
-  readonly #patterns = new Map<string, RE2JS | null>()
+
   readonly #isPartial: boolean
   #remainingNodes = maxNodes
 
@@ -69,20 +69,7 @@ export class SchemaCheck {
 
   #checkList(node: ListNode, schema: FieldSchema, name: string, errorNode: TreeNode): void {
     if (this.#reportTypeMismatch(['array'], 'a list', schema, name, errorNode)) return
-    const { minItems, maxItems } = schema.keywords
-    const count = node.items.length
-    if (typeof minItems === 'number' && count < minItems)
-      this.#problems.add(
-        'error',
-        `${name} must have at least ${pluralize(minItems, 'item')}.`,
-        headRange(node, errorNode),
-      )
-    if (typeof maxItems === 'number' && count > maxItems)
-      this.#problems.add(
-        'error',
-        `${name} must have at most ${pluralize(maxItems, 'item')}, but has ${count}.`,
-        headRange(node, errorNode),
-      )
+    this.#report(lengthErrors(node.items.length, schema), name, headRange(node, errorNode))
     const childSchema = schema.item()
     if (childSchema !== null)
       for (const { value } of node.items)
@@ -92,16 +79,8 @@ export class SchemaCheck {
   #checkScalar(node: ScalarNode, schema: FieldSchema, name: string, errorNode: TreeNode): void {
     const { value } = node
     if (value === null) return
-    if (
-      this.#reportTypeMismatch(
-        typesOf(value),
-        `the ${typeName(value)} ${truncate(node.text, 60)}`,
-        schema,
-        name,
-        errorNode,
-      )
-    )
-      return
+    const actual = `the ${typeName(value)} ${truncate(node.text, 60)}`
+    if (this.#reportTypeMismatch(typesOf(value), actual, schema, name, errorNode)) return
     if (schema.choices !== null && !schema.choices.includes(value)) {
       const choices = schema.choices.map(choice => String(choice))
       const suggestion = choices.find(choice => isLikelyTypo(choice, node.text))
@@ -119,62 +98,12 @@ export class SchemaCheck {
         fix,
       )
     }
-    if (typeof value === 'string') this.#checkString(value, schema, name, errorNode)
-    else if (typeof value === 'number' || typeof value === 'bigint')
-      this.#checkNumber(value, schema, name, errorNode)
+    if (typeof value === 'string') this.#report(stringErrors(value, schema), name, errorNode)
+    else if (isNumeric(value)) this.#report(numberErrors(value, schema), name, errorNode)
   }
 
-  #checkString(value: string, { keywords, format }: FieldSchema, name: string, errorNode: TreeNode): void {
-    const { pattern, minLength, maxLength } = keywords
-    if (typeof minLength === 'number' && value.length < minLength)
-      this.#problems.add(
-        'error',
-        `${name} must have at least ${pluralize(minLength, 'character')}.`,
-        errorNode,
-      )
-    if (typeof maxLength === 'number' && value.length > maxLength && [...value].length > maxLength)
-      this.#problems.add(
-        'error',
-        `${name} must have at most ${pluralize(maxLength, 'character')}.`,
-        errorNode,
-      )
-    if (
-      typeof pattern === 'string' &&
-      value.length < maxPatternInputLength &&
-      this.#pattern(pattern)?.matcher(value).find() === false
-    )
-      this.#problems.add('error', `${name} does not match the pattern ${truncate(pattern, 60)}.`, errorNode)
-    if (format === 'byte' && !/^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(value))
-      this.#problems.add('error', `${name} must be base64-encoded.`, errorNode)
-  }
-
-  #checkNumber(
-    value: number | bigint,
-    { keywords, format }: FieldSchema,
-    name: string,
-    errorNode: TreeNode,
-  ): void {
-    const { minimum, maximum, exclusiveMinimum, exclusiveMaximum } = keywords
-    if (
-      typeof minimum === 'number' &&
-      (value < minimum || (exclusiveMinimum === true && Number(value) === minimum))
-    )
-      this.#problems.add(
-        'error',
-        `${name} must be ${exclusiveMinimum === true ? 'greater than' : 'at least'} ${minimum}.`,
-        errorNode,
-      )
-    if (
-      typeof maximum === 'number' &&
-      (value > maximum || (exclusiveMaximum === true && Number(value) === maximum))
-    )
-      this.#problems.add(
-        'error',
-        `${name} must be ${exclusiveMaximum === true ? 'less than' : 'at most'} ${maximum}.`,
-        errorNode,
-      )
-    if (format === 'int32' && (value > 2 ** 31 - 1 || value < -(2 ** 31)))
-      this.#problems.add('error', `${name} must be a 32-bit integer. ${value} is out of range.`, errorNode)
+  #report(errors: Iterable<string>, name: string, range: Pick<TreeNode, 'from' | 'to'>): void {
+    for (const error of errors) this.#problems.add('error', `${name} ${error}.`, range)
   }
 
   /** Reports a type mismatch and returns whether there was one. */
@@ -206,19 +135,6 @@ export class SchemaCheck {
       fix,
     )
     return true
-  }
-
-  #pattern(text: string): RE2JS | null {
-    const cached = this.#patterns.get(text)
-    if (cached !== undefined) return cached
-    let compiled: RE2JS | null = null
-    try {
-      compiled = RE2JS.compile(text)
-    } catch {
-      // Leave unsupported patterns for the API server to check.
-    }
-    this.#patterns.set(text, compiled)
-    return compiled
   }
 }
 
@@ -266,4 +182,34 @@ function formatChoices(choices: readonly string[]): string {
   const rest = choices.length - visible.length
   if (rest > 0) return `${visible.join(', ')} or one of ${rest} other values`
   return visible.length < 2 ? visible.join('') : `${visible.slice(0, -1).join(', ')} or ${visible.at(-1)}`
+}
+
+function* lengthErrors(count: number, { keywords: { minItems, maxItems } }: FieldSchema): Generator<string> {
+  if (typeof minItems === 'number' && count < minItems)
+    yield `must have at least ${pluralize(minItems, 'item')}`
+  if (typeof maxItems === 'number' && count > maxItems)
+    yield `must have at most ${pluralize(maxItems, 'item')}, but has ${count}`
+}
+
+function* stringErrors(value: string, { keywords, format }: FieldSchema): Generator<string> {
+  const { pattern, minLength, maxLength } = keywords
+  if (typeof minLength === 'number' && value.length < minLength)
+    yield `must have at least ${pluralize(minLength, 'character')}`
+  if (typeof maxLength === 'number' && value.length > maxLength && [...value].length > maxLength)
+    yield `must have at most ${pluralize(maxLength, 'character')}`
+  // Unsupported patterns are left for the API server to check.
+  const hasPattern = typeof pattern === 'string' && getPatternError(pattern) === null
+  if (hasPattern && value.length < maxPatternInputLength && !matchesPattern(pattern, value))
+    yield `does not match the pattern ${truncate(pattern, 60)}`
+  if (format === 'byte' && !/^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(value)) yield 'must be base64-encoded'
+}
+
+function* numberErrors(value: number | bigint, { keywords, format }: FieldSchema): Generator<string> {
+  const { minimum, maximum, exclusiveMinimum, exclusiveMaximum } = keywords
+  if (typeof minimum === 'number' && (exclusiveMinimum === true ? value <= minimum : value < minimum))
+    yield `must be ${exclusiveMinimum === true ? 'greater than' : 'at least'} ${minimum}`
+  if (typeof maximum === 'number' && (exclusiveMaximum === true ? value >= maximum : value > maximum))
+    yield `must be ${exclusiveMaximum === true ? 'less than' : 'at most'} ${maximum}`
+  if (format === 'int32' && (value > 2 ** 31 - 1 || value < -(2 ** 31)))
+    yield `must be a 32-bit integer. ${value} is out of range`
 }

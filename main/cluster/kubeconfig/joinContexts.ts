@@ -1,11 +1,11 @@
 import path from 'node:path'
+import type { Steps } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { at, type ContextId, isMapping } from '#shared/kube/index.ts'
 import { type Cluster, readCluster } from './cluster.ts'
 import type { KubeconfigSource } from './files.ts'
 import { formatContextId } from './id.ts'
 import { scalarText } from './scalars.ts'
-import type { Steps } from './steps.ts'
 import type { NamedEntry, ParsedKubeconfig } from './types.ts'
 import { anonymousUser, readUser, type User, withoutCredentials } from './user.ts'
 

@@ -1,8 +1,8 @@
+import type { Steps } from '#shared/async/index.ts'
 import { type ContextEntry, getContextIds, type KubeconfigFile, type Settings } from '#shared/ipc/index.ts'
 import { matchesContextName, ownValue } from '#shared/kube/index.ts'
 import { withDisplayNames } from './displayNames.ts'
 import type { JoinedContext, LoadedFile } from './joinContexts.ts'
-import type { Steps } from './steps.ts'
 import { withTiles } from './tiles.ts'
 import { getSignInMethod } from './user.ts'
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { parse as parseYaml } from 'yaml'
+import { runSteps } from '#shared/async/index.ts'
 import { reportBudget } from '#test/support/budget.ts'
 import { decodeText } from './decode.ts'
 import { parseKubeconfig } from './parse.ts'
 import { parseSimpleYaml } from './simpleYaml.ts'
-import { runSync } from './steps.ts'
 
 const plain = `apiVersion: v1
 kind: Config
@@ -199,12 +199,12 @@ const edgeCases = [
   'a: <<\n',
 ]
 test.each(edgeCases)('the fast parser matches the full parser or declines: %j', text => {
-  const fastResult = runSync(parseSimpleYaml(text))
+  const fastResult = runSteps(parseSimpleYaml(text))
   if (fastResult !== null) expect(fastResult.root).toEqual(parseYaml(text, { schema: 'failsafe' }))
 })
 
 test('parses kubectl output with the fast parser and records line numbers', () => {
-  expect(parseSimpleYaml(plain)).not.toBeNull()
+  expect(runSteps(parseSimpleYaml(plain))).not.toBeNull()
   expect(parseKubeconfig(plain).users[0]).toMatchObject({ name: 'u', line: 14 })
   expect(parseKubeconfig(`${plain}x: {}\ny: [1]\n`).users[0]).toMatchObject({ name: 'u', line: 14 })
 })

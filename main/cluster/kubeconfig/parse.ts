@@ -1,11 +1,11 @@
 import { LineCounter, parseDocument, YAMLMap, type Document as YamlDocument } from 'yaml'
+import { runSteps, type Steps } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { at, isMapping, listOf } from '#shared/kube/index.ts'
 import { extractBlobs, restoreBlobs } from './blobs.ts'
 import { replaceBareCr } from './decode.ts'
 import { scalarText } from './scalars.ts'
 import { parseSimpleYaml } from './simpleYaml.ts'
-import { runSync, type Steps } from './steps.ts'
 import type { NamedEntry, ParsedKubeconfig, YamlTree } from './types.ts'
 import { describePasteError, describeYamlError } from './yamlErrors.ts'
 
@@ -17,7 +17,7 @@ const maxAliases = 100
  * Messages omit the file name, which the UI shows, and never quote the content, which has credentials.
  */
 export function parseKubeconfig(text: string): ParsedKubeconfig {
-  return runSync(parseKubeconfigSteps(text))
+  return runSteps(parseKubeconfigSteps(text))
 }
 
 /** Incremental version of `parseKubeconfig`, for large files. */

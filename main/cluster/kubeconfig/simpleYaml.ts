@@ -1,4 +1,4 @@
-import type { Steps } from './steps.ts'
+import type { Steps } from '#shared/async/index.ts'
 import type { YamlTree } from './types.ts'
 
 /**

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { runSliced, runSync, type Steps } from './steps.ts'
+import { runSteps, type Steps } from '#shared/async/index.ts'
+import { runSliced } from './steps.ts'
 
 function* sum(steps: number, onStep: () => void): Steps<number> {
   let result = 0
@@ -25,7 +26,7 @@ test('yields to the event loop during long work and returns the same result as r
   expect(await runSliced(sum(20, busyWait))).toBe(190)
   clearImmediate(immediate)
   expect(ticks).toBeGreaterThanOrEqual(9)
-  expect(runSync(sum(20, () => undefined))).toBe(190)
+  expect(runSteps(sum(20, () => undefined))).toBe(190)
 })
 
 test('finishes short work without yielding', async () => {

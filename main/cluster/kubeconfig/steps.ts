@@ -1,7 +1,5 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
-
-/** A computation that yields wherever it can be paused. */
-export type Steps<Result> = Generator<undefined, Result>
+import type { Steps } from '#shared/async/index.ts'
 
 /** Target length of a time slice. The last step can overrun it. */
 const sliceMs = 3
@@ -15,13 +13,5 @@ export async function runSliced<Result>(steps: Steps<Result>): Promise<Result> {
       if (done) return value
     } while (performance.now() < deadline)
     await yieldToEventLoop()
-  }
-}
-
-/** Runs all steps synchronously. */
-export function runSync<Result>(steps: Steps<Result>): Result {
-  for (;;) {
-    const { done, value } = steps.next()
-    if (done) return value
   }
 }

@@ -9,7 +9,7 @@ import {
 } from '#shared/admission/model/selectors.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { once } from '#shared/async/index.ts'
-import { type JsonObject, type Labels, matchesName, type ObjectRef, textsAt } from '#shared/kube/index.ts'
+import { type JsonObject, type Labels, type ObjectRef, textsAt } from '#shared/kube/index.ts'
 
 export interface UserRoles {
   /** As `namespace:name`. */
@@ -96,11 +96,6 @@ export const onObject =
 
 export const notListed = (field: string, values: readonly string[], value: string): Mismatch =>
   noMatch(field, `${field} (${values.join(', ')}) does not include ${value}.`)
-
-/** Kyverno's wildcards, `*` and `?`. */
-export function matchesWildcard(pattern: string, text: string): boolean {
-  return pattern === '*' || (/[*?]/.test(pattern) ? matchesName(pattern, text) : pattern === text)
-}
 
 export const labelsOf = (object: unknown): Labels => textsAt(object, 'metadata', 'labels') ?? {}
 

@@ -1,5 +1,5 @@
 import { once } from '#shared/async/index.ts'
-import { at, type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
+import { type Fields, isMapping, ownValue, referenceOf } from '#shared/kube/index.ts'
 
 /** The kinds of values that a type allows. Corresponds to structured-merge-diff's `Atom`. */
 export interface Shape {
@@ -172,10 +172,4 @@ function listRelationship(schema: Fields): Pick<ListShape, 'isAtomic' | 'keys'> 
   if (strategy !== 'merge' && strategy !== 'merge,retainKeys') return { isAtomic: true, keys: [] }
   const key = ownValue(schema, 'x-kubernetes-patch-merge-key')
   return { isAtomic: false, keys: typeof key === 'string' ? [key] : [] }
-}
-
-/** The `$ref` of a schema, or of its single-element `allOf`. */
-export function referenceOf({ $ref, allOf }: Fields): string | null {
-  const reference = $ref ?? (Array.isArray(allOf) && allOf.length === 1 ? at(allOf[0], '$ref') : null)
-  return typeof reference === 'string' ? reference : null
 }

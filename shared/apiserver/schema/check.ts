@@ -1,5 +1,6 @@
 import { isInt64 } from '#shared/apiserver/go/index.ts'
 import { type Fields, isEqual, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
+import { getPatternError, matchesPattern } from '#shared/manifest/patterns.ts'
 import { checkCombinations } from './combinations.ts'
 import type { Correlation } from './correlation.ts'
 import {
@@ -15,7 +16,6 @@ import {
 } from './failures.ts'
 import { getEffectiveFormat, matchesFormat } from './formats.ts'
 import { checkNumber, isNearInteger } from './numbers.ts'
-import { getPatternError, matchesPattern } from './patterns.ts'
 
 /** The minor version that added range checks for numeric formats. */
 const rangesSince = 36

@@ -6,8 +6,8 @@ import {
   isDate,
   isDateTime,
 } from '#shared/kube/index.ts'
+import { matchesPattern } from '#shared/manifest/patterns.ts'
 import { isCidr, isHardwareAddress, isIpAddress } from './addresses.ts'
-import { matchesPattern } from './patterns.ts'
 
 /** Keyed by format name without dashes. Source: kube-openapi, `strfmt`. */
 const stringFormats: ReadonlyMap<string, (text: string) => boolean> = new Map([

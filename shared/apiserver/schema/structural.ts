@@ -1,4 +1,3 @@
-import { referenceOf } from '#shared/apiserver/patch/shapes.ts'
 import {
   type Fields,
   fieldsOf,
@@ -7,6 +6,7 @@ import {
   listOf,
   maxJsonDepth,
   ownValue,
+  referenceOf,
   stringOf,
   stringsOf,
 } from '#shared/kube/index.ts'

@@ -1,65 +1,38 @@
-import { type Fields, fieldsOf, isEqual, listOf, ownValue, stringOf } from '#shared/kube/index.ts'
-import { type ContainerWithPath, portWarnings } from './ports.ts'
+import type { Field } from '#shared/apiserver/validation/field.ts'
+import { findDuplicates } from '#shared/apiserver/validation/rules.ts'
+import { type Fields, isEqual, stringOf } from '#shared/kube/index.ts'
+import { portWarnings } from './ports.ts'
 import { fractionWarnings } from './quantities.ts'
 
-export interface PodContext {
-  readonly spec: Fields
-  readonly annotations: Fields
-  /** Returns the full path of a Pod spec field. */
-  readonly specPath: (field: string) => string
-  readonly annotationPath: (key: string) => string
-}
-
 /** Returns warnings in API server order. Source: kubernetes, pkg/api/pod/warnings.go. */
-export function containerWarnings(pod: PodContext): readonly string[] {
-  const { spec, specPath } = pod
-  const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(field =>
-    listOf(spec[field]).map((item, index) => ({
-      container: fieldsOf(item),
-      path: specPath(`${field}[${index}]`),
-    })),
-  )
-  return [...containers.flatMap(item => singleContainerWarnings(item, pod)), ...portWarnings(containers)]
+export function* containerWarnings(spec: Field, annotations: Field): Generator<string> {
+  const lists = ['initContainers', 'containers', 'ephemeralContainers']
+  const containers = lists.flatMap(name => spec.get(name).items)
+  for (const container of containers) {
+    yield* profileWarnings(container, spec, annotations)
+    for (const resource of ['memory', 'ephemeral-storage']) {
+      yield* fractionWarnings(container.get('resources.limits').key(resource))
+      yield* fractionWarnings(container.get('resources.requests').key(resource))
+    }
+    yield* shadowedEnvWarnings(container)
+  }
+  yield* portWarnings(containers)
 }
 
-function singleContainerWarnings({ container, path }: ContainerWithPath, pod: PodContext): readonly string[] {
-  const { limits, requests } = fieldsOf(container.resources)
-  return [
-    ...profileWarnings(container, pod),
-    ...['memory', 'ephemeral-storage'].flatMap(resource => [
-      ...fractionWarnings(limits, resource, `${path}.resources.limits`),
-      ...fractionWarnings(requests, resource, `${path}.resources.requests`),
-    ]),
-    ...shadowedEnvWarnings(container, path),
-  ]
+export function* seccompWarnings(owner: Field, annotation: Field): Generator<string> {
+  if (annotation.isSet && !owner.get('securityContext').has('seccompProfile'))
+    yield `${annotation.path}: non-functional in v1.27+; use the "seccompProfile" field instead`
 }
 
 /** Warns about legacy seccomp and AppArmor annotations. */
-function profileWarnings(
-  container: Fields,
-  { spec, annotations, annotationPath }: PodContext,
-): readonly string[] {
-  const name = stringOf(container.name)
-  const context = fieldsOf(container.securityContext)
-  const seccomp = `container.seccomp.security.alpha.kubernetes.io/${name}`
-  const appArmor = `container.apparmor.security.beta.kubernetes.io/${name}`
-  const hasLegacySeccomp = (context.seccompProfile ?? null) === null && Object.hasOwn(annotations, seccomp)
-  const hasLegacyAppArmor =
-    (context.appArmorProfile ?? null) === null &&
-    stringOf(fieldsOf(spec.os).name) !== 'windows' &&
-    Object.hasOwn(annotations, appArmor) &&
-    !isEqual(
-      fieldsOf(spec.securityContext).appArmorProfile ?? null,
-      parseAppArmorAnnotation(ownValue(annotations, appArmor)),
-    )
-  return [
-    ...(hasLegacySeccomp
-      ? [`${annotationPath(seccomp)}: non-functional in v1.27+; use the "seccompProfile" field instead`]
-      : []),
-    ...(hasLegacyAppArmor
-      ? [`${annotationPath(appArmor)}: deprecated since v1.30; use the "appArmorProfile" field instead`]
-      : []),
-  ]
+function* profileWarnings(container: Field, spec: Field, annotations: Field): Generator<string> {
+  const name = container.get('name').text
+  yield* seccompWarnings(container, annotations.key(`container.seccomp.security.alpha.kubernetes.io/${name}`))
+  const { isSet, path, text } = annotations.key(`container.apparmor.security.beta.kubernetes.io/${name}`)
+  if (!isSet || container.get('securityContext').has('appArmorProfile') || spec.get('os.name').is('windows'))
+    return
+  if (!isEqual(spec.get('securityContext.appArmorProfile').value ?? null, parseAppArmorAnnotation(text)))
+    yield `${path}: deprecated since v1.30; use the "appArmorProfile" field instead`
 }
 
 const localhostPrefix = 'localhost/'
@@ -75,22 +48,10 @@ function parseAppArmorAnnotation(annotation: unknown): Fields | undefined {
 }
 
 /** Warns about redefined env vars that do not build on their previous value. */
-function shadowedEnvWarnings({ env }: Fields, path: string): readonly string[] {
-  const seen = new Set<string>()
-  return listOf(env).flatMap((item, index) => {
-    const { name, value, valueFrom } = fieldsOf(item)
-    const variable = stringOf(name)
-    if (!seen.has(variable)) {
-      seen.add(variable)
-      return []
-    }
-    const reference = `$(${variable})`
-    const text = stringOf(value)
-    const isHidden = (valueFrom ?? null) !== null || text === reference || !text.includes(reference)
-    return isHidden
-      ? [
-          `${path}.env[${index}]: hides previous definition of ${JSON.stringify(variable)}, which may be dropped when using apply`,
-        ]
-      : []
-  })
+function* shadowedEnvWarnings(container: Field): Generator<string> {
+  for (const variable of findDuplicates(container.get('env').items, item => item.get('name').text)) {
+    const [name, value] = [variable.get('name').text, variable.get('value').text]
+    if (variable.has('valueFrom') || value === `$(${name})` || !value.includes(`$(${name})`))
+      yield `${variable.path}: hides previous definition of ${JSON.stringify(name)}, which may be dropped when using apply`
+  }
 }

@@ -1,5 +1,6 @@
+import { type Field, rootField } from '#shared/apiserver/validation/field.ts'
 import { kindInfo } from '#shared/kinds/index.ts'
-import { dnsLabelErrors, fieldsOf, isEqual, type JsonObject, numberOf, stringOf } from '#shared/kube/index.ts'
+import { dnsLabelErrors, fieldsOf, isEqual, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { storageWarnings } from './quantities.ts'
 import { specWarnings } from './spec.ts'
 
@@ -32,7 +33,11 @@ const namesPods: Readonly<Record<string, boolean>> = {
 /** Returns no warnings unless the kind is Pod or has a Pod template. */
 export function podWarnings(input: PodWarningInput): readonly string[] {
   const { kind, object, old, minor } = input
-  if (kind === '/Pod') return old === null ? newPodWarnings(object, minor) : []
+  if (kind === '/Pod' && old === null)
+    return [
+      ...nameWarnings(object, "this is used in the Pod's hostname"),
+      ...specWarnings(rootField(object, null, minor)),
+    ]
   const [group = '', name = ''] = kind.split('/')
   const path = kindInfo({ group, kind: name }).podTemplate
   if (path === undefined || !Object.hasOwn(namesPods, kind)) return []
@@ -45,13 +50,6 @@ export function podWarnings(input: PodWarningInput): readonly string[] {
   ]
 }
 
-function newPodWarnings(pod: JsonObject, minor: number): readonly string[] {
-  return [
-    ...nameWarnings(pod, "this is used in the Pod's hostname"),
-    ...specWarnings({ template: pod, path: '', minor }),
-  ]
-}
-
 function nameWarnings({ metadata }: JsonObject, usage: string): readonly string[] {
   const errors = dnsLabelErrors(stringOf(fieldsOf(metadata).name))
   return errors.length === 0
@@ -61,18 +59,15 @@ function nameWarnings({ metadata }: JsonObject, usage: string): readonly string[
       ]
 }
 
-function templateWarnings(
-  { kind, object, old, minor }: PodWarningInput,
-  path: readonly string[],
-): readonly string[] {
+function* templateWarnings({ kind, object, old, minor }: PodWarningInput, path: readonly string[]) {
   // On a ReplicationController update, the API server checks the old template.
   const source = kind === '/ReplicationController' && old !== null ? old : object
-  const template = path.reduce<unknown>((value, name) => fieldsOf(value)[name], source)
-  return [
-    ...(kind.startsWith('batch/') ? jobWarnings(source, path.slice(0, -1)) : []),
-    ...specWarnings({ template: fieldsOf(template), path: path.join('.'), minor }),
-    ...(kind === 'apps/StatefulSet' ? claimWarnings(source, old === null ? '' : '.Spec') : []),
-  ]
+  const template = rootField(source, null, minor).get(path.join('.'))
+  if (kind.startsWith('batch/')) yield* jobWarnings(template.parent)
+  yield* specWarnings(template)
+  // The API server omits `.spec` from a claim's path on creates, and capitalizes it on updates.
+  for (const claim of template.parent.get('volumeClaimTemplates').items)
+    yield* storageWarnings(claim.get('spec').withPath(old === null ? claim.path : `${claim.path}.Spec`))
 }
 
 /** The generation increases when the spec changes, or a Deployment's annotations. */
@@ -87,16 +82,11 @@ function isNewGeneration({ kind, object, old }: PodWarningInput): boolean {
 const maxCompletions = 100_000
 const maxParallelism = 10_000
 
-function jobWarnings(object: JsonObject, path: readonly string[]): readonly string[] {
-  const spec = fieldsOf(path.reduce<unknown>((value, name) => fieldsOf(value)[name], object))
-  const { completionMode, completions, parallelism } = spec
+function* jobWarnings(spec: Field): Generator<string> {
   const isLarge =
-    (numberOf(completions) ?? 0) > maxCompletions && (numberOf(parallelism) ?? 0) > maxParallelism
-  return completionMode === 'Indexed' && isLarge
-    ? [
-        `${path.join('.')}: In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail`,
-      ]
-    : []
+    spec.get('completions').number > maxCompletions && spec.get('parallelism').number > maxParallelism
+  if (isLarge && spec.get('completionMode').is('Indexed'))
+    yield `${spec.path}: In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail`
 }
 
 function scheduleWarnings({ spec }: JsonObject): readonly string[] {
@@ -105,13 +95,4 @@ function scheduleWarnings({ spec }: JsonObject): readonly string[] {
         'cannot use TZ or CRON_TZ in spec.spec.schedule, use timeZone instead, see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details',
       ]
     : []
-}
-
-/** @param suffix The API server appends `.Spec` to the path on updates. */
-function claimWarnings({ spec }: JsonObject, suffix: string): readonly string[] {
-  const { volumeClaimTemplates } = fieldsOf(spec)
-  const claims = Array.isArray(volumeClaimTemplates) ? volumeClaimTemplates : []
-  return claims.flatMap((claim, index) =>
-    storageWarnings(fieldsOf(fieldsOf(claim).spec), `spec.volumeClaimTemplates[${index}]${suffix}`),
-  )
 }

@@ -1,12 +1,5 @@
-import {
-  type Fields,
-  fieldsOf,
-  labelValueErrors,
-  listOf,
-  ownValue,
-  stringOf,
-  stringsOf,
-} from '#shared/kube/index.ts'
+import type { Field } from '#shared/apiserver/validation/field.ts'
+import { labelValueErrors, ownValue, stringOf } from '#shared/kube/index.ts'
 
 /** Source: kubernetes, pkg/api/node/util.go. */
 const deprecatedLabels: Readonly<Record<string, string>> = {
@@ -27,51 +20,26 @@ const deprecatedLabels: Readonly<Record<string, string>> = {
 const messageOf = (label: string): string => stringOf(ownValue(deprecatedLabels, label))
 
 /** Warns about deprecated labels in the node selector and node affinity. */
-export function nodeWarnings(spec: Fields, specPath: (path: string) => string): readonly string[] {
-  const labels = Object.keys(fieldsOf(spec.nodeSelector)).filter(label => messageOf(label) !== '')
-  return [
-    ...labels.map(label => `${specPath(`nodeSelector[${label}]`)}: ${messageOf(label)}`),
-    ...affinityWarnings(fieldsOf(fieldsOf(spec.affinity).nodeAffinity), specPath),
-  ]
-}
-
-function affinityWarnings(affinity: Fields, specPath: (path: string) => string): readonly string[] {
-  const { requiredDuringSchedulingIgnoredDuringExecution: required } = affinity
-  const { preferredDuringSchedulingIgnoredDuringExecution: preferred } = affinity
-  const path = specPath('affinity.nodeAffinity')
-  return [
-    ...listOf(fieldsOf(required).nodeSelectorTerms).flatMap((term, index) =>
-      termWarnings(
-        term,
-        `${path}.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[${index}]`,
-      ),
-    ),
-    ...listOf(preferred).flatMap((term, index) => {
-      const { preference } = fieldsOf(term)
-      const fieldPath = `${path}.preferredDuringSchedulingIgnoredDuringExecution[${index}].preference`
-      return [...termWarnings(preference, fieldPath, true)]
-    }),
-  ]
+export function* nodeWarnings(spec: Field): Generator<string> {
+  const [selector, affinity] = [spec.get('nodeSelector'), spec.get('affinity.nodeAffinity')]
+  for (const label of selector.keys.filter(messageOf))
+    yield `${selector.key(label).path}: ${messageOf(label)}`
+  for (const term of affinity.get('requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms').items)
+    yield* termWarnings(term, false)
+  for (const term of affinity.get('preferredDuringSchedulingIgnoredDuringExecution').items)
+    yield* termWarnings(term.get('preference'), true)
 }
 
 /** @param isPreferred In preferred terms, invalid label values are warnings instead of errors. */
-function termWarnings(term: unknown, path: string, isPreferred = false): readonly string[] {
-  return listOf(fieldsOf(term).matchExpressions).flatMap((expression, index) => {
-    const { key, values } = fieldsOf(expression)
-    const fieldPath = `${path}.matchExpressions[${index}]`
-    return [
-      ...topologyWarnings(stringOf(key), `${fieldPath}.key`),
-      ...(isPreferred ? stringsOf(values) : []).flatMap((value, valueIndex) =>
-        labelValueErrors(value).map(
-          error => `${fieldPath}.values[${valueIndex}]: ${value} is invalid, ${error}`,
-        ),
-      ),
-    ]
-  })
+function* termWarnings(term: Field, isPreferred: boolean): Generator<string> {
+  for (const expression of term.get('matchExpressions').items) {
+    yield* topologyWarnings(expression.get('key'))
+    for (const { path, text } of isPreferred ? expression.get('values').items : [])
+      for (const error of labelValueErrors(text)) yield `${path}: ${text} is invalid, ${error}`
+  }
 }
 
 /** Warns if a label key is deprecated. */
-export function topologyWarnings(label: string, path: string): readonly string[] {
-  const message = messageOf(label)
-  return message === '' ? [] : [`${path}: ${label} is ${message}`]
+export function* topologyWarnings({ text, path }: Field): Generator<string> {
+  if (messageOf(text) !== '') yield `${path}: ${text} is ${messageOf(text)}`
 }

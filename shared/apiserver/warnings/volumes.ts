@@ -1,3 +1,4 @@
+import type { Field } from '#shared/apiserver/validation/field.ts'
 import { type Fields, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube/index.ts'
 import { storageWarnings } from './quantities.ts'
 
@@ -19,28 +20,15 @@ const displayNames: Readonly<Record<string, string>> = { storageos: 'storageOS' 
 const gitRepoDisabledSince = 33
 
 /** Source: kubernetes, pkg/api/pod/warnings.go. */
-export function volumeWarnings(
-  spec: Fields,
-  specPath: (field: string) => string,
-  minor: number,
-): readonly string[] {
-  const volumes = listOf(spec.volumes).map(fieldsOf)
-  return [
-    ...volumes.flatMap((volume, index) => kindWarnings(volume, specPath(`volumes[${index}]`), minor)),
-    ...volumes.flatMap(overlapWarnings),
-  ]
-}
-
-function kindWarnings(volume: Fields, path: string, minor: number): readonly string[] {
-  const gitRepoMessage = `deprecated in v1.11${minor >= gitRepoDisabledSince ? ', and disabled by default in v1.33+' : ''}`
-  const claim = fieldsOf(fieldsOf(volume.ephemeral).volumeClaimTemplate)
-  return [
-    ...(isMapping(volume.gitRepo) ? [`${path}.gitRepo: ${gitRepoMessage}`] : []),
-    ...Object.entries(deprecatedVolumeTypes).flatMap(([kind, message]) =>
-      isMapping(volume[kind]) ? [`${path}.${displayNames[kind] ?? kind}: ${message}`] : [],
-    ),
-    ...storageWarnings(fieldsOf(claim.spec), `${path}.ephemeral.volumeClaimTemplate.spec`),
-  ]
+export function* volumeWarnings(spec: Field): Generator<string> {
+  const volumes = spec.get('volumes').items
+  const gitRepo = `deprecated in v1.11${spec.context.minor >= gitRepoDisabledSince ? ', and disabled by default in v1.33+' : ''}`
+  for (const volume of volumes) {
+    for (const [kind, message] of Object.entries({ gitRepo, ...deprecatedVolumeTypes }))
+      if (volume.has(kind)) yield `${volume.path}.${displayNames[kind] ?? kind}: ${message}`
+    yield* storageWarnings(volume.get('ephemeral.volumeClaimTemplate.spec'))
+  }
+  for (const { value } of volumes) yield* overlapWarnings(fieldsOf(value))
 }
 
 interface VolumeFile {

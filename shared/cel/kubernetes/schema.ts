@@ -1,4 +1,12 @@
-import { type Fields, fieldsOf, ownValue } from '#shared/kube/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  isMapping,
+  ownValue,
+  referenceOf,
+  stringOf,
+  stringsOf,
+} from '#shared/kube/index.ts'
 
 /** The parts of an OpenAPI or CRD schema that determine CEL types. */
 export interface Schema {
@@ -20,92 +28,36 @@ export interface Schema {
 /** Resolves a `$ref`. Returns undefined if the target does not exist. */
 export type ResolveReference = (reference: string) => unknown
 
-const emptySchema: Schema = {
-  type: '',
-  format: '',
-  properties: null,
-  additional: null,
-  items: null,
-  isNullable: false,
-  isIntOrString: false,
-  isEmbeddedResource: false,
-  preservesUnknown: false,
-  listType: '',
-  listKeys: [],
-}
-
 /** Schemas nested deeper than this become empty objects. */
 const maxDepth = 100
 
 /** Parses a schema, tolerating malformed input. A circular reference becomes an empty object. */
-export function readSchema(json: unknown, resolve: ResolveReference = () => undefined): Schema {
-  return new Reader(resolve).read(json, [])
-}
-
-class Reader {
-  readonly #resolve: ResolveReference
-  #depth = 0
-
-  constructor(resolve: ResolveReference) {
-    this.#resolve = resolve
-  }
-
-  read(json: unknown, ancestorRefs: readonly string[]): Schema {
-    const fields = fieldsOf(json)
-    const reference = referenceOf(fields)
-    if (reference !== null && ancestorRefs.includes(reference)) return { ...emptySchema, type: 'object' }
-    if (this.#depth >= maxDepth) return { ...emptySchema, type: 'object' }
-    this.#depth += 1
-    const schema =
-      reference === null
-        ? this.#readFields(fields, ancestorRefs)
-        : this.#readFields(fieldsOf(this.#resolve(reference)), [...ancestorRefs, reference])
-    this.#depth -= 1
-    return schema
-  }
-
-  #readFields(fields: Fields, ancestorRefs: readonly string[]): Schema {
-    const getString = (name: string): string => {
-      const value = ownValue(fields, name)
-      return typeof value === 'string' ? value : ''
-    }
-    const isSet = (name: string): boolean => ownValue(fields, name) === true
-    const nested = (name: string): Schema | null => {
-      const value = ownValue(fields, name)
-      return typeof value === 'object' && value !== null && !Array.isArray(value)
-        ? this.read(value, ancestorRefs)
-        : null
-    }
-    const properties = ownValue(fields, 'properties')
-    const keys = ownValue(fields, 'x-kubernetes-list-map-keys')
+export function readSchema(root: unknown, resolve: ResolveReference = () => undefined): Schema {
+  /** @param ancestors The reference of each enclosing schema, or null for an inline one. */
+  function read(json: unknown, ancestors: readonly (string | null)[]): Schema {
+    const reference = referenceOf(fieldsOf(json))
+    const isCut = ancestors.length >= maxDepth || (reference !== null && ancestors.includes(reference))
+    const fields = fieldsOf(isCut ? { type: 'object' } : reference === null ? json : resolve(reference))
+    const child = (value: unknown): Schema => read(value, [...ancestors, reference])
+    const properties = Object.entries(fieldsOf(fields.properties))
     return {
       type: typeOf(fields),
-      format: getString('format'),
-      properties: properties === undefined ? null : this.#properties(fieldsOf(properties), ancestorRefs),
-      additional: nested('additionalProperties'),
-      items: nested('items'),
-      isNullable: isSet('nullable'),
-      isIntOrString: isSet('x-kubernetes-int-or-string') || getString('format') === 'int-or-string',
-      isEmbeddedResource: isSet('x-kubernetes-embedded-resource'),
-      preservesUnknown: isSet('x-kubernetes-preserve-unknown-fields'),
-      listType: getString('x-kubernetes-list-type'),
-      listKeys: Array.isArray(keys) ? keys.filter(key => typeof key === 'string') : [],
+      format: stringOf(fields.format),
+      properties:
+        fields.properties === undefined
+          ? null
+          : new Map(properties.map(([name, value]) => [name, child(value)])),
+      additional: isMapping(fields.additionalProperties) ? child(fields.additionalProperties) : null,
+      items: isMapping(fields.items) ? child(fields.items) : null,
+      isNullable: fields.nullable === true,
+      isIntOrString: fields['x-kubernetes-int-or-string'] === true || fields.format === 'int-or-string',
+      isEmbeddedResource: fields['x-kubernetes-embedded-resource'] === true,
+      preservesUnknown: fields['x-kubernetes-preserve-unknown-fields'] === true,
+      listType: stringOf(fields['x-kubernetes-list-type']),
+      listKeys: stringsOf(fields['x-kubernetes-list-map-keys']),
     }
   }
-
-  #properties(properties: Fields, ancestorRefs: readonly string[]): ReadonlyMap<string, Schema> {
-    return new Map(Object.entries(properties).map(([name, json]) => [name, this.read(json, ancestorRefs)]))
-  }
-}
-
-/** Returns the `$ref` of the schema or of its single-element `allOf`. */
-function referenceOf(fields: Fields): string | null {
-  const reference = ownValue(fields, '$ref')
-  if (typeof reference === 'string') return reference
-  const allOf = ownValue(fields, 'allOf')
-  if (!Array.isArray(allOf) || allOf.length !== 1) return null
-  const nestedReference = ownValue(fieldsOf(allOf[0]), '$ref')
-  return typeof nestedReference === 'string' ? nestedReference : null
+  return read(root, [])
 }
 
 /** Uses the first of several types. A `oneOf` of string and number, as in Quantity, is a string. */
@@ -118,7 +70,7 @@ function typeOf(fields: Fields): string {
   return choiceTypes.includes('string') && choiceTypes.includes('number') ? 'string' : ''
 }
 
-const stringSchema: Schema = { ...emptySchema, type: 'string' }
+const stringSchema = readSchema({ type: 'string' })
 
 /** Adds `apiVersion`, `kind` and `metadata`, unless the schema already declares all of them. */
 export function withResourceFields(schema: Schema): Schema {
@@ -133,17 +85,14 @@ export function withResourceFields(schema: Schema): Schema {
     isString(metadata.properties?.get('generateName'))
   )
     return schema
-  const names = new Map([
-    ['name', stringSchema],
-    ['generateName', stringSchema],
-  ])
+  const names = { name: { type: 'string' }, generateName: { type: 'string' } }
   return {
     ...schema,
     properties: new Map([
       ...properties,
       ['kind', stringSchema],
       ['apiVersion', stringSchema],
-      ['metadata', { ...emptySchema, type: 'object', properties: names }],
+      ['metadata', readSchema({ type: 'object', properties: names })],
     ]),
   }
 }

@@ -23,8 +23,8 @@ export class PendingAuthorizationError extends Error {
   readonly query: AuthorizationQuery
 
   constructor(query: AuthorizationQuery) {
-    super('an authorization question has no answer yet')
-    this.name = 'UnansweredQuestion'
+    super('authorization decision is not available yet')
+    this.name = 'PendingAuthorizationError'
     this.query = query
   }
 }

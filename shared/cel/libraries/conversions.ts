@@ -32,25 +32,17 @@ const traversalCost: Cost = ([text]) => Math.ceil(sizeOf(text) * traversalFactor
 const conversionError = (from: string, to: string): CelError =>
   new CelError(`type conversion error from '${from}' to '${to}'`)
 
-function parseBigInt(text: string, pattern: RegExp, isInRange: (value: bigint) => boolean): bigint | null {
-  if (!pattern.test(text)) return null
-  const value = BigInt(text.replace(/^\+/, ''))
-  return isInRange(value) ? value : null
-}
-
 const isInt = (value: bigint): boolean => BigInt.asIntN(64, value) === value
 const isUint = (value: bigint): boolean => BigInt.asUintN(64, value) === value
 
 function stringToInt(text: string): Result {
-  const digits = /^[+-]?\d+$/.test(text) ? text : null
-  const value = digits === null ? null : parseBigInt(digits.replace('-', ''), /^\+?\d+$/, () => true)
-  const signed = value === null ? null : text.startsWith('-') ? -value : value
-  return signed !== null && isInt(signed) ? signed : conversionError('string', 'int')
+  const value = /^[+-]?\d+$/.test(text) ? BigInt(text) : null
+  return value !== null && isInt(value) ? value : conversionError('string', 'int')
 }
 
 function stringToUint(text: string): Result {
-  const value = parseBigInt(text, /^\d+$/, isUint)
-  return value === null ? conversionError('string', 'uint') : new UintValue(value)
+  const value = /^\d+$/.test(text) ? BigInt(text) : null
+  return value !== null && isUint(value) ? new UintValue(value) : conversionError('string', 'uint')
 }
 
 function doubleToInt(value: number): Result {

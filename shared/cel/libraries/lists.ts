@@ -82,39 +82,21 @@ function lastIndexOf(list: ListValue, value: Value): Result {
   return -1n
 }
 
-const comparableOverloads = (
-  name: string,
-  id: (type: string) => string,
-  result: (type: Type) => Type,
-  call: (list: ListValue) => Result,
-): readonly FunctionDefinition[] =>
-  comparableTypes.map(([typeName, type]) =>
-    member(name, id(typeName), [types.list(type)], result(type), call, deepTraversal),
+const extremumOverloads = (name: string, order: 1 | -1): readonly FunctionDefinition[] =>
+  comparableTypes.map(([id, type]) =>
+    member(name, `list_${id}_${name}_${id}`, [types.list(type)], type, extremum(name, order), deepTraversal),
   )
 
 /** The Kubernetes list library. Source: `library/lists.go`. */
 export const listFunctions: readonly FunctionDefinition[] = [
-  ...comparableOverloads(
-    'isSorted',
-    typeName => `list_${typeName}_is_sorted_bool`,
-    () => types.bool,
-    isSorted,
+  ...comparableTypes.map(([id, type]) =>
+    member('isSorted', `list_${id}_is_sorted_bool`, [types.list(type)], types.bool, isSorted, deepTraversal),
   ),
   ...summable.map(([typeName, type, zero]) =>
     member('sum', `list_${typeName}_sum_${typeName}`, [types.list(type)], type, sum(zero), deepTraversal),
   ),
-  ...comparableOverloads(
-    'max',
-    typeName => `list_${typeName}_max_${typeName}`,
-    type => type,
-    extremum('max', -1),
-  ),
-  ...comparableOverloads(
-    'min',
-    typeName => `list_${typeName}_min_${typeName}`,
-    type => type,
-    extremum('min', 1),
-  ),
+  ...extremumOverloads('max', -1),
+  ...extremumOverloads('min', 1),
   member('indexOf', 'list_a_index_of_int', [types.list(A), A], types.int, indexOf, deepTraversal),
   member(
     'lastIndexOf',

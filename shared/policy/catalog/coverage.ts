@@ -1,6 +1,5 @@
 /** Whether a policy applies in a namespace, and why. */
 
-import { matchesWildcard } from '#shared/admission/engines/matcher.ts'
 import { selectorError } from '#shared/admission/matching/selectorError.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import {
@@ -9,7 +8,7 @@ import {
   type NamespaceCondition,
   unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
-import { ownValue } from '#shared/kube/index.ts'
+import { matchesName, ownValue } from '#shared/kube/index.ts'
 import type {
   CatalogBinding,
   CatalogNamespace,
@@ -144,7 +143,7 @@ function test(condition: NamespaceCondition, namespace: CatalogNamespace): TestR
   const { field } = condition
   if (condition.type === 'selector') return testSelector(field, condition.selector, namespace)
   if (condition.type === 'names') {
-    const match = condition.names.find(pattern => matchesWildcard(pattern, namespace.name))
+    const match = condition.names.find(pattern => matchesName(pattern, namespace.name))
     return match === undefined
       ? { matches: false, reason: `Namespace ${namespace.name} is not in ${field}.` }
       : {

@@ -7,18 +7,11 @@ import {
   type KubeObject,
   listAt,
   listObjects,
+  matchesName,
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import {
-  always,
-  type Matcher,
-  type Mismatch,
-  matchesWildcard,
-  noMatch,
-  type Subject,
-  unknown,
-} from '../matcher.ts'
+import { always, type Matcher, type Mismatch, noMatch, type Subject, unknown } from '../matcher.ts'
 import type { EngineObjects } from '../model.ts'
 import { cachedByObject, namesCondition } from '../outcomes.ts'
 import { matchesKind, parseKind } from './match.ts'
@@ -93,8 +86,8 @@ const parseConfig = cachedByObject(({ object }: { readonly object: KubeObject })
   const test: Matcher = subject => {
     const { request, namespace, isNamespace } = subject
     const filter = filters.find(item => {
-      if (!matchesWildcard(item.namespace, namespace)) return false
-      return matchesKind(item.kind, request) && (isNamespace || matchesWildcard(item.name, request.name))
+      if (!matchesName(item.namespace, namespace)) return false
+      return matchesKind(item.kind, request) && (isNamespace || matchesName(item.name, request.name))
     })
     if (filter === undefined) return checkUserExclusions(object, subject)
     return noMatch('data.resourceFilters', `Kyverno’s resource filter ${filter.text} excludes the request.`)
@@ -126,7 +119,7 @@ function checkUserExclusions(config: KubeObject, { request, roles }: Subject): M
       .filter(Boolean)) {
       const values = read()
       if (values === undefined) return unknown(`data.${key}`, 'RoleBindings that could not be read')
-      if (!values.some(value => matchesWildcard(entry.replace(/^!\s*/, ''), value))) continue
+      if (!values.some(value => matchesName(entry.replace(/^!\s*/, ''), value))) continue
       if (entry.startsWith('!')) return null
       mismatch ??= noMatch(
         `data.${key}`,

@@ -1,6 +1,5 @@
 /** PolicyExceptions of both API groups. */
-import { at, fieldsOf, isSet, listAt, stringsOf, textAt, timeAt } from '#shared/kube/index.ts'
-import { matchesWildcard } from '../matcher.ts'
+import { at, fieldsOf, isSet, listAt, matchesName, stringsOf, textAt, timeAt } from '#shared/kube/index.ts'
 import type { EngineContext, EngineException, EngineResource, Outcome } from '../model.ts'
 import { cachedByObject, notEvaluated } from '../outcomes.ts'
 import { readMatch } from './match.ts'
@@ -49,7 +48,7 @@ function applies(exception: EngineException, ruleName: string, context: EngineCo
   }
   if (
     !findTargets(exception, context.policy).some(({ rules }) =>
-      rules.some(pattern => matchesWildcard(pattern, ruleName)),
+      rules.some(pattern => matchesName(pattern, ruleName)),
     )
   )
     return false

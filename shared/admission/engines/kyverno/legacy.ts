@@ -10,13 +10,14 @@ import {
   isSet,
   listAt,
   listOf,
+  matchesName,
   objectOf,
   parseApiVersion,
   resourceOfKind,
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { allOf, matchesWildcard } from '../matcher.ts'
+import { allOf } from '../matcher.ts'
 import type {
   EngineAction,
   EngineCheck,
@@ -201,7 +202,7 @@ function overriddenActions(
     const { action, namespaces, namespaceSelector } = fieldsOf(override)
     if (
       namespaces
-        ? !stringsOf(namespaces).some(item => matchesWildcard(item, subject.namespace))
+        ? !stringsOf(namespaces).some(item => matchesName(item, subject.namespace))
         : !namespaceSelector
     )
       continue

@@ -11,6 +11,7 @@ import {
   type Labels,
   listAt,
   listOf,
+  matchesName,
   stringOf,
   stringsOf,
   textAt,
@@ -24,7 +25,6 @@ import {
   labelsOf,
   type Matcher,
   type Mismatch,
-  matchesWildcard,
   noMatch,
   notListed,
   onObject,
@@ -57,10 +57,10 @@ export function parseKind(text: string): KindSelector {
 
 export function matchesKind(selector: KindSelector, { kind, subresource }: TraceRequest): boolean {
   return (
-    matchesWildcard(selector.kind, kind.kind) &&
-    matchesWildcard(selector.group, kind.group) &&
-    matchesWildcard(selector.version, kind.version) &&
-    matchesWildcard(selector.subresource, subresource)
+    matchesName(selector.kind, kind.kind) &&
+    matchesName(selector.group, kind.group) &&
+    matchesName(selector.version, kind.version) &&
+    matchesName(selector.subresource, subresource)
   )
 }
 
@@ -133,7 +133,7 @@ function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
     'namespaces',
     (values, field) =>
       ({ namespace }) =>
-        values.some(item => matchesWildcard(item, namespace))
+        values.some(item => matchesName(item, namespace))
           ? null
           : notListed(field, values, namespace || 'cluster-scoped objects'),
   )
@@ -141,7 +141,7 @@ function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
     add(key, (values, field) =>
       onObject(field, object => {
         const name = textAt(object, 'metadata', 'name') || textAt(object, 'metadata', 'generateName')
-        return values.some(item => matchesWildcard(item, name)) ? null : notListed(field, values, name)
+        return values.some(item => matchesName(item, name)) ? null : notListed(field, values, name)
       }),
     )
   const annotations = Object.entries(textsAt(resources, 'annotations') ?? {})
@@ -185,8 +185,7 @@ function testPairs(
 ): Mismatch | null {
   const entries = Object.entries(actual)
   const unmet = pairs.find(
-    ([key, value]) =>
-      !entries.some(entry => matchesWildcard(key, entry[0]) && matchesWildcard(value, entry[1])),
+    ([key, value]) => !entries.some(entry => matchesName(key, entry[0]) && matchesName(value, entry[1])),
   )
   return unmet === undefined ? null : noMatch(field, `${field} (${unmet.join('=')}) does not match ${owner}.`)
 }
@@ -207,11 +206,11 @@ export function testWildcardSelector(
 
 function isSubject(subject: unknown, { username, groups }: TraceRequest['user']): boolean {
   const { kind, name, namespace } = fieldsOf(subject)
-  if (kind === 'Group') return groups.some(group => matchesWildcard(stringOf(name), group))
-  if (kind === 'User') return matchesWildcard(stringOf(name), username)
+  if (kind === 'Group') return groups.some(group => matchesName(stringOf(name), group))
+  if (kind === 'User') return matchesName(stringOf(name), username)
   return (
     kind === 'ServiceAccount' &&
-    matchesWildcard(`system:serviceaccount:${stringOf(namespace)}:${stringOf(name)}`, username)
+    matchesName(`system:serviceaccount:${stringOf(namespace)}:${stringOf(name)}`, username)
   )
 }
 

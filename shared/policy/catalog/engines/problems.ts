@@ -2,7 +2,6 @@
 
 import { isServedBy, policyEngines } from '#shared/admission/engines/engine.ts'
 import { findTargets } from '#shared/admission/engines/kyverno/exceptions.ts'
-import { matchesWildcard } from '#shared/admission/engines/matcher.ts'
 import type {
   EngineCheck,
   EngineException,
@@ -19,7 +18,7 @@ import type { PolicySnapshot } from '#shared/admission/inventory/policyInventory
 import type { WebhookEntry, WebhookSnapshot } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
-import { getListError, itemsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { getListError, itemsOf, type KubeObject, listAt, matchesName, textAt } from '#shared/kube/index.ts'
 
 export interface EngineCluster {
   readonly state: EngineState
@@ -249,6 +248,6 @@ function referencesRule(exception: EngineException, policy: EnginePolicy): boole
       : [name, ...['autogen-', 'autogen-cronjob-'].map(prefix => `${prefix}${name}`.slice(0, 63))],
   )
   return findTargets(exception, policy).some(({ rules }) =>
-    rules.some(pattern => names.some(item => matchesWildcard(pattern, item))),
+    rules.some(pattern => names.some(item => matchesName(pattern, item))),
   )
 }
