@@ -146,7 +146,7 @@ func disconnect(ctx context.Context, action Action) {
 	if secure, ok := conn.(*tls.Conn); ok {
 		conn = secure.NetConn()
 	}
-	tracked, ok := conn.(*gatedConn)
+	tracked, ok := conn.(*trackedConn)
 	switch {
 	case !ok:
 	case action == Reset:
