@@ -128,7 +128,77 @@ const clock = systemClock
 
 /** The composition root: creates all services and merges their IPC handlers. Makes no network requests. */
 export async function createEngine(options: EngineOptions): Promise<Engine> {
-  const env = resolveEnv(options)
+  const services = await createServices(options)
+  const { log, settings, settingsFile, logFile, folder, home } = services
+  const { kubeconfig, contexts, watches, snapshots, sample, signIns, opa } = services
+  const traces = createTraces(services)
+  const objects = createObjects({ ...services, onUnexpectedError: reportBug(log, 'objects') })
+  const streams = createStreams(services)
+  const writeServices = createWriteServices(services, objects, traces)
+  const unwatchSettings = settings.watch()
+  const { version, host } = options
+  const platform = `${process.platform} ${process.arch}`
+  return {
+    log,
+    settings: settings.value,
+    settingsProblem: settings.problem,
+    kubeconfig,
+    contexts,
+    signIns,
+    watches,
+    snapshots,
+    traces,
+    opa,
+    writes: writeServices.writes,
+    handlers: {
+      ...contextHandlers(contexts, services.sources),
+      ...signIns.handlers,
+      ...objects.handlers,
+      ...writeServices.handlers,
+      ...createViewHandlers(services, traces, streams.openPort),
+      ...createImpactHandlers(services, writeServices.writes),
+      ...streams.handlers,
+      ...snapshotHandlers(snapshots, home),
+      ...settingsHandlers(settings, {
+        ...{ settingsFile, logFile, pastedFolder: join(folder, 'kubeconfigs') },
+        ...writeServices.storage,
+      }),
+      ...services.diagnostics.handlers({
+        info: { version, host, node: process.versions.node, platform, settingsFile, logFile },
+        connectionStats: () =>
+          contexts.stats().map(stats => ({ ...stats, fallback: watches.fallbackOf(stats.context) })),
+        openWatches: () => watches.openCount,
+        settings: () => settings.value.get(),
+        contexts: () => getBundleContexts(kubeconfig, contexts),
+        files: () => kubeconfig.list.get().files,
+      }),
+    },
+    isForwarded: streams.isForwarded,
+    wake: () => contexts.wake(),
+    close: async () => {
+      const closing = Promise.all([streams.close(), writeServices.close(), tokenUpdatesSettled()])
+      unwatchSettings()
+      contexts.closeAll()
+      traces.close()
+      objects.close()
+      kubeconfig.close()
+      await closing
+      await snapshots.closeAll()
+      await sample.stop()
+      log.close()
+    },
+  }
+}
+
+type Services = Awaited<ReturnType<typeof createServices>>
+
+/** Creates what the features share. Each feature declares the part that it needs. */
+async function createServices(options: EngineOptions) {
+  const env = {
+    ...(options.env ?? process.env),
+    ...options.shellEnv,
+    ...(options.kubeconfig && { KUBECONFIG: options.kubeconfig }),
+  }
   const folder = settingsFolder(options.env ?? process.env, process.platform)
   const logFile = join(folder, 'gatehouse.log')
   const diagnostics = createDiagnostics({ logFile, clock, env })
@@ -150,106 +220,38 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     impersonate: options.impersonate,
     hasShellFailed: options.shellEnv === null,
   })
-  const watches = createLoggedWatches(log)
-  const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
-  if (options.opensWindow && kubeconfig.list.get().contexts.length === 1) sample.preload()
-  const signIns = new SignIns(options.usesTerminal)
-  const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
-  const stores = { settings, kubeconfig, snapshots }
-  const services = { ...stores, env, folder, diagnostics, watches, sample, signIns, opa }
-  const sources = createContextSources(services)
-  const contexts = createContexts(sources)
-  const traces = createTraces({ contexts, watches, clock, maskSecret, opa, ...snapshotChecks(snapshots) })
-  const onBug = (error: unknown): void => log.error('objects', { error: String(error) })
-  const objects = createObjects({ contexts, watches, clock, onUnexpectedError: onBug })
-  const streams = createStreams(services, contexts)
-  const writeServices = createWriteServices(services, contexts, { objects, traces, folder, home })
-  const unwatchSettings = settings.watch()
-  const info = getAppInfo(options, settingsFile, logFile)
-  return {
-    log,
-    settings: settings.value,
-    settingsProblem: settings.problem,
-    kubeconfig,
-    contexts,
-    signIns,
-    watches,
-    snapshots,
-    traces,
-    opa,
-    writes: writeServices.writes,
-    handlers: {
-      ...contextHandlers(contexts, sources),
-      ...signIns.handlers,
-      ...objects.handlers,
-      ...writeServices.handlers,
-      ...createViewHandlers(services, contexts, traces, streams.openPort),
-      ...createImpactHandlers(services, contexts, writeServices.writes),
-      ...streams.handlers,
-      ...snapshotHandlers(snapshots, home),
-      ...settingsHandlers(settings, {
-        ...{ settingsFile, logFile, pastedFolder: join(folder, 'kubeconfigs') },
-        ...writeServices.storage,
-      }),
-      ...createDiagnosticsHandlers(services, contexts, info),
-    },
-    isForwarded: streams.isForwarded,
-    wake: () => contexts.wake(),
-    close: async () => {
-      const closing = Promise.all([streams.close(), writeServices.close(), tokenUpdatesSettled()])
-      unwatchSettings()
-      contexts.closeAll()
-      traces.close()
-      objects.close()
-      kubeconfig.close()
-      await closing
-      await snapshots.closeAll()
-      await sample.stop()
-      log.close()
-    },
-  }
-}
-
-function createDiagnosticsHandlers(
-  { diagnostics, watches, settings, kubeconfig }: Services,
-  contexts: Contexts,
-  info: AppInfo,
-): ReturnType<Diagnostics['handlers']> {
-  return diagnostics.handlers({
-    info,
-    connectionStats: () =>
-      contexts.stats().map(stats => ({ ...stats, fallback: watches.fallbackOf(stats.context) })),
-    openWatches: () => watches.openCount,
-    settings: () => settings.value.get(),
-    contexts: () => getBundleContexts(kubeconfig, contexts),
-    files: () => kubeconfig.list.get().files,
-  })
-}
-
-function resolveEnv({ env = process.env, shellEnv, kubeconfig }: EngineOptions): Services['env'] {
-  return { ...env, ...shellEnv, ...(kubeconfig ? { KUBECONFIG: kubeconfig } : {}) }
-}
-
-function createLoggedWatches(log: Log): Watches {
-  return createWatches({
+  const watches = createWatches({
     clock,
     random: Math.random,
     log: (level, message, error) => log[level](message, error === undefined ? {} : { error: String(error) }),
   })
-}
-
-function getAppInfo({ version, host }: EngineOptions, settingsFile: string, logFile: string): AppInfo {
+  const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
+  if (options.opensWindow && kubeconfig.list.get().contexts.length === 1) sample.preload()
+  const signIns = new SignIns(options.usesTerminal)
+  const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
+  const base = { settings, kubeconfig, snapshots, env, diagnostics, watches, sample, signIns }
+  const sources = createContextSources(base)
+  const contexts: Contexts = createContexts(sources)
+  const paths = { folder, home, settingsFile, logFile }
   return {
-    version,
-    host,
-    node: process.versions.node,
-    platform: `${process.platform} ${process.arch}`,
-    settingsFile,
-    logFile,
+    ...base,
+    ...paths,
+    ...snapshotChecks(snapshots),
+    sources,
+    contexts,
+    opa,
+    clock,
+    log,
+    maskSecret,
+    isSnapshot: (context: ContextId) => snapshots.has(context),
+    takenAt: (context: ContextId) => snapshots.takenAt(context),
+    getContextEntry: (context: ContextId) => kubeconfig.find(context),
   }
 }
 
-interface Services {
+const reportBug = (log: Log, part: string) => (error: unknown) => log.error(part, { error: String(error) })
+
+interface ContextServices {
   readonly settings: SettingsStore
   readonly env: Readonly<Record<string, string | undefined>>
   readonly kubeconfig: Kubeconfig
@@ -258,22 +260,11 @@ interface Services {
   readonly watches: Watches
   readonly sample: SampleCluster
   readonly signIns: SignIns
-  readonly opa: Opa
-  /** The settings folder. */
-  readonly folder: string
 }
 
 /** Dependencies for resolving a context's target and opening its session. */
-function createContextSources({
-  settings,
-  env,
-  kubeconfig,
-  diagnostics,
-  snapshots,
-  watches,
-  sample,
-  signIns,
-}: Services) {
+function createContextSources(services: ContextServices) {
+  const { settings, env, kubeconfig, diagnostics, snapshots, watches, sample, signIns } = services
   const { log, recorder, secrets } = diagnostics
   const pluginPath = createPluginPath(env, clock)
   const sessionOptions = { settings, clock, env, log, random: Math.random, pluginPath, recorder, signIns }
@@ -299,87 +290,67 @@ function createContextSources({
     openSession: (entry: ContextEntry, target: SessionTarget) =>
       bindSnapshotToSession(open(entry, target), snapshots),
     watchDiscovery: (api: ApiClient) => watchApiExtensions(api, watches, clock),
-    onBug: (error: unknown) => log.error('contexts', { error: String(error) }),
+    onBug: reportBug(log, 'contexts'),
     ...createContextUsage(settings, clock),
   }
 }
 
-function createViewHandlers(
-  { kubeconfig, diagnostics, snapshots, watches, settings, opa }: Services,
-  contexts: Contexts,
-  traces: Traces,
-  openPort: Forwards['openPort'],
-) {
-  const { log, recorder } = diagnostics
-  const takenAt = (context: ContextId): number | null => snapshots.takenAt(context)
-  const deps = { contexts, watches, clock, takenAt, ...snapshotChecks(snapshots) }
-  const helm = createHelm({ ...deps, isSnapshot: id => snapshots.has(id) })
-  const admission = createAdmission({ ...deps, releaseReader: helm.releaseReader, traces, openPort, opa })
+function createViewHandlers(deps: Services, traces: Traces, openPort: Forwards['openPort']) {
+  const { contexts, watches, kubeconfig, log, diagnostics } = deps
+  const helm = createHelm(deps)
+  const admission = createAdmission({ ...deps, releaseReader: helm.releaseReader, traces, openPort })
   const overview = createOverview({
     ...deps,
     decode: createBundleDecoder(),
-    getCertificates: context => recorder.certificatesOf(context),
+    getCertificates: context => diagnostics.recorder.certificatesOf(context),
   })
   const reports = [overview.failures, admission.failures, helm.failures]
-  const usage = createUsage({ contexts, watches, clock, settings })
+  const usage = createUsage(deps)
   return {
     ...resourceHandlers(contexts),
     ...namespaceHandlers(contexts, watches, clock),
     ...createTables({
-      contexts,
-      watches,
-      clock,
+      ...deps,
       contextName: context => kubeconfig.find(context)?.name ?? context,
       contextLabel: context => kubeconfig.find(context)?.label ?? context,
       redact: (ref, object) => (isSecret(ref) ? maskSecret(object) : object),
-      onBug: error => log.error('tables', { error: String(error) }),
+      onBug: reportBug(log, 'tables'),
       watchMetric: usage.watchMetric,
     }),
     ...createGraph({ ...deps, evidence: { reports, trace: admission.traceStalled } }),
     ...helm.handlers,
     ...createAccess(deps, context => getDefaultNamespace(kubeconfig, context)),
     ...createNetwork(deps),
-    ...createSearch({ contexts, clock }),
+    ...createSearch(deps),
     ...usage.handlers,
-    ...createEvents({ contexts, watches, clock }),
+    ...createEvents(deps),
     ...admission.handlers,
     ...overview.handlers,
   }
 }
 
 /** Predicts what planned writes would do to the rest of the cluster. */
-function createImpactHandlers({ snapshots, watches, opa }: Services, contexts: Contexts, writes: Writes) {
-  const deps = { contexts, watches, clock, ...snapshotChecks(snapshots) }
+function createImpactHandlers(deps: Services, writes: Writes) {
   const getPlanDeps = (planned: PlannedChanges): typeof deps => ({
     ...deps,
     sourcesFor: (context, sources) => deps.sourcesFor(context, withPlanNamespaces(sources, planned)),
   })
   return impactHandlers(writes, [
-    admissionImpact({ ...deps, opa }),
+    admissionImpact(deps),
     (planned, notify) => accessImpact(getPlanDeps(planned), planned, notify),
     (planned, notify) => networkImpact(getPlanDeps(planned), planned, notify),
   ])
 }
 
 /** Logs, terminals, port forwards and file transfers. */
-function createStreams(
-  { diagnostics: { log }, watches, settings, kubeconfig, env, snapshots, folder }: Services,
-  contexts: Contexts,
-) {
-  const home = homeFolder(env)
-  const onBug = (error: unknown): void => log.error('streams', { error: String(error) })
-  const sources = { contexts, clock, onBug }
-  const logs = createLogs({ ...sources, watches, home, isSnapshot: context => snapshots.has(context) })
-  const terminals = createTerminals(sources)
-  const forwards = createForwards({
-    ...sources,
-    watches,
-    settings,
-    getContextEntry: context => kubeconfig.find(context),
-  })
+function createStreams(services: Services) {
+  const { log, home, folder, kubeconfig } = services
+  const deps = { ...services, onBug: reportBug(log, 'streams') }
+  const logs = createLogs(deps)
+  const terminals = createTerminals(deps)
+  const forwards = createForwards(deps)
   const transfers = createTransfers({
-    ...sources,
-    getContextEntry: context => kubeconfig.find(context),
+    ...deps,
     localPaths: {
       home,
       getGuardedPaths: () => [
@@ -400,24 +371,9 @@ function createStreams(
   }
 }
 
-interface WriteDependencies {
-  readonly objects: ReturnType<typeof createObjects>
-  readonly traces: Traces
-  /** The settings folder. */
-  readonly folder: string
-  readonly home: string
-}
-
 /** Creates the write service and the features that depend on it. */
-function createWriteServices(
-  { diagnostics: { log }, watches, settings, kubeconfig }: Services,
-  contexts: Contexts,
-  { objects, traces, folder, home }: WriteDependencies,
-) {
-  const onBug =
-    (part: string) =>
-    (error: unknown): void =>
-      log.error(part, { error: String(error) })
+function createWriteServices(deps: Services, objects: ReturnType<typeof createObjects>, traces: Traces) {
+  const { log, contexts, settings, kubeconfig, folder, home } = deps
   const contextName = (context: ContextId): string => kubeconfig.nameOf(context)
   const writes: Writes = createWrites({
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, assertDryRunSupported, contextName },
@@ -441,19 +397,10 @@ function createWriteServices(
       } as const
       return operations.handlers['operations.plan']({ context, targets: [...refs], operation }, signal)
     },
-    onBug: onBug('writes'),
+    onBug: reportBug(log, 'writes'),
   })
-  const operations = createOperations({
-    contexts,
-    watches,
-    clock,
-    writes,
-    onUnexpectedError: onBug('operations'),
-  })
-  const explorer = createExplorer({
-    ...{ contexts, clock, writes, maskSecret, contextName },
-    onBug: onBug('explorer'),
-  })
+  const operations = createOperations({ ...deps, writes })
+  const explorer = createExplorer({ ...deps, writes, contextName, onBug: reportBug(log, 'explorer') })
   const { paths, clear } = writes
   return {
     writes,
@@ -462,7 +409,7 @@ function createWriteServices(
       ...writes.handlers,
       ...operations.handlers,
       ...explorer.handlers,
-      ...createCompare({ contexts, writes, home, maskSecret, onBug: onBug('compare') }),
+      ...createCompare({ ...deps, writes, onBug: reportBug(log, 'compare') }),
     },
     close: async () => {
       explorer.close()

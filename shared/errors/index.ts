@@ -80,3 +80,12 @@ export function errorMessage(error: unknown): string {
 export function errorBody(error: unknown): AppErrorBody {
   return isAppError(error) ? error.body : { kind: 'internal', message: errorMessage(error) }
 }
+
+/** A `catch` handler that turns errors of these kinds into null. Without kinds, any expected failure. */
+export function ignoreErrors(...kinds: readonly AppErrorKind[]): (error: unknown) => null {
+  return error => {
+    if (isAppError(error) && (kinds.length === 0 ? !isCancelled(error) : kinds.includes(error.body.kind)))
+      return null
+    throw error
+  }
+}

@@ -27,7 +27,7 @@ export { pluralOf, resourceOfKind } from './plural.ts'
 export { formatPointer, parsePointer } from './pointer.ts'
 export { quantityNumber } from './quantity.ts'
 export { isAllReady } from './readiness.ts'
-export { type ContextId, type ObjectRef, refKey } from './ref.ts'
+export { type ContextId, type ObjectRef, refKey, toRef, toResource } from './ref.ts'
 export {
   apiVersionOf,
   type GroupVersion,

@@ -14,3 +14,12 @@ export interface ObjectRef {
 export function refKey(ref: ObjectRef): string {
   return `${resourceKey(ref.resource)}|${ref.namespace}|${ref.name}`
 }
+
+/** Drops the discovery fields of a `ResourceInfo`. */
+export function toResource({ group, version, resource }: Resource): Resource {
+  return { group, version, resource }
+}
+
+export function toRef(resource: Resource, namespace: string, name: string): ObjectRef {
+  return { resource: toResource(resource), namespace, name }
+}

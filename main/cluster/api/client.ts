@@ -150,3 +150,14 @@ export async function isAllowed(
   })
   return fieldsOf(fieldsOf(await response.json()).status).allowed === true
 }
+
+/** Reads a JSON document that is not an object or list of a discovered kind. @throws AppError */
+export async function getJson(
+  { session }: ApiClient,
+  path: string,
+  purpose: string,
+  signal?: AbortSignal,
+): Promise<unknown> {
+  const request = { method: 'GET', path, accept: 'application/json', purpose } as const
+  return (await session.request({ ...request, ...(signal && { signal }) })).json()
+}

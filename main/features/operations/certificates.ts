@@ -1,19 +1,11 @@
-import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import type { Consequence, Operation } from '#shared/ipc/index.ts'
+import type { Consequence } from '#shared/ipc/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
-import { consequence, forEachTarget, formatTitle, type PlannedOperation, putRequest } from './requests.ts'
-import { refsOf } from './rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
-
-type Review = Extract<Operation, { readonly type: 'approve' | 'deny' }>
+import { actionRequest, consequence, forEachTarget, type Planner } from './requests.ts'
+import { operationError, type Target } from './targets.ts'
 
 /** Adds an Approved or Denied condition to CertificateSigningRequests. */
-export async function planCsrReview(
-  ctx: OperationContext,
-  targets: Targets,
-  review: Review,
-): Promise<PlannedOperation> {
+export const planCsrReview: Planner<'approve' | 'deny'> = async (ctx, targets, review) => {
   const isApproval = review.type === 'approve'
   requireOperation(
     ctx,
@@ -22,8 +14,7 @@ export async function planCsrReview(
   )
   const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
   const type = isApproval ? 'Approved' : 'Denied'
-  const requests = forEachTarget(ctx, targets, review.type, target => {
-    const name = formatObjectName(target.kind, target.ref)
+  const plan = forEachTarget(ctx, targets, review.type, (target, name) => {
     const decision = listAt(target.object, 'status', 'conditions').find(condition =>
       ['Approved', 'Denied'].includes(textAt(condition, 'type')),
     )
@@ -40,18 +31,12 @@ export async function planCsrReview(
     const conditions = [...listAt(target.object, 'status', 'conditions'), condition]
     const object = { ...target.object, status: { ...(at(target.object, 'status') as object), conditions } }
     // Use PUT like kubectl, because approver roles grant `update` but not `patch`.
-    return putRequest(
-      { ...target, object },
-      `${review.type} ${name}`,
-      'approval',
-      'The approval or denial of a CertificateSigningRequest cannot be undone.',
-    )
+    return actionRequest(target, `${review.type} ${name}`, 'approval', object, {
+      method: 'PUT',
+      noUndoReason: 'The approval or denial of a CertificateSigningRequest cannot be undone.',
+    })
   })
-  return {
-    title: formatTitle(isApproval ? 'Approve' : 'Deny', ctx, refsOf(targets)),
-    requests,
-    consequences: isApproval ? await Promise.all(targets.found.map(approvalWarning)) : [],
-  }
+  return { ...plan, consequences: isApproval ? await Promise.all(targets.found.map(approvalWarning)) : [] }
 }
 
 async function approvalWarning(target: Target): Promise<Consequence> {

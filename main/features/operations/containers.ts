@@ -3,9 +3,9 @@ import type { Operation } from '#shared/ipc/index.ts'
 import { kindInfo, nestPodTemplate, podSpecOf } from '#shared/kinds/index.ts'
 import { listAt, ownValue, quantityNumber, textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
-import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
-import { refsOf, restartConsequences } from './rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
+import { consequence, consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { restartConsequences } from './rollouts.ts'
+import { operationError, type Target } from './targets.ts'
 
 type ContainersOperation = Extract<Operation, { readonly type: 'containers' }>
 type ResizeOperation = Extract<Operation, { readonly type: 'resize' }>
@@ -13,11 +13,7 @@ type ContainerChange = ContainersOperation['containers'][string]
 type Quantities = Readonly<Record<string, string>>
 
 /** Plans changes to the image, environment variables and resources of individual containers. */
-export async function planContainers(
-  ctx: OperationContext,
-  targets: Targets,
-  { containers }: ContainersOperation,
-): Promise<PlannedOperation> {
+export const planContainers: Planner<'containers'> = async (ctx, targets, { containers }) => {
   const { podTemplate } = kindInfo(ctx.info)
   if (podTemplate === undefined || ['Job', 'PodTemplate'].includes(ctx.info.kind))
     throw operationError(
@@ -33,41 +29,29 @@ export async function planContainers(
       'Only the container image can be edited on a running Pod. To change CPU or memory, use Resize. To change environment variables, edit the workload that owns the Pod.',
     )
   for (const [name, { requests, limits }] of changed) checkQuantities(name, requests, limits)
-  const requests = forEachTarget(ctx, targets, 'edit containers of', target => {
+  const plan = forEachTarget(ctx, targets, 'edit containers of', target => {
     const spec = specPatch(target, Object.fromEntries(changed))
     const patch = nestPodTemplate(ctx.info, { spec })
     const title = `edit container ${changed.map(([name]) => name).join(', ')} of ${formatObjectName(target.kind, target.ref)}`
     return patchRequest(target, title, 'strategic', patch)
   })
-  return {
-    title: formatTitle('Edit containers of', ctx, refsOf(targets)),
-    requests,
-    consequences: getConsequences(ctx, targets),
-  }
+  const note = ownValue(consequencesByKind, ctx.info.kind)
+  return { ...plan, consequences: note ? [note] : restartConsequences(targets.found) }
 }
 
-function getConsequences({ info }: OperationContext, { found }: Targets) {
-  switch (info.kind) {
-    case 'Pod':
-      return [
-        consequence(
-          'warning',
-          "The containers will restart with the new image. The Pod template does not change, so replacement Pods will use the template's image.",
-        ),
-      ]
-    case 'CronJob':
-      return [consequence('info', 'The change applies to new Jobs only.')]
-    case 'ReplicaSet':
-    case 'ReplicationController':
-      return [
-        consequence(
-          'info',
-          'The change applies to new Pods only. If a Deployment owns this ReplicaSet, the Deployment will replace the ReplicaSet.',
-        ),
-      ]
-    default:
-      return restartConsequences(found)
-  }
+const newPodsOnly = consequence(
+  'info',
+  'The change applies to new Pods only. If a Deployment owns this ReplicaSet, the Deployment will replace the ReplicaSet.',
+)
+/** The kinds for which a container change does not start a rollout. */
+const consequencesByKind = {
+  Pod: consequence(
+    'warning',
+    "The containers will restart with the new image. The Pod template does not change, so replacement Pods will use the template's image.",
+  ),
+  CronJob: consequence('info', 'The change applies to new Jobs only.'),
+  ReplicaSet: newPodsOnly,
+  ReplicationController: newPodsOnly,
 }
 
 /**
@@ -172,11 +156,7 @@ function checkQuantities(container: string, requests: Quantities = {}, limits: Q
 }
 
 /** Plans an in-place resize of a running Pod's containers. */
-export async function planResize(
-  ctx: OperationContext,
-  targets: Targets,
-  { containers }: ResizeOperation,
-): Promise<PlannedOperation> {
+export const planResize: Planner<'resize'> = async (ctx, targets, { containers }) => {
   requireOperation(ctx, 'resize', 'Only Pods can be resized.')
   if (!ctx.info.subresources.some(({ name }) => name === 'resize'))
     throw operationError(
@@ -187,8 +167,7 @@ export async function planResize(
   if (names.length === 0) throw operationError('NothingToDo', 'Specify a container to resize.')
   for (const [name, { requests, limits }] of Object.entries(containers))
     checkQuantities(name, requests, limits)
-  const requests = forEachTarget(ctx, targets, 'resize', target => {
-    const name = formatObjectName(target.kind, target.ref)
+  const plan = forEachTarget(ctx, targets, 'resize', (target, name) => {
     const phase = textAt(target.object, 'status', 'phase')
     if (phase === 'Succeeded' || phase === 'Failed')
       throw operationError('Finished', `Cannot resize ${name} because it has terminated.`)
@@ -199,22 +178,17 @@ export async function planResize(
     names.some(name => requiresRestart(target, name, containers[name])),
   )
   return {
-    title: formatTitle('Resize', ctx, refsOf(targets)),
-    requests,
+    ...plan,
     consequences: [
       consequence(
         'info',
         "The resize stays pending until the node has enough capacity. The workload's Pod template does not change.",
       ),
-      ...(restarted.length === 0
-        ? []
-        : [
-            consequence(
-              'warning',
-              'Containers with the resize policy RestartContainer will restart.',
-              restarted,
-            ),
-          ]),
+      ...consequenceIfAny(
+        restarted,
+        'warning',
+        'Containers with the resize policy RestartContainer will restart.',
+      ),
     ],
   }
 }

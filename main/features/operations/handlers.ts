@@ -5,7 +5,7 @@ import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, Operation } from '#shared/ipc/index.ts'
-import { type ContextId, type ObjectRef, type Resource, refKey } from '#shared/kube/index.ts'
+import { type ContextId, type ObjectRef, type Resource, refKey, resourceKey } from '#shared/kube/index.ts'
 import { checkOperationAccess } from './access.ts'
 import { getParameterWarnings } from './deletion/parameters.ts'
 import { previewDeletion } from './deletion/preview.ts'
@@ -21,8 +21,6 @@ export interface OperationsOptions {
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   readonly writes: Pick<Writes, 'plan'>
-  /** Called with any error that is not an `AppError`. */
-  readonly onUnexpectedError: (error: unknown) => void
 }
 
 /** Creates the `operations.*` handlers. `close` stops the watches of active drains. */
@@ -39,7 +37,7 @@ export function createOperations(options: OperationsOptions): {
   }
   const loadTarget = async (context: ContextId, ref: ObjectRef, signal: AbortSignal) => {
     const ctx = createContext(context, ref.resource, signal)
-    return { setup: ctx, target: await readTarget(ctx, ref) }
+    return { ctx, target: await readTarget(ctx, ref) }
   }
   const buildPlanRequest = async (
     context: ContextId,
@@ -76,11 +74,11 @@ export function createOperations(options: OperationsOptions): {
       'operations.denial': async ({ context, type, targets }, signal) =>
         checkOperationAccess(options.contexts.get(context), type, targets, signal),
       'operations.revisions': async ({ context, ref }, signal) => {
-        const { setup: ctx, target } = await loadTarget(context, ref, signal)
+        const { ctx, target } = await loadTarget(context, ref, signal)
         return listRevisions(ctx, target)
       },
       'operations.stuck': async ({ context, ref }, signal) => {
-        const { setup: ctx, target } = await loadTarget(context, ref, signal)
+        const { ctx, target } = await loadTarget(context, ref, signal)
         return explainStuck(ctx, target)
       },
       'operations.deletionPreview': async ({ context, targets, propagation }, signal) => {
@@ -105,12 +103,11 @@ export function createOperations(options: OperationsOptions): {
   }
 }
 
-function isSameResource(a: Resource, b: Resource): boolean {
-  return a.group === b.group && a.version === b.version && a.resource === b.resource
-}
-
 function getCommonResource(context: ContextId, [first, ...others]: readonly ObjectRef[]): Resource {
-  if (first !== undefined && others.every(({ resource }) => isSameResource(resource, first.resource)))
+  if (
+    first !== undefined &&
+    others.every(({ resource }) => resourceKey(resource) === resourceKey(first.resource))
+  )
     return first.resource
   const message = 'Select objects of a single kind for this operation.'
   throw new AppError({ kind: 'invalid', reason: 'MixedKinds', context, message })

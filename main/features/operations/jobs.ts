@@ -3,57 +3,50 @@ import { resourcePath } from '#main/cluster/api/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import { kindInfo } from '#shared/kinds/index.ts'
-import { at, dnsSubdomainErrors, isMapping, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
+import {
+  at,
+  dnsSubdomainErrors,
+  hasCondition,
+  isMapping,
+  listAt,
+  numberAt,
+  textsAt,
+  toRef,
+} from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { kindKey, requireOperation } from './kinds.ts'
 import {
   consequence,
+  consequenceIfAny,
   forEachTarget,
-  formatTitle,
-  type PlannedOperation,
+  type Planner,
   patchRequest,
   postRequest,
 } from './requests.ts'
-import { refsOf } from './rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
+import { type OperationContext, operationError, refsOf, type Target } from './targets.ts'
 
 /** Suspends or resumes CronJobs, Jobs and custom resources that have `spec.suspend`. */
-export async function planSuspend(
-  ctx: OperationContext,
-  targets: Targets,
-  suspend: boolean,
-): Promise<PlannedOperation> {
-  const requests = forEachTarget(ctx, targets, suspend ? 'suspend' : 'resume', target => {
-    const name = formatObjectName(target.kind, target.ref)
+export const planSuspend: Planner<'suspend' | 'unsuspend'> = async (ctx, targets, { type }) => {
+  const suspend = type === 'suspend'
+  const plan = forEachTarget(ctx, targets, suspend ? 'suspend' : 'resume', (target, name) => {
     const current = at(target.object, 'spec', 'suspend')
     if (!canSuspend(ctx, current))
       throw operationError('WrongKind', `${name} cannot be suspended because it has no spec.suspend field.`)
     if ((current === true) === suspend)
       throw operationError('NothingToDo', `${name} is ${suspend ? 'already suspended' : 'not suspended'}.`)
-    if (target.kind === 'Job' && isFinished(target))
+    if (target.kind === 'Job' && ['Complete', 'Failed'].some(type => hasCondition(target.object, type)))
       throw operationError('Finished', `${name} has already finished.`)
     return patchRequest(target, `${suspend ? 'suspend' : 'resume'} ${name}`, 'merge', {
       spec: { suspend },
     })
   })
-  return {
-    title: formatTitle(suspend ? 'Suspend' : 'Resume', ctx, refsOf(targets)),
-    requests,
-    consequences: suspendConsequences(ctx, targets.found, suspend),
-  }
+  return { ...plan, consequences: suspendConsequences(ctx, targets.found, suspend) }
 }
 
 function canSuspend({ info }: OperationContext, current: unknown): boolean {
   const isKnownKind =
     kindInfo(info).operations?.includes('suspend') || info.group.endsWith('.toolkit.fluxcd.io')
   return isKnownKind || typeof current === 'boolean'
-}
-
-function isFinished({ object }: Target): boolean {
-  return listAt(object, 'status', 'conditions').some(
-    condition =>
-      ['Complete', 'Failed'].includes(textAt(condition, 'type')) && textAt(condition, 'status') === 'True',
-  )
 }
 
 function suspendConsequences({ info }: OperationContext, targets: readonly Target[], suspend: boolean) {
@@ -88,35 +81,26 @@ function suspendConsequences({ info }: OperationContext, targets: readonly Targe
 const manualAnnotation = { 'cronjob.kubernetes.io/instantiate': 'manual' }
 
 /** Creates a Job from a CronJob, like `kubectl create job --from`. */
-export async function planTrigger(
-  ctx: OperationContext,
-  targets: Targets,
-  jobName: string,
-): Promise<PlannedOperation> {
+export const planTrigger: Planner<'trigger'> = async (ctx, targets, { jobName }) => {
   requireOperation(ctx, 'trigger', 'Only CronJobs can be run manually.')
   if (jobName !== '' && refsOf(targets).length > 1)
     throw operationError('ManyTargets', 'Leave the Job name empty when running multiple CronJobs.')
   const jobs = ctx.api.findKind('batch', 'Job')
   if (jobs === null) throw operationError('NoJobs', 'The API server does not serve Jobs.')
   if (jobName !== '') checkJobName(jobName)
-  const requests = forEachTarget(ctx, targets, 'run', target => {
+  const plan = forEachTarget(ctx, targets, 'run', target => {
     const name = jobName || generateJobName(target.ref.name, ctx.clock.now())
-    return createJobRequest(target, { resource: jobs, namespace: target.ref.namespace, name })
+    return createJobRequest(target, toRef(jobs, target.ref.namespace, name))
   })
   const busy = targets.found.filter(({ object }) => listAt(object, 'status', 'active').length > 0)
   return {
-    title: formatTitle('Run', ctx, refsOf(targets)),
-    requests,
+    ...plan,
     consequences: [
-      ...(busy.length === 0
-        ? []
-        : [
-            consequence(
-              'warning',
-              `${pluralize(busy.length, 'CronJob')} already ${busy.length === 1 ? 'has' : 'have'} a running Job. A manual Job ignores concurrencyPolicy and runs in parallel.`,
-              busy,
-            ),
-          ]),
+      ...consequenceIfAny(
+        busy,
+        'warning',
+        `${pluralize(busy.length, 'CronJob')} already ${busy.length === 1 ? 'has' : 'have'} a running Job. A manual Job ignores concurrencyPolicy and runs in parallel.`,
+      ),
       consequence(
         'info',
         'The CronJob owns the new Job. The Job counts toward successfulJobsHistoryLimit or failedJobsHistoryLimit.',
@@ -134,11 +118,10 @@ function checkJobName(name: string): void {
 
 function createJobRequest({ ref, object }: Target, job: NonNullable<PlannedRequest['ref']>): PlannedRequest {
   const template = at(object, 'spec', 'jobTemplate')
-  const { group, version, resource } = job.resource
-  const jobRef = { ...job, resource: { group, version, resource } }
+
   return postRequest(
     {
-      ref: jobRef,
+      ref: job,
       kind: 'Job',
       title: `create ${formatObjectName('Job', job)} from ${formatObjectName('CronJob', ref)}`,
       path: resourcePath(job.resource, { namespace: job.namespace }),

@@ -1,17 +1,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { KeyValue, Operation } from '#shared/ipc/index.ts'
-import { podSpecOf } from '#shared/kinds/index.ts'
+import type { KeyValue } from '#shared/ipc/index.ts'
+import { kinds, podSpecOf } from '#shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { decodeUtf8, pluralize } from '#shared/text/index.ts'
 import { requireOperation } from './kinds.ts'
-import { listIfReadable } from './listing.ts'
+import { listInNamespaces } from './listing.ts'
 import { validateDataKeys } from './metadata.ts'
-import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
-import { refsOf } from './rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
+import { consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { type OperationContext, operationError, type Target } from './targets.ts'
 
 /** The total size of all values. Source: MaxSecretSize in kubernetes/pkg/apis/core. */
 const maxDataBytes = 1024 * 1024
@@ -61,16 +59,12 @@ function decodeValues({ kind, ref, object }: Target): ReadonlyMap<string, Uint8A
 }
 
 /** Sets and removes individual keys, preserving their exact bytes. */
-export async function planKeys(
-  ctx: OperationContext,
-  targets: Targets,
-  { set, expected = {} }: Extract<Operation, { readonly type: 'keys' }>,
-): Promise<PlannedOperation> {
+export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = {} }) => {
   requireOperation(ctx, 'keys', 'Only ConfigMaps and Secrets have keys.')
   const keys = Object.keys(set)
   if (keys.length === 0) throw operationError('NothingToDo', 'Specify at least one key to set or remove.')
   validateDataKeys(keys)
-  const requests = forEachTarget(ctx, targets, 'edit keys of', target => {
+  const plan = forEachTarget(ctx, targets, 'edit keys of', target => {
     checkChange(target, set)
     const title = `${describeChange(keys, set)} of ${formatObjectName(target.kind, target.ref)}`
     const values = decodeValues(target)
@@ -104,11 +98,7 @@ export async function planKeys(
         ),
     })
   })
-  return {
-    title: formatTitle('Edit keys of', ctx, refsOf(targets)),
-    requests,
-    consequences: await describeConsumers(ctx, targets.found),
-  }
+  return { ...plan, consequences: await describeConsumers(ctx, targets.found) }
 }
 
 function describeChange(keys: readonly string[], set: Changes): string {
@@ -171,15 +161,11 @@ export async function findConsumerPods(
   ctx: OperationContext,
   targets: readonly Target[],
 ): Promise<{ readonly atStart: readonly Target[]; readonly mounted: readonly Target[] }> {
-  const lists = await mapConcurrent([...new Set(targets.map(({ ref }) => ref.namespace))], 4, namespace =>
-    listIfReadable(ctx, { group: '', kind: 'Pod' }, { namespace }),
-  )
+  const { found: pods } = await listInNamespaces(ctx, kinds.pod, targets)
   const filterPods = (predicate: typeof mountsTarget) =>
-    lists
-      .flatMap(({ found }) => found)
-      .filter(pod =>
-        targets.some(target => target.ref.namespace === pod.ref.namespace && predicate(pod, target)),
-      )
+    pods.filter(pod =>
+      targets.some(target => target.ref.namespace === pod.ref.namespace && predicate(pod, target)),
+    )
   const atStart = filterPods(readsAtStart)
   return { atStart, mounted: filterPods(mountsTarget).filter(pod => !atStart.includes(pod)) }
 }
@@ -188,24 +174,16 @@ export async function findConsumerPods(
 async function describeConsumers(ctx: OperationContext, targets: readonly Target[]) {
   const { atStart, mounted } = await findConsumerPods(ctx, targets)
   return [
-    ...(atStart.length === 0
-      ? []
-      : [
-          consequence(
-            'warning',
-            `${pluralize(atStart.length, 'Pod')} must be restarted to use the new values, because environment variables and subPath mounts are not updated automatically.`,
-            atStart,
-          ),
-        ]),
-    ...(mounted.length === 0
-      ? []
-      : [
-          consequence(
-            'info',
-            `Mounted volumes in ${pluralize(mounted.length, 'Pod')} will update within about a minute.`,
-            mounted,
-          ),
-        ]),
+    ...consequenceIfAny(
+      atStart,
+      'warning',
+      `${pluralize(atStart.length, 'Pod')} must be restarted to use the new values, because environment variables and subPath mounts are not updated automatically.`,
+    ),
+    ...consequenceIfAny(
+      mounted,
+      'info',
+      `Mounted volumes in ${pluralize(mounted.length, 'Pod')} will update within about a minute.`,
+    ),
   ]
 }
 

@@ -1,5 +1,7 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
+import { type KindName, kinds } from '#shared/kinds/index.ts'
 import {
   apiVersionOf,
   type KubeObject,
@@ -8,6 +10,7 @@ import {
   parseExact,
   type ResourceInfo,
   textAt,
+  toRef,
 } from '#shared/kube/index.ts'
 import type { OperationContext, Target } from './targets.ts'
 
@@ -123,14 +126,62 @@ async function readPage(
 
 /** Sets `kind` and `apiVersion`, which list items either omit or report as PartialObjectMetadata. */
 export function toTarget(info: ResourceInfo, object: KubeObject): Target {
-  const { group, version, resource } = info
   return {
-    ref: {
-      resource: { group, version, resource },
-      namespace: object.metadata.namespace ?? '',
-      name: object.metadata.name,
-    },
+    ref: toRef(info, object.metadata.namespace ?? '', object.metadata.name),
     kind: info.kind,
     object: { ...object, apiVersion: apiVersionOf(info), kind: info.kind },
   }
+}
+
+function mergeListings(lists: readonly Listing[]): Listing {
+  return {
+    found: lists.flatMap(({ found }) => found),
+    total: lists.reduce((sum, { total }) => sum + total, 0),
+    isComplete: lists.every(({ isComplete }) => isComplete),
+    unreadable: lists.find(({ unreadable }) => unreadable !== null)?.unreadable ?? null,
+  }
+}
+
+/** Lists a kind in each namespace that has a target. */
+export async function listInNamespaces(
+  ctx: OperationContext,
+  kind: KindName,
+  targets: readonly Target[],
+  options: ListOptions = {},
+): Promise<Listing> {
+  const namespaces = [...new Set(targets.map(({ ref }) => ref.namespace))]
+  const list = (namespace: string) => listIfReadable(ctx, kind, { ...options, namespace })
+  return mergeListings(await mapConcurrent(namespaces, 8, list))
+}
+
+export async function listNodePods(ctx: OperationContext, nodes: readonly Target[], metadataOnly = false) {
+  const list = ({ ref }: Target) =>
+    listIfReadable(ctx, kinds.pod, { fieldSelector: `spec.nodeName=${ref.name}`, metadataOnly })
+  return mergeListings(await mapConcurrent(nodes, 4, list))
+}
+
+/** The Pods that use a target in their own namespace. */
+export async function listConsumers(
+  ctx: OperationContext,
+  targets: readonly Target[],
+  uses: (pod: Target, target: Target) => boolean,
+): Promise<readonly Target[]> {
+  const { found } = await listInNamespaces(ctx, kinds.pod, targets)
+  return found.filter(pod =>
+    targets.some(target => target.ref.namespace === pod.ref.namespace && uses(pod, target)),
+  )
+}
+
+export const usesClaim = ({ object }: Target, claim: Target): boolean =>
+  listAt(object, 'spec', 'volumes').some(
+    volume => textAt(volume, 'persistentVolumeClaim', 'claimName') === claim.ref.name,
+  )
+
+/** The kinds that can be listed and deleted, except Events. */
+export function deletableKinds({ api }: OperationContext): readonly ResourceInfo[] {
+  const { resources } = api.discovery.get()
+  return resources.filter(
+    ({ preferred, resource, verbs }) =>
+      preferred && resource !== 'events' && verbs.includes('list') && verbs.includes('delete'),
+  )
 }

@@ -1,6 +1,5 @@
-import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, ignoreErrors } from '#shared/errors/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { mainOwner, selectorAt } from '#shared/kinds/index.ts'
 import {
@@ -13,9 +12,8 @@ import {
   textsAt,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
-import { refsOf } from './rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
+import { consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { type OperationContext, operationError, type Target } from './targets.ts'
 
 type MetadataOperation = Extract<Operation, { readonly type: 'labels' | 'annotations' }>
 type Changes = Readonly<Record<string, string | null>>
@@ -24,17 +22,12 @@ type Changes = Readonly<Record<string, string | null>>
 const maxAnnotationBytes = 256 * 1024
 
 /** Patches individual labels or annotations, preserving concurrent changes to other keys. */
-export async function planMetadata(
-  ctx: OperationContext,
-  targets: Targets,
-  { type, changes }: MetadataOperation,
-): Promise<PlannedOperation> {
+export const planMetadata: Planner<'labels' | 'annotations'> = async (ctx, targets, { type, changes }) => {
   const names = Object.keys(changes)
   if (names.length === 0) throw operationError('NothingToDo', `Specify the ${type} to set or remove.`)
   validateMetadataChanges(type, changes)
   const summary = names.map(name => formatChange(name, changes[name] ?? null)).join(', ')
-  const requests = forEachTarget(ctx, targets, type === 'labels' ? 'label' : 'annotate', target => {
-    const name = formatObjectName(target.kind, target.ref)
+  const plan = forEachTarget(ctx, targets, type === 'labels' ? 'label' : 'annotate', (target, name) => {
     const current = textsAt(target.object, 'metadata', type) ?? {}
     if (names.every(key => (Object.hasOwn(current, key) ? current[key] : null) === changes[key]))
       throw operationError('NothingToDo', `${name} already has these ${type}.`)
@@ -44,8 +37,7 @@ export async function planMetadata(
     })
   })
   return {
-    title: formatTitle(type === 'labels' ? 'Label' : 'Annotate', ctx, refsOf(targets)),
-    requests,
+    ...plan,
     consequences: type === 'labels' ? await getOrphanWarnings(ctx, targets.found, changes) : [],
   }
 }
@@ -112,9 +104,8 @@ async function getOrphanWarnings(
     return selector ? siblings.filter(target => stopsMatching(selector, target, changes)) : []
   })
   const orphans = orphansByOwner.flat()
-  if (orphans.length === 0) return []
   const text = `${pluralize(orphans.length, 'object')} will no longer match the controller's selector. The controller will orphan and replace ${orphans.length === 1 ? 'it' : 'them'}.`
-  return [consequence('danger', text, orphans)]
+  return consequenceIfAny(orphans, 'danger', text)
 }
 
 async function fetchOwnerSelector(
@@ -126,7 +117,7 @@ async function fetchOwnerSelector(
   if (!owner || !info) return null
   const controller = await api
     .get({ resource: info, namespace: info.namespaced ? ref.namespace : '', name: owner.name }, signal)
-    .catch(ignoreApiError(signal))
+    .catch(ignoreErrors())
   // A ReplicationController's selector is a plain map instead of a LabelSelector.
   const selector = at(controller, 'spec', 'selector')
   return selectorAt(info.kind === 'ReplicationController' ? { matchLabels: selector } : selector)
@@ -138,12 +129,4 @@ function stopsMatching(selector: LabelSelector, { object }: Target, changes: Cha
     Object.entries({ ...before, ...changes }).filter((pair): pair is [string, string] => pair[1] !== null),
   )
   return matchesLabels(selector, before) && !matchesLabels(selector, after)
-}
-
-/** Turns API errors into null, but rethrows if planning was canceled. */
-function ignoreApiError(signal: AbortSignal) {
-  return (error: unknown): null => {
-    if (signal.aborted || !(error instanceof AppError)) throw error
-    return null
-  }
 }

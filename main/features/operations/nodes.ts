@@ -1,38 +1,26 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import { mapConcurrent } from '#shared/async/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { requireOperation } from './kinds.ts'
-import { listIfReadable } from './listing.ts'
+import { listNodePods } from './listing.ts'
 import { validateMetadataChanges } from './metadata.ts'
-import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
-import { refsOf } from './rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
+import { consequence, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { type OperationContext, operationError, type Target } from './targets.ts'
 
-export async function planCordon(
-  ctx: OperationContext,
-  targets: Targets,
-  cordon: boolean,
-): Promise<PlannedOperation> {
+export const planCordon: Planner<'cordon' | 'uncordon'> = async (ctx, targets, { type }) => {
+  const cordon = type === 'cordon'
   const verb = cordon ? 'cordon' : 'uncordon'
   requireOperation(ctx, verb, `Only Nodes can be ${verb}ed.`)
-  const requests = forEachTarget(ctx, targets, verb, target => {
+  const plan = forEachTarget(ctx, targets, verb, (target, name) => {
     if (isCordoned(target) === cordon)
-      throw operationError(
-        'NothingToDo',
-        `${formatObjectName('Node', target.ref)} is ${cordon ? 'already cordoned' : 'not cordoned'}.`,
-      )
+      throw operationError('NothingToDo', `${name} is ${cordon ? 'already cordoned' : 'not cordoned'}.`)
     return cordonRequest(target, cordon)
   })
   const text = cordon
     ? 'No new Pods will be scheduled on the node, except Pods that tolerate cordoning, such as DaemonSet Pods. Existing Pods keep running.'
     : 'New Pods can be scheduled on the node again. Evicted Pods do not move back automatically.'
-  return {
-    title: formatTitle(cordon ? 'Cordon' : 'Uncordon', ctx, refsOf(targets)),
-    requests,
-    consequences: [consequence('info', text)],
-  }
+  return { ...plan, consequences: [consequence('info', text)] }
 }
 
 export function isCordoned({ object }: Target): boolean {
@@ -51,11 +39,7 @@ const formatTaint = ({ key, value, effect }: Taint): string =>
   `${key}${value === '' ? '' : `=${value}`}:${effect}`
 
 /** Sets and removes taints. A taint is identified by its key and effect. */
-export async function planTaints(
-  ctx: OperationContext,
-  targets: Targets,
-  operation: TaintsOperation,
-): Promise<PlannedOperation> {
+export const planTaints: Planner<'taints'> = async (ctx, targets, operation) => {
   requireOperation(ctx, 'taints', 'Only Nodes have taints.')
   if (operation.set.length + operation.remove.length === 0)
     throw operationError('NothingToDo', 'Specify at least one taint to set or remove.')
@@ -64,11 +48,11 @@ export async function planTaints(
     ...operation.set.map(formatTaint),
     ...operation.remove.map(({ key, effect }) => `${key}${effect === '' ? '' : `:${effect}`} removed`),
   ].join(', ')
-  const requests = forEachTarget(ctx, targets, 'taint', target => {
+  const plan = forEachTarget(ctx, targets, 'taint', (target, name) => {
     const before = listAt(target.object, 'spec', 'taints')
     const after = applyTaintChanges(before, operation)
     if (JSON.stringify(after) === JSON.stringify(before))
-      throw operationError('NothingToDo', `${formatObjectName('Node', target.ref)} already has these taints.`)
+      throw operationError('NothingToDo', `${name} already has these taints.`)
     // The patch replaces the whole list, and controllers can add taints at any time.
     const buildPatch = (node: KubeObject) => {
       const taints = applyTaintChanges(listAt(node, 'spec', 'taints'), operation)
@@ -77,19 +61,11 @@ export async function planTaints(
         spec: { taints: taints.length === 0 ? null : taints },
       }
     }
-    return patchRequest(
-      target,
-      `taint ${formatObjectName('Node', target.ref)}: ${summary}`,
-      'merge',
-      buildPatch(target.object),
-      { refreshBody: live => JSON.stringify(buildPatch(live)) },
-    )
+    return patchRequest(target, `taint ${name}: ${summary}`, 'merge', buildPatch(target.object), {
+      refreshBody: live => JSON.stringify(buildPatch(live)),
+    })
   })
-  return {
-    title: formatTitle('Taint', ctx, refsOf(targets)),
-    requests,
-    consequences: await describeTaintEvictions(ctx, targets.found, operation.set),
-  }
+  return { ...plan, consequences: await describeTaintEvictions(ctx, targets.found, operation.set) }
 }
 
 /** Preserves the order of existing taints, and `timeAdded` unless the value changes. */
@@ -126,14 +102,10 @@ async function describeTaintEvictions(
 ): Promise<readonly Consequence[]> {
   const taints = set.filter(({ effect }) => effect === 'NoExecute')
   if (taints.length === 0) return []
-  const pods = await mapConcurrent(nodes.slice(0, 50), 4, ({ ref }) =>
-    listIfReadable(ctx, { group: '', kind: 'Pod' }, { fieldSelector: `spec.nodeName=${ref.name}` }),
-  )
-  const evicted = pods
-    .flatMap(({ found }) => found)
-    .filter(({ object }) => !taints.every(taint => tolerates(object, taint)))
+  const pods = await listNodePods(ctx, nodes.slice(0, 50))
+  const evicted = pods.found.filter(({ object }) => !taints.every(taint => tolerates(object, taint)))
   const summary = taints.map(formatTaint).join(', ')
-  const isIncomplete = pods.some(({ isComplete }) => !isComplete) || nodes.length > 50
+  const isIncomplete = !pods.isComplete || nodes.length > 50
   const caveat = isIncomplete ? ' Some Pods could not be checked.' : ''
   const text =
     evicted.length === 0

@@ -3,6 +3,7 @@ import {
   at,
   type FieldPath,
   formatPath,
+  formatPointer,
   isMapping,
   type PathElement,
   parsePointer,
@@ -26,16 +27,11 @@ export function replaceIfUnchanged(
   path: readonly string[],
   after: unknown,
 ): readonly PatchStep[] {
-  const pointer = `/${path.map(escapePointer).join('/')}`
+  const pointer = formatPointer(path)
   const before = at(object, ...path)
   const test: PatchStep = { op: 'test', path: pointer, value: before ?? null }
   if (after !== undefined) return [test, { op: 'add', path: pointer, value: after }]
   return before === undefined ? [] : [test, { op: 'remove', path: pointer }]
-}
-
-/** Escapes a JSON Pointer segment (RFC 6901). */
-function escapePointer(name: string): string {
-  return name.replaceAll('~', '~0').replaceAll('/', '~1')
 }
 
 /** Returns the fields that a patch sets and removes, so that they can be distinguished from side effects. */

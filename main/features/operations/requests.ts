@@ -2,11 +2,11 @@ import { resourcePath } from '#main/cluster/api/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Executor, PlannedRequest } from '#main/features/writes/types.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { Consequence, Plan } from '#shared/ipc/index.ts'
-import { type ObjectRef, pluralOf, refKey } from '#shared/kube/index.ts'
+import type { Consequence, Operation, Plan } from '#shared/ipc/index.ts'
+import { type ObjectRef, pluralOf, type ResourceInfo, refKey } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getPatchIntent, type PatchType } from './patches.ts'
-import type { OperationContext, Target, Targets } from './targets.ts'
+import { type OperationContext, refsOf, type Target, type Targets } from './targets.ts'
 
 /** A planned operation, ready for the writes module. */
 export interface PlannedOperation {
@@ -16,6 +16,12 @@ export interface PlannedOperation {
   readonly typed?: Plan['confirmation']
   readonly execute?: Executor
 }
+
+export type Planner<Type extends Operation['type']> = (
+  ctx: OperationContext,
+  targets: Targets,
+  operation: Operation & { readonly type: Type },
+) => Promise<PlannedOperation>
 
 const fieldManager = 'gatehouse'
 
@@ -35,17 +41,12 @@ export function patchRequest(
   patch: unknown,
   { subresource, ...overrides }: RequestOverrides & { readonly subresource?: string } = {},
 ): PlannedRequest {
-  const { resource, namespace, name } = ref
   return {
     ref,
     kind,
     title,
     method: 'PATCH',
-    path: resourcePath(resource, {
-      namespace,
-      name,
-      ...(subresource === undefined ? {} : { subresource }),
-    }),
+    path: resourcePath(ref.resource, subresource === undefined ? ref : { ...ref, subresource }),
     query: { fieldManager },
     contentType: contentTypes[type],
     body: JSON.stringify(patch),
@@ -72,40 +73,40 @@ export function postRequest(
   }
 }
 
-/** Builds a PUT request for a subresource. The object's resourceVersion guards against concurrent writes. */
-export function putRequest(
-  { ref, kind, object }: Target,
+/** Builds a request to a subresource that performs an action, which cannot be undone. */
+export function actionRequest(
+  { ref, kind }: Pick<Target, 'ref' | 'kind'>,
   title: string,
   subresource: string,
-  noUndo: string,
+  body: unknown,
+  overrides: RequestOverrides,
 ): PlannedRequest {
-  const path = resourcePath(ref.resource, { namespace: ref.namespace, name: ref.name, subresource })
-  return postRequest({ ref, kind, title, path }, object, {
-    method: 'PUT',
-    undo: 'none',
-    noUndoReason: noUndo,
-  })
+  const path = resourcePath(ref.resource, { ...ref, subresource })
+  return postRequest({ ref, kind, title, path }, body, { undo: 'none', ...overrides })
 }
 
 /**
- * Builds one request per target. A rejected target stays in the plan with its error.
+ * Plans one request per target. A rejected target stays in the plan with its error.
  * @throws AppError if the only target is rejected
  */
 export function forEachTarget<T extends Target>(
   { info }: OperationContext,
   { found, missing }: Omit<Targets, 'found'> & { readonly found: readonly T[] },
   verb: string,
-  build: (target: T) => PlannedRequest,
-): readonly PlannedRequest[] {
+  build: (target: T, name: string) => PlannedRequest,
+): PlannedOperation {
   const requests = found.map(target => {
     try {
-      return { ...build(target), origin: refKey(target.ref) }
+      return { ...build(target, formatObjectName(target.kind, target.ref)), origin: refKey(target.ref) }
     } catch (error) {
       if (!isAppError(error) || found.length + missing.length === 1) throw error
       return rejectedRequest(target.ref, info.kind, verb, error.body)
     }
   })
-  return [...requests, ...missing.map(({ ref, error }) => rejectedRequest(ref, info.kind, verb, error))]
+  return {
+    title: formatTitle(verb.charAt(0).toUpperCase() + verb.slice(1), info, refsOf({ found, missing })),
+    requests: [...requests, ...missing.map(({ ref, error }) => rejectedRequest(ref, info.kind, verb, error))],
+  }
 }
 
 function rejectedRequest(ref: ObjectRef, kind: string, verb: string, problem: AppErrorBody): PlannedRequest {
@@ -117,7 +118,7 @@ function rejectedRequest(ref: ObjectRef, kind: string, verb: string, problem: Ap
 }
 
 /** Formats a title such as "Restart Deployment shop/web" or "Restart 3 Deployments". */
-export function formatTitle(verb: string, { info }: OperationContext, refs: readonly ObjectRef[]): string {
+export function formatTitle(verb: string, info: ResourceInfo, refs: readonly ObjectRef[]): string {
   const [first] = refs
   const subject =
     first !== undefined && refs.length === 1
@@ -150,4 +151,8 @@ export function consequenceIfAny(
   text: string,
 ): readonly Consequence[] {
   return objects.length === 0 ? [] : [consequence(severity, text, objects)]
+}
+
+export function warningIf(condition: boolean, text: string): readonly Consequence[] {
+  return condition ? [consequence('warning', text)] : []
 }

@@ -4,20 +4,16 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { kindOf, podTemplatePath } from '#shared/kinds/index.ts'
 import { at, textsAt } from '#shared/kube/index.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
-import { consequence, forEachTarget, formatTitle, type PlannedOperation, patchRequest } from './requests.ts'
+import { consequence, forEachTarget, type Planner, patchRequest } from './requests.ts'
 import { changeCauseAnnotation, listRevisions, type WorkloadRevision } from './revisions.ts'
-import { refsOf, restartConsequences } from './rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
+import { restartConsequences } from './rollouts.ts'
+import { operationError, refsOf, type Target } from './targets.ts'
 
 /**
  * Restores the Pod template of a revision, which becomes the newest one. Revision 0 means the previous
  * revision.
  */
-export async function planRollBack(
-  ctx: OperationContext,
-  targets: Targets,
-  revision: number,
-): Promise<PlannedOperation> {
+export const planRollBack: Planner<'rollBack'> = async (ctx, targets, { revision }) => {
   if (revision > 0 && refsOf(targets).length > 1)
     throw operationError('ManyTargets', 'To roll back to a specific revision, select a single workload.')
   const revisions = new Map(
@@ -27,13 +23,12 @@ export async function planRollBack(
       async target => [target, await listRevisions(ctx, target)] as const,
     ),
   )
-  const requests = forEachTarget(ctx, targets, 'roll back', target =>
+  const plan = forEachTarget(ctx, targets, 'roll back', target =>
     createRollbackRequest(target, selectRevision(target, revisions.get(target) ?? [], revision)),
   )
-  const title = formatTitle('Roll back', ctx, refsOf(targets))
   return {
-    title: revision > 0 ? `${title} to revision ${revision}` : title,
-    requests,
+    ...plan,
+    title: revision > 0 ? `${plan.title} to revision ${revision}` : plan.title,
     consequences: [
       consequence(
         'info',

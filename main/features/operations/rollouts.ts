@@ -1,32 +1,18 @@
-import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { nestPodTemplate } from '#shared/kinds/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
-import {
-  consequence,
-  consequenceIfAny,
-  forEachTarget,
-  formatTitle,
-  type PlannedOperation,
-  patchRequest,
-} from './requests.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
+import { consequence, consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { operationError, type Target } from './targets.ts'
 
 const restartedAt = 'kubectl.kubernetes.io/restartedAt'
 
-/** Returns the references of all targets, including missing ones. */
-export function refsOf({ found, missing }: Targets) {
-  return [...found, ...missing].map(({ ref }) => ref)
-}
-
 /** Replaces all Pods by annotating the template, like `kubectl rollout restart`. */
-export async function planRestart(ctx: OperationContext, targets: Targets): Promise<PlannedOperation> {
+export const planRestart: Planner<'restart'> = async (ctx, targets) => {
   requireOperation(ctx, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
   const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
   const patch = nestPodTemplate(ctx.info, { metadata: { annotations: { [restartedAt]: now } } })
-  const requests = forEachTarget(ctx, targets, 'restart', target => {
-    const name = formatObjectName(target.kind, target.ref)
+  const plan = forEachTarget(ctx, targets, 'restart', (target, name) => {
     if (isPaused(target))
       throw operationError(
         'Paused',
@@ -34,11 +20,7 @@ export async function planRestart(ctx: OperationContext, targets: Targets): Prom
       )
     return patchRequest(target, `restart ${name}`, 'merge', patch, { isAlwaysSent: true })
   })
-  return {
-    title: formatTitle('Restart', ctx, refsOf(targets)),
-    requests,
-    consequences: restartConsequences(targets.found),
-  }
+  return { ...plan, consequences: restartConsequences(targets.found) }
 }
 
 /** Describes how a template change affects running Pods. */
@@ -83,15 +65,11 @@ const isSingleWithoutSurge = ({ object, kind }: Target): boolean =>
     [0, '0', '0%'].includes(at(object, 'spec', 'strategy', 'rollingUpdate', 'maxSurge') as number | string))
 
 /** Pauses or resumes a Deployment's rollout. */
-export async function planPause(
-  ctx: OperationContext,
-  targets: Targets,
-  pause: boolean,
-): Promise<PlannedOperation> {
+export const planPause: Planner<'pause' | 'resume'> = async (ctx, targets, { type }) => {
+  const pause = type === 'pause'
   const verb = pause ? 'pause' : 'resume'
   requireOperation(ctx, verb, `Only Deployments can be ${verb}d.`)
-  const requests = forEachTarget(ctx, targets, verb, target => {
-    const name = formatObjectName(target.kind, target.ref)
+  const plan = forEachTarget(ctx, targets, verb, (target, name) => {
     if (isPaused(target) === pause)
       throw operationError('NothingToDo', `${name} is ${pause ? 'already paused' : 'not paused'}.`)
     return patchRequest(target, `${verb} ${name}`, 'merge', { spec: { paused: pause ? true : null } })
@@ -99,9 +77,5 @@ export async function planPause(
   const text = pause
     ? 'Pod template changes will not roll out until you resume the Deployment. Any rollout in progress is paused. Scaling still works.'
     : 'Pod template changes made while the Deployment was paused will roll out now.'
-  return {
-    title: formatTitle(pause ? 'Pause' : 'Resume', ctx, refsOf(targets)),
-    requests,
-    consequences: [consequence('info', text)],
-  }
+  return { ...plan, consequences: [consequence('info', text)] }
 }

@@ -1,8 +1,8 @@
-import { resourcePath } from '#main/cluster/api/index.ts'
+import { getJson, resourcePath } from '#main/cluster/api/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { Consequence, Operation } from '#shared/ipc/index.ts'
+import type { Consequence } from '#shared/ipc/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
 import {
   at,
@@ -15,19 +15,10 @@ import {
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { kindKey } from './kinds.ts'
-import { listIfReadable } from './listing.ts'
+import { listInNamespaces } from './listing.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
-import {
-  consequence,
-  consequenceIfAny,
-  forEachTarget,
-  formatTitle,
-  type PlannedOperation,
-  patchRequest,
-} from './requests.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
-
-type ScaleOperation = Extract<Operation, { readonly type: 'scale' }>
+import { consequence, consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { type OperationContext, operationError, type Target } from './targets.ts'
 
 /** Hints for kinds that users may try to scale but that have no scale subresource. */
 const unscalableHints: Readonly<Record<string, string>> = {
@@ -38,11 +29,7 @@ const unscalableHints: Readonly<Record<string, string>> = {
 }
 
 /** Sets the replica count of any kind with a `scale` subresource, including custom resources. */
-export async function planScale(
-  ctx: OperationContext,
-  targets: Targets,
-  { replicas }: ScaleOperation,
-): Promise<PlannedOperation> {
+export const planScale: Planner<'scale'> = async (ctx, targets, { replicas }) => {
   const { info, signal, api } = ctx
   if (!info.subresources.some(({ name }) => name === 'scale')) {
     const hint = ownValue(unscalableHints, kindKey(info)) ?? 'This kind has no scale subresource.'
@@ -50,23 +37,16 @@ export async function planScale(
   }
   const scales = new Map(
     await mapConcurrent(targets.found, 8, async target => {
-      const { resource, namespace, name } = target.ref
-      const response = await api.session
-        .request({
-          method: 'GET',
-          path: resourcePath(resource, { namespace, name, subresource: 'scale' }),
-          accept: 'application/json',
-          purpose: `get the scale of ${formatObjectName(target.kind, target.ref)}`,
-          signal,
-        })
-        .catch((error: unknown) => {
-          if (!isAppError(error) || signal.aborted) throw error
-          return error
-        })
-      return [target, isAppError(response) ? response : await response.json()] as const
+      const path = resourcePath(target.ref.resource, { ...target.ref, subresource: 'scale' })
+      const purpose = `get the scale of ${formatObjectName(target.kind, target.ref)}`
+      const scale = await getJson(api, path, purpose, signal).catch((error: unknown) => {
+        if (!isAppError(error) || signal.aborted) throw error
+        return error
+      })
+      return [target, scale] as const
     }),
   )
-  const requests = forEachTarget(ctx, targets, 'scale', target => {
+  const plan = forEachTarget(ctx, targets, 'scale', target => {
     const scale = scales.get(target)
     if (isAppError(scale)) throw scale
     const steps = scaleSteps(scale, replicas)
@@ -74,12 +54,8 @@ export async function planScale(
     return patchRequest(target, title, 'json', steps, { subresource: 'scale' })
   })
   return {
-    title: `${formatTitle(
-      'Scale',
-      ctx,
-      [...targets.found, ...targets.missing].map(({ ref }) => ref),
-    )} to ${replicas}`,
-    requests,
+    ...plan,
+    title: `${plan.title} to ${replicas}`,
     consequences: [
       ...(await getAutoscalerWarnings(ctx, targets.found, replicas)),
       ...scaleToZeroWarnings(targets.found, scales, replicas),
@@ -143,15 +119,12 @@ async function getAutoscalerWarnings(
   targets: readonly Target[],
   replicas: number,
 ): Promise<readonly Consequence[]> {
-  const namespaces = [...new Set(targets.map(({ ref }) => ref.namespace))]
-  const lists = await mapConcurrent(namespaces, 8, namespace =>
-    listIfReadable(ctx, { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' }, { namespace }),
-  )
-  const hpas = lists.flatMap(({ found }) => found)
+  const kind = { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' }
+  const { found: hpas } = await listInNamespaces(ctx, kind, targets)
   return targets.flatMap(target =>
     hpas
       .filter(({ object }) => scalesTarget(object, target))
-      .map(hpa => consequence(...describeAutoscaler(hpa, replicas), [hpa])),
+      .map(hpa => consequence('warning', describeAutoscaler(hpa, replicas), [hpa])),
   )
 }
 
@@ -167,25 +140,16 @@ function scalesTarget(hpa: KubeObject, { ref, kind }: Target): boolean {
 }
 
 /** Source: reconcileAutoscaler in kubernetes/pkg/controller/podautoscaler/horizontal.go. */
-function describeAutoscaler({ object }: Target, replicas: number): readonly ['info' | 'warning', string] {
+function describeAutoscaler({ object }: Target, replicas: number): string {
   const minReplicas = numberAt(object, 'spec', 'minReplicas') ?? 1
   const maxReplicas = numberAt(object, 'spec', 'maxReplicas') ?? minReplicas
   const owner = listAt(object, 'metadata', 'ownerReferences')[0]
   const subject = `HorizontalPodAutoscaler ${object.metadata.name}${owner === undefined ? '' : ` (owned by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
   if (replicas === 0 && minReplicas > 0)
-    return [
-      'warning',
-      `${subject} stops autoscaling while the workload has 0 replicas. Scale the workload up manually to resume autoscaling.`,
-    ]
+    return `${subject} stops autoscaling while the workload has 0 replicas. Scale the workload up manually to resume autoscaling.`
   if (replicas < minReplicas)
-    return ['warning', `${subject} will scale the workload back up to at least ${minReplicas} (minReplicas).`]
+    return `${subject} will scale the workload back up to at least ${minReplicas} (minReplicas).`
   if (replicas > maxReplicas)
-    return [
-      'warning',
-      `${subject} will scale the workload back down to at most ${maxReplicas} (maxReplicas).`,
-    ]
-  return [
-    'warning',
-    `${subject} will override this replica count with a value from ${minReplicas} to ${maxReplicas}.`,
-  ]
+    return `${subject} will scale the workload back down to at most ${maxReplicas} (maxReplicas).`
+  return `${subject} will override this replica count with a value from ${minReplicas} to ${maxReplicas}.`
 }

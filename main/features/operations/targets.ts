@@ -57,3 +57,8 @@ export async function readTargets(ctx: OperationContext, refs: readonly ObjectRe
 export function operationError(reason: string, message: string): AppError {
   return new AppError({ kind: 'invalid', reason, message })
 }
+
+/** Returns the references of all targets, including missing ones. */
+export function refsOf({ found, missing }: Targets) {
+  return [...found, ...missing].map(({ ref }) => ref)
+}

@@ -1,14 +1,10 @@
 import type { V1BoundObjectReference } from '@kubernetes/client-node'
 import { tokenRequest } from '#main/cluster/session/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import type { Operation } from '#shared/ipc/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { requireOperation } from './kinds.ts'
-import { consequence, forEachTarget, formatTitle, type PlannedOperation } from './requests.ts'
-import { refsOf } from './rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from './targets.ts'
-
-type TokenOperation = Extract<Operation, { readonly type: 'token' }>
+import { consequence, forEachTarget, type Planner } from './requests.ts'
+import { type OperationContext, operationError, refsOf, type Target } from './targets.ts'
 
 /** Limits from kubernetes/pkg/apis/authentication/validation. */
 const minSeconds = 600
@@ -18,11 +14,7 @@ const maxSeconds = 2 ** 32
  * Plans a TokenRequest for a ServiceAccount. Skips the dry run, because the API server would issue a token
  * anyway.
  */
-export async function planToken(
-  ctx: OperationContext,
-  targets: Targets,
-  token: TokenOperation,
-): Promise<PlannedOperation> {
+export const planToken: Planner<'token'> = async (ctx, targets, token) => {
   requireOperation(ctx, 'token', 'Tokens can be created only for ServiceAccounts.')
   const { seconds, boundPod, audiences } = token
   if (seconds > 0 && (seconds < minSeconds || seconds > maxSeconds))
@@ -41,29 +33,23 @@ export async function planToken(
   const found = await Promise.all(
     targets.found.map(async target => ({ ...target, request: await tokenRequest(target.ref, spec) })),
   )
-  const requests = forEachTarget(
-    ctx,
-    { ...targets, found },
-    'create token for',
-    ({ ref, kind, request }) => ({
-      ...request,
-      ref,
-      kind,
-      title: `create token for ${formatObjectName(kind, ref)}`,
-      dryRun: 'none',
-      keepsResponse: true,
-      isAlwaysSent: true,
-      undo: 'none',
-      noUndoReason: 'A token is valid until it expires, or until its ServiceAccount or bound Pod is deleted.',
-    }),
-  )
+  const plan = forEachTarget(ctx, { ...targets, found }, 'create token for', ({ ref, kind, request }) => ({
+    ...request,
+    ref,
+    kind,
+    title: `create token for ${formatObjectName(kind, ref)}`,
+    dryRun: 'none',
+    keepsResponse: true,
+    isAlwaysSent: true,
+    undo: 'none',
+    noUndoReason: 'A token is valid until it expires, or until its ServiceAccount or bound Pod is deleted.',
+  }))
   const revokeHint =
     boundPod === ''
       ? 'To revoke the token, delete the ServiceAccount.'
       : `To revoke the token, delete Pod ${boundPod} or the ServiceAccount.`
   return {
-    title: formatTitle('Create token for', ctx, refsOf(targets)),
-    requests,
+    ...plan,
     consequences: [
       consequence(
         'warning',

@@ -1,33 +1,26 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import type { Operation, Plan } from '#shared/ipc/index.ts'
+import type { Plan } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { forEachTarget, formatTitle, type PlannedOperation } from '../requests.ts'
-import { refsOf } from '../rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from '../targets.ts'
+import { forEachTarget, type Planner } from '../requests.ts'
+import { type OperationContext, operationError, type Target } from '../targets.ts'
 import { isHighImpactKind } from './effects.ts'
 import { buildDeleteBody } from './options.ts'
 import { previewDeletion } from './preview.ts'
-
-type DeleteOperation = Extract<Operation, { readonly type: 'delete' }>
 
 /** Deleting at least this many objects requires typed confirmation. */
 const bulkThreshold = 10
 
 /** Plans one DELETE per object and previews the dependents that will also be deleted. */
-export async function planDelete(
-  ctx: OperationContext,
-  targets: Targets,
-  operation: DeleteOperation,
-): Promise<PlannedOperation> {
+export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => {
   const { grace, preconditions } = operation
   if (!ctx.info.verbs.includes('delete'))
     throw operationError(
       'NoDelete',
       `The API server does not support deleting individual ${ctx.info.kind} objects.`,
     )
-  const requests = forEachTarget(ctx, targets, 'delete', target => {
+  const plan = forEachTarget(ctx, targets, 'delete', target => {
     const { ref, kind, object } = target
     const name = formatObjectName(kind, ref)
     // Deleting again is useful only to shorten the grace period.
@@ -46,8 +39,7 @@ export async function planDelete(
   })
   const { consequences, dependents } = await previewDeletion(ctx, targets.found, operation)
   return {
-    title: formatTitle('Delete', ctx, refsOf(targets)),
-    requests,
+    ...plan,
     consequences,
     typed: getTypedConfirmation(
       ctx,

@@ -4,7 +4,7 @@ import type { Operation } from '#shared/ipc/index.ts'
 import { parseFieldSelector, parseLabelSelector, pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { listKind } from '../listing.ts'
-import { consequence, type PlannedOperation } from '../requests.ts'
+import { consequence, type PlannedOperation, warningIf } from '../requests.ts'
 import { type OperationContext, operationError } from '../targets.ts'
 import { buildDeleteBody } from './options.ts'
 import { previewDeletion } from './preview.ts'
@@ -44,9 +44,7 @@ export async function planDeleteCollection(
         total,
       ),
       ...consequences,
-      ...(isComplete
-        ? []
-        : [consequence('warning', `Dependents were checked for only the first ${found.length} objects.`)]),
+      ...warningIf(!isComplete, `Dependents were checked for only the first ${found.length} objects.`),
     ],
     typed: {
       text: String(total),

@@ -1,14 +1,7 @@
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import {
-  at,
-  type KubeObject,
-  listAt,
-  parseApiVersion,
-  type ResourceInfo,
-  textAt,
-} from '#shared/kube/index.ts'
-import { listKind } from '../listing.ts'
+import { at, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { deletableKinds, listKind } from '../listing.ts'
 import type { OperationContext, Target } from '../targets.ts'
 
 /** An object that will be garbage collected with its owner. */
@@ -38,7 +31,7 @@ const maxDepth = 24
 const maxOwnerLookups = 200
 
 /** Resources that have no owners or that duplicate another resource. */
-const skippedResources: ReadonlySet<string> = new Set(['events', 'componentstatuses', 'bindings'])
+const skippedResources: ReadonlySet<string> = new Set(['componentstatuses', 'bindings'])
 
 /**
  * Finds the objects that the garbage collector would delete with the targets: those with no remaining owner.
@@ -49,7 +42,9 @@ export async function findDependents(ctx: OperationContext, targets: readonly Ta
   if (targets.length === 0) return none
   const namespaces = new Set(targets.map(({ ref }) => ref.namespace))
   const isClusterWide = namespaces.has('')
-  const kinds = scannedKinds(ctx, isClusterWide)
+  const kinds = deletableKinds(ctx).filter(
+    info => (info.namespaced || isClusterWide) && !skippedResources.has(info.resource),
+  )
   const queries = kinds.flatMap(info =>
     (info.namespaced && !isClusterWide ? [...namespaces] : ['']).map(namespace => ({ info, namespace })),
   )
@@ -70,25 +65,15 @@ export async function findDependents(ctx: OperationContext, targets: readonly Ta
   }
 }
 
-function scannedKinds({ api }: OperationContext, isClusterWide: boolean): readonly ResourceInfo[] {
-  return api.discovery
-    .get()
-    .resources.filter(
-      info =>
-        info.preferred &&
-        (info.namespaced || isClusterWide) &&
-        info.verbs.includes('list') &&
-        info.verbs.includes('delete') &&
-        !skippedResources.has(info.resource),
-    )
-}
-
 async function collect(
   ctx: OperationContext,
   targets: readonly Target[],
   objects: readonly Target[],
 ): Promise<Pick<Dependents, 'deleted' | 'retained'>> {
-  const byOwner = indexByOwner(objects)
+  const ownerships = objects.flatMap(dependent =>
+    ownersOf(dependent.object).map(({ uid }) => ({ uid, dependent })),
+  )
+  const byOwner = Map.groupBy(ownerships, ({ uid }) => uid)
   const existingUids = new Set(objects.map(({ object }) => object.metadata.uid))
   const depths = new Map<string, number>(targets.map(({ object }) => [object.metadata.uid ?? '', 0]))
   const owners = new OwnerLookup(ctx, existingUids)
@@ -100,7 +85,7 @@ async function collect(
     // Recheck earlier survivors, whose other owner may now be deleted too.
     const candidates = new Map(survivors)
     for (const { object } of frontier)
-      for (const dependent of byOwner.get(object.metadata.uid ?? '') ?? [])
+      for (const { dependent } of byOwner.get(object.metadata.uid ?? '') ?? [])
         candidates.set(dependent.object.metadata.uid ?? '', dependent)
     for (const [uid, candidate] of candidates) {
       if (depths.has(uid)) continue
@@ -116,18 +101,6 @@ async function collect(
     frontier = next
   }
   return { deleted, retained: [...survivors.values()] }
-}
-
-function indexByOwner(objects: readonly Target[]): ReadonlyMap<string, readonly Target[]> {
-  const index = new Map<string, Map<string, Target>>()
-  for (const target of objects)
-    for (const owner of ownersOf(target.object)) {
-      const owned = index.get(owner.uid) ?? new Map<string, Target>()
-      // The same object may be served by two groups.
-      owned.set(target.object.metadata.uid ?? '', target)
-      index.set(owner.uid, owned)
-    }
-  return new Map([...index].map(([uid, owned]) => [uid, [...owned.values()]]))
 }
 
 interface Owner {

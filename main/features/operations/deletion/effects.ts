@@ -5,8 +5,16 @@ import { pluralize } from '#shared/text/index.ts'
 import { evaluateEviction, loadPdbs } from '../drain/pdb.ts'
 import { findConsumerPods } from '../keys.ts'
 import { kindKey } from '../kinds.ts'
-import { type Listing, listIfReadable, listKind } from '../listing.ts'
-import { consequence, consequenceIfAny } from '../requests.ts'
+import {
+  deletableKinds,
+  type Listing,
+  listConsumers,
+  listIfReadable,
+  listKind,
+  listNodePods,
+  usesClaim,
+} from '../listing.ts'
+import { consequence, consequenceIfAny, warningIf } from '../requests.ts'
 import type { OperationContext, Target } from '../targets.ts'
 
 export interface Effects {
@@ -17,51 +25,12 @@ export interface Effects {
 
 type Effect = (ctx: OperationContext, targets: readonly Target[]) => Promise<Effects | readonly Consequence[]>
 
-const effectsByKind: ReadonlyMap<string, Effect> = new Map<string, Effect>([
-  ['/Namespace', namespaceEffects],
-  ['/PersistentVolumeClaim', pvcEffects],
-  ['/PersistentVolume', volumeEffects],
-  ['/Node', nodeEffects],
-  ['/Pod', podEffects],
-  ['/ConfigMap', configEffects],
-  ['/Secret', configEffects],
-  ['/Service', serviceEffects],
-  ['/ServiceAccount', serviceAccountEffects],
-  ['apps/StatefulSet', statefulSetEffects],
-  ['apiextensions.k8s.io/CustomResourceDefinition', crdEffects],
-  ['apiregistration.k8s.io/APIService', apiServiceEffects],
-  [
-    'policy/PodDisruptionBudget',
-    staticEffect(
-      'warning',
-      'Pods that match this PodDisruptionBudget will no longer be protected from eviction.',
-    ),
-  ],
-  ...['ValidatingWebhookConfiguration', 'ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding'].map(
-    kind =>
-      [
-        `admissionregistration.k8s.io/${kind}`,
-        staticEffect(
-          'danger',
-          'This admission configuration will no longer deny requests. Objects admitted after the deletion stay in the cluster, even if you restore the configuration.',
-        ),
-      ] as const,
-  ),
-  ...['MutatingWebhookConfiguration', 'MutatingAdmissionPolicy', 'MutatingAdmissionPolicyBinding'].map(
-    kind =>
-      [
-        `admissionregistration.k8s.io/${kind}`,
-        staticEffect('warning', 'Requests will no longer be mutated by this configuration.'),
-      ] as const,
-  ),
-])
-
 /** Returns the side effects of a deletion, other than garbage collection of dependents. */
 export async function getDeletionEffects(
   ctx: OperationContext,
   targets: readonly Target[],
 ): Promise<Effects> {
-  const effects = (await effectsByKind.get(kindKey(ctx.info))?.(ctx, targets)) ?? []
+  const effects = (await effectsByKind[kindKey(ctx.info)]?.(ctx, targets)) ?? []
   return 'consequences' in effects ? effects : { consequences: effects, contents: [] }
 }
 
@@ -98,28 +67,23 @@ export async function getDependentEffects(
     const fullObjects = found.filter(({ object }) => uids.has(object.metadata.uid))
     return [
       ...(await getDeletionEffects({ ...ctx, info }, fullObjects)).consequences,
-      ...(fullObjects.length < group.length
-        ? [
-            consequence(
-              'danger',
-              'Could not read these objects, so the effect of deleting them is unknown.',
-              group,
-            ),
-          ]
-        : []),
+      ...consequenceIfAny(
+        fullObjects.length < group.length ? group : [],
+        'danger',
+        'Could not read these objects, so the effect of deleting them is unknown.',
+      ),
     ].map(item => ({ ...item, text: `Dependent ${kind}: ${item.text}` }))
   })
   return consequences.flat()
 }
 
 /** Warns if a list failed, so that the failure is not mistaken for an empty result. */
-function warnIfUnreadable(lists: readonly Listing[], text: string): readonly Consequence[] {
-  const error = lists.find(({ unreadable }) => unreadable !== null)?.unreadable
+function warnIfUnreadable({ unreadable: error }: Listing, text: string): readonly Consequence[] {
   return error ? [consequence('danger', `${text} Could not list the affected objects: ${error}`)] : []
 }
 
 function staticEffect(severity: Consequence['severity'], text: string): Effect {
-  return async (_ctx, targets) => (targets.length === 0 ? [] : [consequence(severity, text, targets)])
+  return async (_ctx, targets) => consequenceIfAny(targets, severity, text)
 }
 
 /** Limits how many objects of each kind are checked for finalizers. All objects are still counted. */
@@ -127,17 +91,8 @@ const maxObjectsPerKind = 500
 const maxNamespaces = 20
 
 /** Counts the objects in each namespace by kind. */
-async function namespaceEffects(ctx: OperationContext, targets: readonly Target[]): Promise<Effects> {
-  const infos = ctx.api.discovery
-    .get()
-    .resources.filter(
-      info =>
-        info.preferred &&
-        info.namespaced &&
-        info.resource !== 'events' &&
-        info.verbs.includes('list') &&
-        info.verbs.includes('delete'),
-    )
+const namespaceEffects: Effect = async (ctx, targets) => {
+  const infos = deletableKinds(ctx).filter(({ namespaced }) => namespaced)
   const results = await mapConcurrent(targets.slice(0, maxNamespaces), 1, async ({ ref: { name } }) => {
     const counts = await mapConcurrent(infos, 6, async info => ({
       info,
@@ -186,7 +141,7 @@ async function namespacePvcEffects(
   const claims = await listIfReadable(ctx, { group: '', kind: 'PersistentVolumeClaim' }, { namespace })
   return [
     ...(await describeDataLoss(ctx, claims.found)),
-    ...warnIfUnreadable([claims], "Data in the namespace's PVCs may be lost."),
+    ...warnIfUnreadable(claims, "Data in the namespace's PVCs may be lost."),
   ]
 }
 
@@ -208,71 +163,36 @@ async function describeDataLoss(
   const retained = bound.filter(claim => policyOf(claim) === 'Retain')
   const unknownCount = bound.length - lost.length - retained.length
   return [
-    ...(lost.length === 0
-      ? []
-      : [
-          consequence(
-            'danger',
-            `The data in ${pluralize(lost.length, 'PVC')} will be lost because the reclaim policy is Delete.`,
-            lost,
-          ),
-        ]),
-    ...(retained.length === 0
-      ? []
-      : [
-          consequence(
-            'info',
-            `The data in ${pluralize(retained.length, 'PVC')} is kept because the reclaim policy is Retain. New PVCs do not bind to retained volumes automatically.`,
-            retained,
-          ),
-        ]),
-    ...(unknownCount === 0
-      ? []
-      : [
-          consequence(
-            'warning',
-            `The reclaim policy for ${pluralize(unknownCount, 'PVC')} is unknown, so data may be lost.${unreadable === null ? '' : ` ${unreadable}`}`,
-          ),
-        ]),
+    ...consequenceIfAny(
+      lost,
+      'danger',
+      `The data in ${pluralize(lost.length, 'PVC')} will be lost because the reclaim policy is Delete.`,
+    ),
+    ...consequenceIfAny(
+      retained,
+      'info',
+      `The data in ${pluralize(retained.length, 'PVC')} is kept because the reclaim policy is Retain. New PVCs do not bind to retained volumes automatically.`,
+    ),
+    ...warningIf(
+      unknownCount > 0,
+      `The reclaim policy for ${pluralize(unknownCount, 'PVC')} is unknown, so data may be lost.${unreadable === null ? '' : ` ${unreadable}`}`,
+    ),
   ]
 }
 
-async function pvcEffects(
-  ctx: OperationContext,
-  targets: readonly Target[],
-): Promise<readonly Consequence[]> {
-  const podLists = await mapConcurrent([...new Set(targets.map(({ ref }) => ref.namespace))], 4, namespace =>
-    listIfReadable(ctx, { group: '', kind: 'Pod' }, { namespace }),
-  )
-  const consumers = podLists
-    .flatMap(({ found }) => found)
-    .filter(({ ref, object }) =>
-      targets.some(
-        claim =>
-          claim.ref.namespace === ref.namespace &&
-          listAt(object, 'spec', 'volumes').some(
-            volume => textAt(volume, 'persistentVolumeClaim', 'claimName') === claim.ref.name,
-          ),
-      ),
-    )
+const pvcEffects: Effect = async (ctx, targets) => {
+  const consumers = await listConsumers(ctx, targets, usesClaim)
   return [
     ...(await describeDataLoss(ctx, targets)),
-    ...(consumers.length === 0
-      ? []
-      : [
-          consequence(
-            'warning',
-            `The PVC is used by ${pluralize(consumers.length, 'Pod')}. It will stay Terminating while in use, and new Pods cannot mount it.`,
-            consumers,
-          ),
-        ]),
+    ...consequenceIfAny(
+      consumers,
+      'warning',
+      `The PVC is used by ${pluralize(consumers.length, 'Pod')}. It will stay Terminating while in use, and new Pods cannot mount it.`,
+    ),
   ]
 }
 
-async function volumeEffects(
-  _ctx: OperationContext,
-  targets: readonly Target[],
-): Promise<readonly Consequence[]> {
+const volumeEffects: Effect = async (_ctx, targets) => {
   const bound = targets.filter(({ object }) => textAt(object, 'status', 'phase') === 'Bound')
   const text = (volume: Target): string =>
     `PersistentVolume ${volume.ref.name} will stay Terminating until PVC ${textAt(volume.object, 'spec', 'claimRef', 'namespace')}/${textAt(volume.object, 'spec', 'claimRef', 'name')} is deleted. Its reclaim policy is ${textAt(volume.object, 'spec', 'persistentVolumeReclaimPolicy')}.`
@@ -289,41 +209,25 @@ async function volumeEffects(
   ]
 }
 
-async function nodeEffects(
-  ctx: OperationContext,
-  targets: readonly Target[],
-): Promise<readonly Consequence[]> {
-  const lists = await mapConcurrent(targets, 4, ({ ref }) =>
-    listIfReadable(
-      ctx,
-      { group: '', kind: 'Pod' },
-      { fieldSelector: `spec.nodeName=${ref.name}`, metadataOnly: true },
-    ),
-  )
-  const pods = lists.flatMap(({ found }) => found)
+const nodeEffects: Effect = async (ctx, targets) => {
+  const listing = await listNodePods(ctx, targets, true)
+  const pods = listing.found
   return [
     consequence(
       'warning',
       'Only the Node object is deleted. The machine keeps running, and its kubelet may register it again.',
       targets,
     ),
-    ...warnIfUnreadable(lists, 'Pods on the node will be deleted, ignoring PodDisruptionBudgets.'),
-    ...(pods.length === 0
-      ? []
-      : [
-          consequence(
-            'danger',
-            `${pluralize(pods.length, 'Pod')} on the node will be deleted, ignoring PodDisruptionBudgets. Drain the node first.`,
-            pods,
-          ),
-        ]),
+    ...warnIfUnreadable(listing, 'Pods on the node will be deleted, ignoring PodDisruptionBudgets.'),
+    ...consequenceIfAny(
+      pods,
+      'danger',
+      `${pluralize(pods.length, 'Pod')} on the node will be deleted, ignoring PodDisruptionBudgets. Drain the node first.`,
+    ),
   ]
 }
 
-async function serviceEffects(
-  _ctx: OperationContext,
-  targets: readonly Target[],
-): Promise<readonly Consequence[]> {
+const serviceEffects: Effect = async (_ctx, targets) => {
   const loadBalancers = targets.filter(({ object }) => textAt(object, 'spec', 'type') === 'LoadBalancer')
   const withClusterIp = targets.filter(
     ({ object }) => !['', 'None'].includes(textAt(object, 'spec', 'clusterIP')),
@@ -342,59 +246,34 @@ async function serviceEffects(
   ]
 }
 
-async function serviceAccountEffects(
-  ctx: OperationContext,
-  targets: readonly Target[],
-): Promise<readonly Consequence[]> {
-  const namespaces = [...new Set(targets.map(({ ref }) => ref.namespace))]
-  const lists = await mapConcurrent(namespaces, 4, namespace =>
-    listIfReadable(ctx, { group: '', kind: 'Pod' }, { namespace }),
+const serviceAccountEffects: Effect = async (ctx, targets) => {
+  const usesAccount = ({ object }: Target, account: Target): boolean =>
+    (textAt(object, 'spec', 'serviceAccountName') || 'default') === account.ref.name
+  const running = await listConsumers(ctx, targets, usesAccount)
+  return consequenceIfAny(
+    running,
+    'danger',
+    `This ServiceAccount is used by ${pluralize(running.length, 'Pod')}. The ServiceAccount’s tokens will become invalid, and new Pods cannot use it until it is recreated.`,
   )
-  const running = lists
-    .flatMap(({ found }) => found)
-    .filter(({ ref, object }) =>
-      targets.some(
-        account =>
-          account.ref.namespace === ref.namespace &&
-          (textAt(object, 'spec', 'serviceAccountName') || 'default') === account.ref.name,
-      ),
-    )
-  if (running.length === 0) return []
-  return [
-    consequence(
-      'danger',
-      `This ServiceAccount is used by ${pluralize(running.length, 'Pod')}. The ServiceAccount’s tokens will become invalid, and new Pods cannot use it until it is recreated.`,
-      running,
-    ),
-  ]
 }
 
-async function statefulSetEffects(
-  _ctx: OperationContext,
-  targets: readonly Target[],
-): Promise<readonly Consequence[]> {
+const statefulSetEffects: Effect = async (_ctx, targets) => {
   const policy = ({ object }: Target): string =>
     textAt(object, 'spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted') || 'Retain'
   const withClaims = targets.filter(({ object }) => listAt(object, 'spec', 'volumeClaimTemplates').length > 0)
   const lost = withClaims.filter(target => policy(target) === 'Delete')
   const retained = withClaims.filter(target => policy(target) !== 'Delete')
   return [
-    ...(lost.length === 0
-      ? []
-      : [
-          consequence(
-            'danger',
-            "The StatefulSet's PVCs will also be deleted because of its PVC retention policy.",
-            lost,
-          ),
-        ]),
-    ...(retained.length === 0
-      ? []
-      : [consequence('info', "The StatefulSet's PVCs and their data are kept.", retained)]),
+    ...consequenceIfAny(
+      lost,
+      'danger',
+      "The StatefulSet's PVCs will also be deleted because of its PVC retention policy.",
+    ),
+    ...consequenceIfAny(retained, 'info', "The StatefulSet's PVCs and their data are kept."),
   ]
 }
 
-async function crdEffects(ctx: OperationContext, targets: readonly Target[]): Promise<Effects> {
+const crdEffects: Effect = async (ctx, targets) => {
   const results = await mapConcurrent(targets, 4, async target => {
     const kind = textAt(target.object, 'spec', 'names', 'kind')
     const groupKind = { group: textAt(target.object, 'spec', 'group'), kind }
@@ -426,42 +305,27 @@ async function crdEffects(ctx: OperationContext, targets: readonly Target[]): Pr
 }
 
 /** Unlike eviction, deletion ignores PodDisruptionBudgets. */
-async function podEffects(
-  ctx: OperationContext,
-  targets: readonly Target[],
-): Promise<readonly Consequence[]> {
+const podEffects: Effect = async (ctx, targets) => {
   const pdbs = await loadPdbs(ctx, targets)
   const blocked = targets.filter(target => evaluateEviction(target, pdbs).type !== 'allowed')
-  if (blocked.length === 0) return []
-  return [
-    consequence(
-      'warning',
-      `Deletion bypasses the PodDisruptionBudget that protects ${pluralize(blocked.length, 'Pod')}. To respect the PodDisruptionBudget, use Evict instead.`,
-      blocked,
-    ),
-  ]
+  return consequenceIfAny(
+    blocked,
+    'warning',
+    `Deletion bypasses the PodDisruptionBudget that protects ${pluralize(blocked.length, 'Pod')}. To respect the PodDisruptionBudget, use Evict instead.`,
+  )
 }
 
-async function configEffects(
-  ctx: OperationContext,
-  targets: readonly Target[],
-): Promise<readonly Consequence[]> {
+const configEffects: Effect = async (ctx, targets) => {
   const { atStart, mounted } = await findConsumerPods(ctx, targets)
   const pods = [...atStart, ...mounted]
-  if (pods.length === 0) return []
-  return [
-    consequence(
-      'danger',
-      `This object is used by ${pluralize(pods.length, 'Pod')}. After the deletion, their containers keep running but cannot restart, unless the Pod spec marks the reference as optional.`,
-      pods,
-    ),
-  ]
+  return consequenceIfAny(
+    pods,
+    'danger',
+    `This object is used by ${pluralize(pods.length, 'Pod')}. After the deletion, their containers keep running but cannot restart, unless the Pod spec marks the reference as optional.`,
+  )
 }
 
-async function apiServiceEffects(
-  { api }: OperationContext,
-  targets: readonly Target[],
-): Promise<readonly Consequence[]> {
+const apiServiceEffects: Effect = async ({ api }, targets) => {
   const { resources } = api.discovery.get()
   return targets.map(target => {
     const group = textAt(target.object, 'spec', 'group')
@@ -469,11 +333,42 @@ async function apiServiceEffects(
     const kinds = resources
       .filter(info => info.group === group && info.version === version)
       .map(({ kind }) => kind)
-    const isLocal =
-      at(target.object, 'spec', 'service') === undefined || at(target.object, 'spec', 'service') === null
+    const isLocal = at(target.object, 'spec', 'service') == null
     const text = isLocal
       ? `The API server serves ${group || 'core'}/${version} itself and will recreate this APIService.`
       : `${group}/${version} will no longer be served (${kinds.join(', ') || 'no kinds'}), and clients that use it will fail. The extension API server keeps its data. If this API is unavailable, deleting the APIService unblocks namespaces stuck in Terminating.`
     return consequence(isLocal ? 'info' : 'danger', text, [target])
   })
+}
+
+const pdbEffect = staticEffect(
+  'warning',
+  'Pods that match this PodDisruptionBudget will no longer be protected from eviction.',
+)
+const validatingEffect = staticEffect(
+  'danger',
+  'This admission configuration will no longer deny requests. Objects admitted after the deletion stay in the cluster, even if you restore the configuration.',
+)
+const mutatingEffect = staticEffect('warning', 'Requests will no longer be mutated by this configuration.')
+
+const effectsByKind: Readonly<Record<string, Effect>> = {
+  '/Namespace': namespaceEffects,
+  '/PersistentVolumeClaim': pvcEffects,
+  '/PersistentVolume': volumeEffects,
+  '/Node': nodeEffects,
+  '/Pod': podEffects,
+  '/ConfigMap': configEffects,
+  '/Secret': configEffects,
+  '/Service': serviceEffects,
+  '/ServiceAccount': serviceAccountEffects,
+  'apps/StatefulSet': statefulSetEffects,
+  'apiextensions.k8s.io/CustomResourceDefinition': crdEffects,
+  'apiregistration.k8s.io/APIService': apiServiceEffects,
+  'policy/PodDisruptionBudget': pdbEffect,
+  'admissionregistration.k8s.io/ValidatingWebhookConfiguration': validatingEffect,
+  'admissionregistration.k8s.io/ValidatingAdmissionPolicy': validatingEffect,
+  'admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding': validatingEffect,
+  'admissionregistration.k8s.io/MutatingWebhookConfiguration': mutatingEffect,
+  'admissionregistration.k8s.io/MutatingAdmissionPolicy': mutatingEffect,
+  'admissionregistration.k8s.io/MutatingAdmissionPolicyBinding': mutatingEffect,
 }

@@ -21,6 +21,13 @@ const workload = (name: string): LivenessSource => ({ type: 'workload', name })
 
 const externalResourcesWarning = 'External resources are not deleted and may continue to incur costs.'
 
+const awsLoadBalancer: KnownFinalizer = {
+  owner: 'the AWS Load Balancer Controller',
+  waitsFor: 'The controller first deletes the load balancer.',
+  removalRisk: `The load balancer remains. ${externalResourcesWarning}`,
+  liveness: workload('aws-load-balancer-controller'),
+}
+
 /** Sources: the Kubernetes 1.36 code for built-in finalizers, and project documentation for the rest. */
 const finalizersByName: Readonly<Record<string, KnownFinalizer>> = {
   foregroundDeletion: {
@@ -125,18 +132,8 @@ const finalizersByName: Readonly<Record<string, KnownFinalizer>> = {
     removalRisk: `The machine keeps running. ${externalResourcesWarning}`,
     liveness: workload('capi-controller-manager'),
   },
-  'service.k8s.aws/resources': {
-    owner: 'the AWS Load Balancer Controller',
-    waitsFor: 'The controller first deletes the load balancer.',
-    removalRisk: `The load balancer remains. ${externalResourcesWarning}`,
-    liveness: workload('aws-load-balancer-controller'),
-  },
-  'ingress.k8s.aws/resources': {
-    owner: 'the AWS Load Balancer Controller',
-    waitsFor: 'The controller first deletes the load balancer.',
-    removalRisk: `The load balancer remains. ${externalResourcesWarning}`,
-    liveness: workload('aws-load-balancer-controller'),
-  },
+  'service.k8s.aws/resources': awsLoadBalancer,
+  'ingress.k8s.aws/resources': awsLoadBalancer,
   'networking.gke.io/ingress-finalizer-V2': {
     owner: 'the GKE Ingress controller',
     waitsFor: 'The controller first deletes the load balancer.',

@@ -1,4 +1,3 @@
-import { assertNever } from '#shared/errors/index.ts'
 import { apiVersionOf } from '#shared/kube/index.ts'
 import type { Target } from '../targets.ts'
 
@@ -50,14 +49,6 @@ export function buildDeleteBody(
 
 function buildPreconditions({ object }: Target, preconditions: Preconditions) {
   const { uid, resourceVersion } = object.metadata
-  switch (preconditions) {
-    case 'none':
-      return {}
-    case 'uid':
-      return { preconditions: { uid } }
-    case 'version':
-      return { preconditions: { uid, resourceVersion } }
-    default:
-      return assertNever(preconditions)
-  }
+  if (preconditions === 'none') return {}
+  return { preconditions: preconditions === 'uid' ? { uid } : { uid, resourceVersion } }
 }

@@ -3,7 +3,7 @@ import { finalizersOf, mainOwner } from '#shared/kinds/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { zeroGracePeriodWarning } from '../pods.ts'
-import { consequence } from '../requests.ts'
+import { consequence, consequenceIfAny, warningIf } from '../requests.ts'
 import type { OperationContext, Target } from '../targets.ts'
 import { type Dependent, type Dependents, findDependents } from './dependents.ts'
 import { getDeletionEffects, getDependentEffects } from './effects.ts'
@@ -33,10 +33,14 @@ export async function previewDeletion(
     ...(await getDependentEffects(ctx, deleted)),
     ...describeReplacements(targets),
     ...(await describeFinalizers(ctx, targets, [...deleted, ...effects.contents])),
-    ...describeIncompleteScan({
-      unreadable: [...unreadable, ...orphans.unreadable],
-      truncated: [...truncated, ...orphans.truncated],
-    }),
+    ...warnAboutScan(
+      [...unreadable, ...orphans.unreadable],
+      'More dependents may be deleted than shown, because these resources could not be listed',
+    ),
+    ...warnAboutScan(
+      [...truncated, ...orphans.truncated],
+      'More dependents may be deleted than shown, because these resources have too many objects to check',
+    ),
   ]
   return {
     consequences,
@@ -59,9 +63,8 @@ function describeDeleted(
 }
 
 function describeRetained(retained: readonly Target[]): readonly Consequence[] {
-  if (retained.length === 0) return []
   const text = `${formatKindCounts(retained)} will not be deleted because another owner remains.`
-  return [consequence('info', text, retained)]
+  return consequenceIfAny(retained, 'info', text)
 }
 
 function describeOrphans(
@@ -128,26 +131,6 @@ function describeFinalizer(finalizer: FinalizerStatus, objects: readonly Target[
   return consequence(severity, text, objects)
 }
 
-function describeIncompleteScan({
-  unreadable,
-  truncated,
-}: Pick<Dependents, 'unreadable' | 'truncated'>): readonly Consequence[] {
-  return [
-    ...(unreadable.length === 0
-      ? []
-      : [
-          consequence(
-            'warning',
-            `More dependents may be deleted than shown, because these resources could not be listed: ${[...new Set(unreadable)].join(', ')}.`,
-          ),
-        ]),
-    ...(truncated.length === 0
-      ? []
-      : [
-          consequence(
-            'warning',
-            `More dependents may be deleted than shown, because these resources have too many objects to check: ${[...new Set(truncated)].join(', ')}.`,
-          ),
-        ]),
-  ]
+function warnAboutScan(resources: readonly string[], message: string): readonly Consequence[] {
+  return warningIf(resources.length > 0, `${message}: ${[...new Set(resources)].join(', ')}.`)
 }

@@ -6,38 +6,33 @@ import { at, listAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { replaceIfUnchanged } from '../patches.ts'
 import {
+  actionRequest,
   consequence,
+  consequenceIfAny,
   forEachTarget,
-  formatTitle,
-  type PlannedOperation,
+  type Planner,
   patchRequest,
-  putRequest,
 } from '../requests.ts'
-import { refsOf } from '../rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from '../targets.ts'
+import { type OperationContext, operationError, refsOf, type Target, type Targets } from '../targets.ts'
 import { FinalizerOwners } from './finalizers.ts'
 
 const irreversibleMessage = 'Removing a finalizer cannot be undone.'
 
 /** Removes finalizers manually, with warnings about the cleanup that is skipped. */
-export async function planRemoveFinalizers(
-  ctx: OperationContext,
-  targets: Targets,
-  names: readonly string[],
-): Promise<PlannedOperation> {
+export const planRemoveFinalizers: Planner<'removeFinalizers'> = async (
+  ctx,
+  targets,
+  { finalizers: names },
+) => {
   if (names.length === 0) throw operationError('NothingToDo', 'Select at least one finalizer to remove.')
-  const requests = forEachTarget(ctx, targets, 'remove finalizers from', target => {
+  const plan = forEachTarget(ctx, targets, 'remove finalizers from', (target, objectName) => {
     const missing = names.filter(name => !finalizersOf(target.object).includes(name))
     if (missing.length === names.length)
-      throw operationError(
-        'NothingToDo',
-        `${formatObjectName(target.kind, target.ref)} has no finalizer ${missing.join(', ')}.`,
-      )
+      throw operationError('NothingToDo', `${objectName} has no finalizer ${missing.join(', ')}.`)
     return createRequest(target, names)
   })
   return {
-    title: formatTitle('Remove finalizers from', ctx, refsOf(targets)),
-    requests,
+    ...plan,
     consequences: await describeRisks(ctx, targets.found, names),
     typed: getTypedConfirmation(targets),
   }
@@ -64,12 +59,8 @@ function createRequest(target: Target, names: readonly string[]): PlannedRequest
       finalizers: specFinalizers.filter(name => !names.includes(String(name))),
     }
     const metadata = { ...object.metadata, finalizers: remaining }
-    return putRequest(
-      { ...target, object: { ...object, metadata, spec } },
-      title,
-      'finalize',
-      irreversibleMessage,
-    )
+    const overrides = { method: 'PUT', noUndoReason: irreversibleMessage } as const
+    return actionRequest(target, title, 'finalize', { ...object, metadata, spec }, overrides)
   }
   const steps = replaceIfUnchanged(
     object,
@@ -105,21 +96,17 @@ async function describeRisks(
       target.object.metadata.deletionTimestamp !== undefined &&
       finalizersOf(target.object).every(name => names.includes(name)),
   )
-  if (unblocked.length > 0)
-    consequences.push(
-      consequence(
-        'danger',
-        `${pluralize(unblocked.length, 'object')} will be deleted immediately because no other finalizers remain.`,
-        unblocked,
-      ),
-    )
-  if (notTerminating.length > 0)
-    consequences.push(
-      consequence(
-        'warning',
-        'The object is not marked for deletion. Its controller may add the finalizer again, or skip cleanup when the object is deleted later.',
-        notTerminating,
-      ),
-    )
-  return consequences
+  return [
+    ...consequences,
+    ...consequenceIfAny(
+      unblocked,
+      'danger',
+      `${pluralize(unblocked.length, 'object')} will be deleted immediately because no other finalizers remain.`,
+    ),
+    ...consequenceIfAny(
+      notTerminating,
+      'warning',
+      'The object is not marked for deletion. Its controller may add the finalizer again, or skip cleanup when the object is deleted later.',
+    ),
+  ]
 }

@@ -2,11 +2,11 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
-import { formatAge, listAt, numberAt, textAt } from '#shared/kube/index.ts'
+import { formatAge, listAt, numberAt, ownValue, textAt, timeAt, toRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { kindKey } from '../kinds.ts'
-import { listIfReadable, listKind } from '../listing.ts'
-import { consequence } from '../requests.ts'
+import { deletableKinds, listConsumers, listIfReadable, listKind, usesClaim } from '../listing.ts'
+import { consequence, consequenceIfAny } from '../requests.ts'
 import type { OperationContext, Target } from '../targets.ts'
 import { findDependents } from './dependents.ts'
 import { FinalizerOwners } from './finalizers.ts'
@@ -22,36 +22,26 @@ export async function explainStuck(ctx: OperationContext, target: Target): Promi
     const { owner, state, waitsFor } = await owners.read(name, target)
     return { name, owner, state: `${state}. ${waitsFor}` }
   })
-  const since = Date.parse(deletionTimestamp)
+
   const causes = [
-    ...(await findCauses(ctx, target)),
+    ...((await causesByKind[kindKey(ctx.info)]?.(ctx, target)) ?? []),
     ...(names.includes('foregroundDeletion') ? await dependentCauses(ctx, target) : []),
   ]
-  return { since: Number.isNaN(since) ? 0 : since, finalizers, causes }
+  return { since: timeAt(deletionTimestamp), finalizers, causes }
 }
 
-function findCauses(ctx: OperationContext, target: Target): Promise<readonly Consequence[]> {
-  switch (kindKey(ctx.info)) {
-    case '/Namespace':
-      return namespaceCauses(ctx, target)
-    case '/Pod':
-      return podCauses(ctx, target)
-    case '/PersistentVolumeClaim':
-      return claimCauses(ctx, target)
-    case '/PersistentVolume':
-      return volumeCauses(target)
-    case 'apiextensions.k8s.io/CustomResourceDefinition':
-      return crdCauses(ctx, target)
-    default:
-      return Promise.resolve([])
-  }
+const causesByKind: Readonly<Record<string, typeof podCauses>> = {
+  '/Namespace': namespaceCauses,
+  '/Pod': podCauses,
+  '/PersistentVolumeClaim': claimCauses,
+  '/PersistentVolume': (_ctx, target) => volumeCauses(target),
+  'apiextensions.k8s.io/CustomResourceDefinition': crdCauses,
 }
 
 async function dependentCauses(ctx: OperationContext, target: Target): Promise<readonly Consequence[]> {
   const { deleted } = await findDependents(ctx, [target])
   const blocking = deleted.filter(({ isBlocking }) => isBlocking)
-  if (blocking.length === 0) return []
-  return [consequence('warning', `Deletion is blocked by ${formatKindCounts(blocking)}.`, blocking)]
+  return consequenceIfAny(blocking, 'warning', `Deletion is blocked by ${formatKindCounts(blocking)}.`)
 }
 
 /** Source: kubernetes, pkg/controller/namespace/deletion/status_condition_utils.go. */
@@ -78,9 +68,7 @@ async function namespaceCauses(ctx: OperationContext, target: Target): Promise<r
   const unavailable = await listUnavailableApiServices(ctx)
   return conditions.flatMap(condition => {
     const type = textAt(condition, 'type')
-    const entry = Object.hasOwn(namespaceConditionMessages, type)
-      ? namespaceConditionMessages[type]
-      : undefined
+    const entry = ownValue(namespaceConditionMessages, type)
     if (entry === undefined) return []
     const objects =
       type === 'NamespaceDeletionDiscoveryFailure' ? unavailable : type.endsWith('Remaining') ? remaining : []
@@ -103,16 +91,11 @@ async function listUnavailableApiServices(ctx: OperationContext): Promise<readon
 
 /** Lists a sample of each kind of object that remains in a namespace. */
 async function listRemainingObjects(ctx: OperationContext, namespace: string): Promise<readonly Target[]> {
-  const infos = ctx.api.discovery
-    .get()
-    .resources.filter(
-      info =>
-        info.preferred && info.namespaced && info.verbs.includes('list') && info.verbs.includes('delete'),
-    )
+  const infos = deletableKinds(ctx).filter(({ namespaced }) => namespaced)
   const lists = await mapConcurrent(infos, 6, info =>
     listKind(ctx, info, { namespace, metadataOnly: true, limit: 50 }),
   )
-  return lists.flatMap(({ found }) => found).filter(({ ref }) => ref.resource.resource !== 'events')
+  return lists.flatMap(({ found }) => found)
 }
 
 async function podCauses(ctx: OperationContext, { object, ref }: Target): Promise<readonly Consequence[]> {
@@ -130,20 +113,20 @@ async function podCauses(ctx: OperationContext, { object, ref }: Target): Promis
   }
   const info = ctx.api.findKind('', 'Node')
   if (node === '' || info === null) return []
-  const nodeTarget = { kind: 'Node', ref: { resource: info, namespace: '', name: node } }
+  const nodeTarget = { kind: 'Node', ref: toRef(info, '', node) }
   try {
     const ready = listAt(await ctx.api.get(nodeTarget.ref, ctx.signal), 'status', 'conditions').find(
       condition => textAt(condition, 'type') === 'Ready',
     )
     if (textAt(ready, 'status') === 'True') {
       const text = `The grace period expired ${formatAge(-remainingMs)} ago. Node ${node} is Ready, but its kubelet has not terminated the Pod. Check the kubelet log.`
-      return finalizersOf(object).length > 0 ? [] : [consequence('warning', text, [withPlainRef(nodeTarget)])]
+      return finalizersOf(object).length > 0 ? [] : [consequence('warning', text, [nodeTarget])]
     }
     return [
       consequence(
         'danger',
         `Node ${node} is not ready (${textAt(ready, 'reason') || 'reason unknown'}), so its kubelet cannot confirm that the Pod terminated. Recover the node. If the machine is permanently down, delete the Node or add the taint node.kubernetes.io/out-of-service.`,
-        [withPlainRef(nodeTarget)],
+        [nodeTarget],
       ),
     ]
   } catch (error) {
@@ -158,26 +141,13 @@ async function podCauses(ctx: OperationContext, { object, ref }: Target): Promis
   }
 }
 
-function withPlainRef<T extends Pick<Target, 'kind' | 'ref'>>(item: T): T {
-  const { group, version, resource } = item.ref.resource
-  return { ...item, ref: { ...item.ref, resource: { group, version, resource } } }
-}
-
-async function claimCauses(ctx: OperationContext, { ref }: Target): Promise<readonly Consequence[]> {
-  const { found } = await listIfReadable(ctx, { group: '', kind: 'Pod' }, { namespace: ref.namespace })
-  const consumers = found.filter(({ object }) =>
-    listAt(object, 'spec', 'volumes').some(
-      volume => textAt(volume, 'persistentVolumeClaim', 'claimName') === ref.name,
-    ),
+async function claimCauses(ctx: OperationContext, claim: Target): Promise<readonly Consequence[]> {
+  const consumers = await listConsumers(ctx, [claim], usesClaim)
+  return consequenceIfAny(
+    consumers,
+    'warning',
+    `The PVC is still used by ${pluralize(consumers.length, 'Pod')}. It will be deleted when no Pod uses it.`,
   )
-  if (consumers.length === 0) return []
-  return [
-    consequence(
-      'warning',
-      `The PVC is still used by ${pluralize(consumers.length, 'Pod')}. It will be deleted when no Pod uses it.`,
-      consumers,
-    ),
-  ]
 }
 
 async function volumeCauses({ object }: Target): Promise<readonly Consequence[]> {

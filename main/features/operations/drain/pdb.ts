@@ -1,4 +1,4 @@
-import { mapConcurrent } from '#shared/async/index.ts'
+import { kinds } from '#shared/kinds/index.ts'
 import {
   at,
   isPodReady,
@@ -9,7 +9,7 @@ import {
   toLabelSelector,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { listIfReadable } from '../listing.ts'
+import { listInNamespaces } from '../listing.ts'
 import type { OperationContext, Target } from '../targets.ts'
 
 /** The PodDisruptionBudgets (PDBs) of a set of namespaces. */
@@ -31,27 +31,14 @@ export type EvictionVerdict =
 
 /** Loads the PDBs in the Pods' namespaces. */
 export async function loadPdbs(ctx: OperationContext, pods: readonly Target[]): Promise<PdbState> {
-  const namespaces = [...new Set(pods.map(({ ref }) => ref.namespace))]
-  const lists = await mapConcurrent(namespaces, 8, namespace =>
-    listIfReadable(ctx, { group: 'policy', kind: 'PodDisruptionBudget' }, { namespace }),
-  )
-  const all = lists.flatMap(({ found }) => found)
+  const kind = { group: 'policy', kind: 'PodDisruptionBudget' }
+  const { found: all, unreadable } = await listInNamespaces(ctx, kind, pods)
   const degraded = all.filter(pdb => {
     const { allowed, healthy, expected } = getPdbStatus(pdb)
     return allowed === 0 && healthy < expected
   })
-  const pending = await mapConcurrent([...new Set(degraded.map(({ ref }) => ref.namespace))], 8, namespace =>
-    listIfReadable(
-      ctx,
-      { group: '', kind: 'Pod' },
-      { namespace, fieldSelector: 'status.phase=Pending', limit: 500 },
-    ),
-  )
-  return {
-    all,
-    pending: pending.flatMap(({ found }) => found),
-    unreadable: lists.find(({ unreadable }) => unreadable !== null)?.unreadable ?? null,
-  }
+  const options = { fieldSelector: 'status.phase=Pending', limit: 500 }
+  return { all, pending: (await listInNamespaces(ctx, kinds.pod, degraded, options)).found, unreadable }
 }
 
 /** In policy/v1, an empty selector matches all Pods and a null selector matches none. */
@@ -78,16 +65,12 @@ export function evaluateEviction(pod: Target, pdbs: PdbState): EvictionVerdict {
     const text = `The Pod cannot be evicted because it matches multiple PodDisruptionBudgets: ${names}. Change their selectors so that only one matches.`
     return { type: 'blocked', text, pdbs: matching }
   }
-  if (!isReady(pod)) {
+  if (!isPodReady(object)) {
     const policy = textAt(pdb.object, 'spec', 'unhealthyPodEvictionPolicy')
     const { healthy, desired } = getPdbStatus(pdb)
     if (policy === 'AlwaysAllow' || (healthy >= desired && desired > 0)) return { type: 'allowed', pdb: null }
   }
-  return evaluatePdb(pdb, isReady(pod), pdbs.pending)
-}
-
-export function isReady({ object }: Target): boolean {
-  return isPodReady(object)
+  return evaluatePdb(pdb, isPodReady(object), pdbs.pending)
 }
 
 function getPdbStatus({ object }: Target) {

@@ -2,15 +2,15 @@ import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
+import { kinds } from '#shared/kinds/index.ts'
 import { at, listAt, parseLabelSelector, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { requireOperation } from '../kinds.ts'
 import { listIfReadable } from '../listing.ts'
 import { cordonRequest, isCordoned } from '../nodes.ts'
 import { createEvictionRequest, unmanagedPodWarnings } from '../pods.ts'
-import { consequence, formatTitle, type PlannedOperation } from '../requests.ts'
-import { refsOf } from '../rollouts.ts'
-import { type OperationContext, operationError, type Target, type Targets } from '../targets.ts'
+import { consequence, consequenceIfAny, formatTitle, type Planner, warningIf } from '../requests.ts'
+import { type OperationContext, operationError, refsOf, type Target } from '../targets.ts'
 import { createDrainExecutor } from './execute.ts'
 import { getSkipReason, isNodeBound, nodeOf, type SkipReason } from './filters.ts'
 import {
@@ -31,11 +31,7 @@ interface ClassifiedPod {
 }
 
 /** Plans a drain: cordons the nodes, then evicts their Pods subject to PDBs. */
-export async function planDrain(
-  ctx: OperationContext,
-  targets: Targets,
-  drain: DrainOperation,
-): Promise<PlannedOperation> {
+export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
   requireOperation(ctx, 'drain', 'Only Nodes can be drained.')
   if (drain.grace === 0)
     throw operationError(
@@ -74,7 +70,7 @@ export async function planDrain(
     })),
   ]
   return {
-    title: formatTitle('Drain', ctx, refsOf(targets)),
+    title: formatTitle('Drain', ctx.info, refsOf(targets)),
     requests,
     consequences: [
       ...describeEvictions(evictable, cordons),
@@ -116,11 +112,8 @@ async function classifyPods(
   drain: DrainOperation,
 ): Promise<readonly Omit<ClassifiedPod, 'verdict'>[]> {
   const lists = await mapConcurrent(nodes, 4, async ({ ref }) => {
-    const list = await listIfReadable(
-      ctx,
-      { group: '', kind: 'Pod' },
-      { fieldSelector: `spec.nodeName=${ref.name}`, labelSelector: drain.podSelector },
-    )
+    const options = { fieldSelector: `spec.nodeName=${ref.name}`, labelSelector: drain.podSelector }
+    const list = await listIfReadable(ctx, kinds.pod, options)
     if (list.unreadable !== null)
       throw operationError(
         'Unreadable',
@@ -193,28 +186,21 @@ function describePdbBlocks(
   { unreadable }: PdbState,
 ): readonly Consequence[] {
   const candidates = evaluated.filter(({ skipReason }) => skipReason === null)
-  const byText = new Map<string, { readonly verdict: EvictionVerdict; readonly pods: Target[] }>()
-  for (const { pod, verdict } of candidates) {
-    if (verdict.type === 'allowed') continue
-    const group = byText.get(verdict.text) ?? { verdict, pods: [] }
-    group.pods.push(pod)
-    byText.set(verdict.text, group)
-  }
+  const held = candidates.flatMap(({ pod, verdict }) =>
+    verdict.type === 'allowed' ? [] : { pod, ...verdict },
+  )
   return [
-    ...[...byText].map(([text, { verdict, pods }]) => {
-      const isBlocked = verdict.type === 'blocked'
+    ...[...Map.groupBy(held, ({ text }) => text)].map(([text, group]) => {
+      const pods = group.map(({ pod }) => pod)
+      const isBlocked = group[0]?.type === 'blocked'
       const head = `${pluralize(pods.length, 'Pod')} ${isBlocked ? 'cannot be evicted' : 'must wait for eviction'}.`
       return consequence(isBlocked ? 'danger' : 'warning', `${head} ${text}`, pods)
     }),
     ...describePdbLimits(candidates),
-    ...(unreadable === null
-      ? []
-      : [
-          consequence(
-            'warning',
-            `Could not list PodDisruptionBudgets. The API server still enforces them. ${unreadable}`,
-          ),
-        ]),
+    ...warningIf(
+      unreadable !== null,
+      `Could not list PodDisruptionBudgets. The API server still enforces them. ${unreadable}`,
+    ),
   ]
 }
 
@@ -241,6 +227,9 @@ function describeDataLoss(evictable: readonly ClassifiedPod[]): readonly Consequ
     .filter(({ object }) =>
       listAt(object, 'spec', 'volumes').some(volume => at(volume, 'emptyDir') !== undefined),
     )
-  if (pods.length === 0) return []
-  return [consequence('danger', `The emptyDir data of ${pluralize(pods.length, 'Pod')} will be lost.`, pods)]
+  return consequenceIfAny(
+    pods,
+    'danger',
+    `The emptyDir data of ${pluralize(pods.length, 'Pod')} will be lost.`,
+  )
 }

@@ -1,13 +1,7 @@
 import type { ObjectWatch } from '#main/cluster/watch/index.ts'
-import type { Unsubscribe } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { OperationContext, Target } from '../targets.ts'
 import { nodeOf } from './filters.ts'
-
-interface NodeWatch {
-  readonly watch: ObjectWatch
-  readonly unsubscribe: Unsubscribe
-}
 
 /** Used when a node's Pods cannot be watched. */
 const pollIntervalMs = 3000
@@ -15,7 +9,7 @@ const pollIntervalMs = 3000
 /** Tracks the Pods on draining nodes with one watch per node. Polls each Pod if watching is forbidden. */
 export class PodTracker {
   readonly #ctx: OperationContext
-  readonly #watches = new Map<string, NodeWatch>()
+  readonly #watches = new Map<string, ObjectWatch>()
   readonly #listeners = new Set<() => void>()
   /** UIDs of Pods that polling found to be deleted. */
   readonly #deletedUids = new Set<string>()
@@ -27,10 +21,10 @@ export class PodTracker {
     for (const node of new Set(pods.map(nodeOf))) {
       const target = { resource, namespace: '', labelSelector: '', fieldSelector: `spec.nodeName=${node}` }
       const watch = ctx.watches.objects(ctx.api, target, 'objects')
-      const unsubscribe = watch.subscribe(() => {
+      watch.subscribe(() => {
         for (const listener of this.#listeners) listener()
       })
-      this.#watches.set(node, { watch, unsubscribe })
+      this.#watches.set(node, watch)
     }
   }
 
@@ -77,10 +71,7 @@ export class PodTracker {
   }
 
   close(): void {
-    for (const { watch, unsubscribe } of this.#watches.values()) {
-      unsubscribe()
-      watch.release()
-    }
+    for (const watch of this.#watches.values()) watch.release()
     this.#watches.clear()
   }
 
@@ -98,7 +89,7 @@ export class PodTracker {
   }
 
   #watchOf(pod: Target): ObjectWatch | undefined {
-    return this.#watches.get(nodeOf(pod))?.watch
+    return this.#watches.get(nodeOf(pod))
   }
 
   #getWatchedPod(pod: Target) {
