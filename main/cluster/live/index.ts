@@ -10,6 +10,13 @@ export { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 export { getListSource, type ListedObjects } from './listedObjects.ts'
 export { LiveView, type LiveViewOptions } from './liveView.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
-export { mapState, perSession, type StreamFactory, sharedState } from './sharedState.ts'
+export {
+  combineStates,
+  mapState,
+  perSession,
+  type StreamFactory,
+  sharedState,
+  streamChanges,
+} from './sharedState.ts'
 export { createSources, type Sources } from './sources.ts'
 export { type LiveQuery, WatchSet } from './watchSet.ts'

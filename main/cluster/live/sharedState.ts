@@ -75,3 +75,44 @@ export function perSession<T extends { close(): void }>(
     return resource
   }
 }
+
+/** Emits the latest values of all streams when any of them changes. A value is undefined until it arrives. */
+export function combineStates<From, To>(
+  streams: readonly OpenState<unknown, From>[],
+  combine: (values: readonly (From | undefined)[]) => To,
+): OpenState<unknown, To> {
+  let latest: readonly (From | undefined)[] = []
+  return {
+    take() {
+      const updates = streams.map(stream => stream.take())
+      if (updates.every(value => value === undefined)) return undefined
+      latest = updates.map((value, index) => value ?? latest[index])
+      return combine(latest)
+    },
+    update: () => undefined,
+    close() {
+      for (const stream of streams) stream.close()
+    },
+  }
+}
+
+/** Adapts a source to a stream that emits its value at first and after each call of `onChange`. */
+export function streamChanges<Update, Value>(
+  notify: () => void,
+  open: (onChange: () => void) => { take(): Value; update?(update: Update): void; close(): void },
+): OpenState<Update, Value> {
+  let isChanged = true
+  const source = open(() => {
+    isChanged = true
+    notify()
+  })
+  return {
+    take() {
+      if (!isChanged) return undefined
+      isChanged = false
+      return source.take()
+    },
+    update: update => source.update?.(update),
+    close: () => source.close(),
+  }
+}

@@ -6,7 +6,6 @@ import {
   type BackendInventory,
   toBackend,
 } from '#shared/admission/inventory/backendHealth.ts'
-import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import {
   at,
   fieldsOf,
@@ -18,12 +17,10 @@ import {
   textAt,
   toSourceNote,
 } from '#shared/kube/index.ts'
+import type { BundleDecoder } from './bundle.ts'
 import { readBackend } from './webhooks.ts'
 
-export function readBackends(
-  sources: Sources,
-  decode: (caBundle: string) => CertificateBundle,
-): BackendInventory {
+export function readBackends(sources: Sources, decode: BundleDecoder): BackendInventory {
   const crds = sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition')
   const apiServices = sources.readKind('apiregistration.k8s.io', 'APIService')
   const toEntry = (type: BackendEntry['type'], object: KubeObject, client: unknown): BackendEntry => ({

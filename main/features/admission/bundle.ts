@@ -14,25 +14,13 @@ export function decodeBundle(caBundle: string): CertificateBundle {
   const text = Buffer.from(base64, 'base64').toString('latin1')
   const blocks = [...text.matchAll(pemBlockPattern)]
   if (blocks.length === 0) return failedBundle('notPem')
-  const certificates: Certificate[] = []
-  for (const [pem, label] of blocks) {
-    const certificate = label === 'CERTIFICATE' ? decode(pem) : null
-    if (certificate !== null) certificates.push(certificate)
-  }
+  const certificates = readPem(text).map(describeCertificate)
   const rejected = blocks.length - certificates.length
   return { certificates, rejected, failure: certificates.length === 0 ? 'noCertificate' : '' }
 }
 
 function failedBundle(failure: CertificateBundle['failure']): CertificateBundle {
   return { certificates: [], rejected: 0, failure }
-}
-
-function decode(pem: string): Certificate | null {
-  try {
-    return describeCertificate(new X509Certificate(pem))
-  } catch {
-    return null // The caller counts malformed blocks.
-  }
 }
 
 export function describeCertificate(certificate: X509Certificate): Certificate {
@@ -76,6 +64,8 @@ export function readPem(text: string): readonly X509Certificate[] {
 
 /** Clusters rarely have more webhooks than this. */
 const maxCachedBundles = 1000
+
+export type BundleDecoder = typeof decodeBundle
 
 /** Returns a memoized `decodeBundle`. Configurations change far more often than their bundles. */
 export function createBundleDecoder(): (caBundle: string) => CertificateBundle {

@@ -1,12 +1,12 @@
 import type { Sources } from '#main/cluster/live/index.ts'
 import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
-import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
 import { createEngineCluster } from '#shared/policy/catalog/engines/problems.ts'
 import { withEnginePolicies } from '#shared/policy/catalog/engines/source.ts'
 import { nativePolicies } from '#shared/policy/catalog/native.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
+import type { BundleDecoder } from './bundle.ts'
 import { engineSnapshot } from './engines.ts'
 import { policySnapshot } from './policies.ts'
 import { webhookSnapshot } from './webhooks.ts'
@@ -14,7 +14,7 @@ import { webhookSnapshot } from './webhooks.ts'
 /** The policies of all engines. Webhooks are read only if Kyverno or Gatekeeper has policies. */
 export function readCatalog(
   sources: Sources,
-  decode: (caBundle: string) => CertificateBundle,
+  decode: BundleDecoder,
   getFindings: () => FindingsView | undefined,
 ): PolicyCatalog {
   const snapshot = policySnapshot(sources)

@@ -6,6 +6,7 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import {
   CrdSummaryWatch,
+  combineStates,
   LiveView,
   mapState,
   type Sources,
@@ -23,7 +24,7 @@ import { OpenAudits } from './audit/openAudits.ts'
 import { readBackends } from './backends.ts'
 import { createBundleDecoder } from './bundle.ts'
 import { readCatalog } from './catalog.ts'
-import { combineContexts, createCauseReader, type RevisionReader } from './causes/index.ts'
+import { createCauseReader, type RevisionReader } from './causes/index.ts'
 import { openFindings } from './findings/index.ts'
 import { ObservedCalls } from './health/calls.ts'
 import type { OpenPort } from './health/certificateProber.ts'
@@ -113,14 +114,13 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       const read = createCauseReader(text, namespace)
       // A closed context throws, so get all clients before any view is opened.
       const clients = ids.map(context => ({ context, api: contexts.get(context) }))
-      return combineContexts(
-        clients.map(({ context, api }) => {
-          ObservedCalls.recheck(api, text)
-          const live = createView(context, notify)
-          const releases = releaseReader(live)
-          return live.start(sources => ({ context, causes: read(sourcesFor(context, sources), releases) }))
-        }),
-      )
+      const views = clients.map(({ context, api }) => {
+        ObservedCalls.recheck(api, text)
+        const live = createView(context, notify)
+        const releases = releaseReader(live)
+        return live.start(sources => ({ context, causes: read(sourcesFor(context, sources), releases) }))
+      })
+      return combineStates(views, values => values.filter(value => value !== undefined))
     },
     'admission.findings': ({ context, ...options }, notify) => {
       const state = findings(contexts.get(context), notify)

@@ -10,6 +10,13 @@ import type { ObjectListState } from '#shared/kube/index.ts'
 
 const group = 'admissionregistration.k8s.io'
 
+export const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
+export const bindingKinds = policyKinds.map(kind => `${kind}Binding`)
+export const webhookKinds = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']
+
+export const isAdmissionKind = (kind: string): boolean =>
+  [...policyKinds, ...bindingKinds, ...webhookKinds].includes(kind)
+
 /** Builds the policy inventory. Reads only the parameter objects that bindings reference. */
 export function readPolicies(sources: Sources): PolicyInventory {
   return buildPolicyInventory(policySnapshot(sources))

@@ -7,6 +7,7 @@ import type { OpenState, StalledRequest, StalledTrace, TraceQuery } from '#share
 import { finalizersOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Traces } from './trace/handlers.ts'
+import { createQuery } from './trace/request.ts'
 
 const noTrace: StalledTrace = { denial: '', matches: [] }
 /**
@@ -62,20 +63,14 @@ export function traceStalledRequest(
 }
 
 function toTraceQuery({ type, ref }: StalledRequest, object: KubeObject): TraceQuery {
-  const query = { ...ref, subresource: '', assumeWebhooks: 'allow' } as const
-  const old = JSON.stringify(object)
-  if (type === 'pod')
-    return { ...query, operation: 'CREATE', object: { type: 'text', text: old }, user: null }
+  if (type === 'pod') return { ...createQuery(ref, object), assumeWebhooks: 'allow' }
   const controller = controllers.get(finalizersOf(object)[0] ?? '') ?? 'generic-garbage-collector'
   return {
-    ...query,
+    ...createQuery(ref, { ...object, metadata: { ...object.metadata, finalizers: [] } }),
+    assumeWebhooks: 'allow',
     operation: 'UPDATE',
     ...(controller === 'job-controller' && { isPatch: true }),
-    old,
-    object: {
-      type: 'text',
-      text: JSON.stringify({ ...object, metadata: { ...object.metadata, finalizers: [] } }),
-    },
+    old: JSON.stringify(object),
     user: { username: `system:serviceaccount:kube-system:${controller}`, groups: [] },
   }
 }

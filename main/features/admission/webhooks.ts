@@ -9,22 +9,16 @@ import {
   type WebhookInventory,
   type WebhookSnapshot,
 } from '#shared/admission/inventory/webhookInventory.ts'
-import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
+import type { BundleDecoder } from './bundle.ts'
 
 const group = 'admissionregistration.k8s.io'
 
 /** Builds the webhook inventory. Reads Services and EndpointSlices only in the webhooks' namespaces. */
-export function readWebhooks(
-  sources: Sources,
-  decode: (caBundle: string) => CertificateBundle,
-): WebhookInventory {
+export function readWebhooks(sources: Sources, decode: BundleDecoder): WebhookInventory {
   return buildWebhookInventory(webhookSnapshot(sources, decode))
 }
 
-export function webhookSnapshot(
-  sources: Sources,
-  decode: (caBundle: string) => CertificateBundle,
-): WebhookSnapshot {
+export function webhookSnapshot(sources: Sources, decode: BundleDecoder): WebhookSnapshot {
   return {
     configurations: {
       mutating: sources.readKind(group, 'MutatingWebhookConfiguration'),
@@ -35,17 +29,13 @@ export function webhookSnapshot(
   }
 }
 
-export function readBackend(
-  sources: Sources,
-  decode: (caBundle: string) => CertificateBundle,
-  backend: Backend,
-): BackendHealth {
+export function readBackend(sources: Sources, decode: BundleDecoder, backend: Backend): BackendHealth {
   return checkBackendHealth(backend, backendSources(sources, decode))
 }
 
 function backendSources(
   sources: Sources,
-  decode: (caBundle: string) => CertificateBundle,
+  decode: BundleDecoder,
 ): Omit<WebhookSnapshot, 'configurations' | 'namespaces'> {
   return {
     served: sources.served,

@@ -10,9 +10,9 @@ import {
   kindKey,
   listChanges,
 } from '#shared/diff/index.ts'
-import { isAppError } from '#shared/errors/index.ts'
 import type { Drift, DriftRow, HandlersOf, PlanStep } from '#shared/ipc/index.ts'
 import { formatPath, type KubeObject } from '#shared/kube/index.ts'
+import { ComparisonRun } from './run.ts'
 
 type DriftRequest = Parameters<HandlersOf<'compare'>['compare.drift']>[0]
 
@@ -25,85 +25,42 @@ export interface DriftDependencies {
 const maxFields = 20
 
 /** Computes what applying a folder of manifests would change, using one plan for all of them. */
-export class DriftRun {
-  readonly id = randomUUID()
+export class DriftRun extends ComparisonRun<Drift> {
   readonly #deps: DriftDependencies
   readonly #request: DriftRequest
-  readonly #notify: () => void
-  readonly #abortController = new AbortController()
   #steps: FilesPlan['steps'] = []
-  #isChanged = true
-  #state: Drift = {
-    id: this.id,
-    phase: 'reading',
-    files: 0,
-    counts: { same: 0, different: 0, missing: 0, refused: 0, unread: 0 },
-    rows: [],
-  }
 
   constructor(deps: DriftDependencies, request: DriftRequest, notify: () => void) {
+    const counts = { same: 0, different: 0, missing: 0, refused: 0, unread: 0 }
+    super({ id: randomUUID(), phase: 'reading', files: 0, counts, rows: [] }, notify)
     this.#deps = deps
     this.#request = request
-    this.#notify = notify
   }
 
-  /** Records failures in the state. Rejects only for unexpected errors. */
-  async start(): Promise<void> {
+  protected async run(): Promise<void> {
     const { path, context, namespace } = this.#request
-    const { signal } = this.#abortController
-    try {
-      const root = expandHome(path, this.#deps.home)
-      const files = await readManifests([root], { signal })
-      this.#updateState({ phase: 'comparing', files: files.length })
-      // Force conflicts, because field ownership is irrelevant to whether a value differs.
-      const method = { type: 'apply', manager: 'gatehouse', force: true } as const
-      const planned = await this.#deps.writes.planFiles(
-        files.map(manifest => ({ ...manifest, file: relative(root, manifest.file) || basename(root) })),
-        { context, namespace, method, fieldValidation: 'Warn' },
-        signal,
-      )
-      this.#steps = planned.steps
-      this.#updateState({ phase: 'done', ...this.#buildRows(planned) })
-    } catch (error) {
-      if (signal.aborted) return
-      const body = isAppError(error)
-        ? error.body
-        : {
-            kind: 'serverFault' as const,
-            message: 'The comparison failed because of an internal error. See the log in Diagnostics.',
-          }
-      this.#updateState({ phase: 'failed', error: body })
-      if (!isAppError(error)) throw error
-    }
-  }
-
-  get state(): Drift {
-    return this.#state
+    const { signal } = this
+    const root = expandHome(path, this.#deps.home)
+    const files = await readManifests([root], { signal })
+    this.publish({ phase: 'comparing', files: files.length })
+    // Force conflicts, because field ownership is irrelevant to whether a value differs.
+    const method = { type: 'apply', manager: 'gatehouse', force: true } as const
+    const planned = await this.#deps.writes.planFiles(
+      files.map(manifest => ({ ...manifest, file: relative(root, manifest.file) || basename(root) })),
+      { context, namespace, method, fieldValidation: 'Warn' },
+      signal,
+    )
+    this.#steps = planned.steps
+    this.publish({ phase: 'done', ...this.#buildRows(planned) })
   }
 
   getIgnoreRules({ ref }: Pick<DriftRow, 'ref'>): IgnoreOptions {
     return getIgnoreOptions(this.#request.rules, ref === null ? '' : kindKey(ref.resource))
   }
 
-  take(): Drift | undefined {
-    if (!this.#isChanged) return undefined
-    this.#isChanged = false
-    return this.#state
-  }
-
   objects(index: number): { readonly live: KubeObject | null; readonly result: KubeObject | null } {
     const step = this.#steps[index]
     return { live: step?.live ?? null, result: step?.result ?? null }
-  }
-
-  close(): void {
-    this.#abortController.abort()
-  }
-
-  #updateState(change: Partial<Drift>): void {
-    this.#state = { ...this.#state, ...change }
-    this.#isChanged = true
-    this.#notify()
   }
 
   #buildRows({ steps, errors }: FilesPlan): Pick<Drift, 'rows' | 'counts'> {
@@ -120,7 +77,7 @@ export class DriftRun {
         state: 'unread' as const,
       })),
     ].map((row, index): DriftRow => ({ index, changes: 0, fields: [], message: '', ...row }))
-    const counts = { ...this.#state.counts }
+    const counts = { ...this.state.counts }
     for (const { state } of rows) counts[state]++
     return { rows, counts }
   }

@@ -4,34 +4,25 @@
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import type { Writes } from '#main/features/writes/types.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
-import { AppError, isAppError } from '#shared/errors/index.ts'
+import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
-import { DriftRun } from './drift.ts'
+import { type DriftDependencies, DriftRun } from './drift.ts'
 import { exportDrift } from './exportDrift.ts'
 import { KindRun } from './kind.ts'
 
 export { expandHome } from './drift.ts'
 
-export interface CompareDependencies {
+export interface CompareDependencies extends DriftDependencies {
   readonly contexts: OpenContexts
-  readonly writes: Pick<Writes, 'planFiles'>
   readonly maskSecret: (object: KubeObject) => KubeObject
-  /** Used to expand `~`. */
-  readonly home: string
   /** Called with errors that are not an `AppError`. */
   readonly onBug: (error: unknown) => void
 }
 
-export function createCompare({
-  contexts,
-  writes,
-  home,
-  maskSecret,
-  onBug,
-}: CompareDependencies): HandlersOf<'compare'> {
+export function createCompare(deps: CompareDependencies): HandlersOf<'compare'> {
+  const { contexts, maskSecret, onBug } = deps
   const drifts = new Map<string, DriftRun>()
   const getDrift = (id: string): DriftRun => {
     const run = drifts.get(id)
@@ -39,13 +30,10 @@ export function createCompare({
       throw new AppError({ kind: 'gone', message: 'This comparison is no longer available. Run it again.' })
     return run
   }
-  const reportUnexpected = (error: unknown): void => {
-    if (!isAppError(error)) onBug(error)
-  }
   return {
     'compare.kind': (request, notify) => {
       const run = new KindRun(contexts, request, notify)
-      run.start().catch(reportUnexpected)
+      run.start().catch(onBug)
       return { take: () => run.take(), update: () => undefined, close: () => run.close() }
     },
     'compare.maskSecret': async ({ secret }) => {
@@ -56,14 +44,14 @@ export function createCompare({
         : { ...masked, data: { ...fieldsOf(data), ...fieldsOf(stringData) } }
     },
     'compare.drift': (request, notify) => {
-      const run = new DriftRun({ writes, home }, request, notify)
-      drifts.set(run.id, run)
-      run.start().catch(reportUnexpected)
+      const run = new DriftRun(deps, request, notify)
+      drifts.set(run.state.id, run)
+      run.start().catch(onBug)
       return {
         take: () => run.take(),
         update: () => undefined,
         close: () => {
-          drifts.delete(run.id)
+          drifts.delete(run.state.id)
           run.close()
         },
       }

@@ -1,9 +1,10 @@
 import { setImmediate } from 'node:timers/promises'
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { compareObjects, listChanges, type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'
-import { AppError, isAppError } from '#shared/errors/index.ts'
+import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, KindComparison, KindDifference } from '#shared/ipc/index.ts'
 import { type ContextId, formatPath, type KubeObject } from '#shared/kube/index.ts'
+import { ComparisonRun } from './run.ts'
 
 type CompareRequest = Parameters<HandlersOf<'compare'>['compare.kind']>[0]
 
@@ -19,63 +20,25 @@ const maxFields = 5
 const timeSliceMs = 10
 
 /** Compares all objects of a kind across two contexts. */
-export class KindRun {
+export class KindRun extends ComparisonRun<KindComparison> {
   readonly #contexts: OpenContexts
   readonly #request: CompareRequest
-  readonly #notify: () => void
-  readonly #abortController = new AbortController()
-  #state: KindComparison = {
-    phase: 'reading',
-    read: { before: 0, after: 0 },
-    counts: { same: 0, different: 0, onlyBefore: 0, onlyAfter: 0 },
-    rows: [],
-  }
-  #isChanged = true
   #bytes = 0
 
   constructor(contexts: OpenContexts, request: CompareRequest, notify: () => void) {
+    const counts = { same: 0, different: 0, onlyBefore: 0, onlyAfter: 0 }
+    super({ phase: 'reading', read: { before: 0, after: 0 }, counts, rows: [] }, notify)
     this.#contexts = contexts
     this.#request = request
-    this.#notify = notify
   }
 
-  /** Records failures in the state. Rejects only for unexpected errors. */
-  async start(): Promise<void> {
-    try {
-      const [before, after, shape] = await Promise.all([
-        this.#read('before', this.#request.before),
-        this.#read('after', this.#request.after),
-        this.#loadShape(),
-      ])
-      await this.#compare(before, after, shape)
-    } catch (error) {
-      if (this.#abortController.signal.aborted) return
-      this.#abortController.abort()
-      const body = isAppError(error)
-        ? error.body
-        : {
-            kind: 'serverFault' as const,
-            message: 'The comparison failed because of an internal error. See the log in Diagnostics.',
-          }
-      this.#updateState({ phase: 'failed', error: body })
-      if (!isAppError(error)) throw error
-    }
-  }
-
-  take(): KindComparison | undefined {
-    if (!this.#isChanged) return undefined
-    this.#isChanged = false
-    return this.#state
-  }
-
-  close(): void {
-    this.#abortController.abort()
-  }
-
-  #updateState(change: Partial<KindComparison>): void {
-    this.#state = { ...this.#state, ...change }
-    this.#isChanged = true
-    this.#notify()
+  protected async run(): Promise<void> {
+    const [before, after, shape] = await Promise.all([
+      this.#read('before', this.#request.before),
+      this.#read('after', this.#request.after),
+      this.#loadShape(),
+    ])
+    await this.#compare(before, after, shape)
   }
 
   async #read(side: 'before' | 'after', context: ContextId): Promise<ReadonlyMap<string, KubeObject>> {
@@ -101,7 +64,7 @@ export class KindRun {
         namespace,
         limit: pageSize,
         continue: continueToken,
-        signal: this.#abortController.signal,
+        signal: this.signal,
       })
       for (const object of page.items) {
         const { managedFields: _managedFields, ...metadata } = object.metadata
@@ -110,7 +73,7 @@ export class KindRun {
         this.#bytes += JSON.stringify(trimmed).length
       }
       if (objects.size > maxObjects || this.#bytes > maxBytes) throw limitExceededError()
-      this.#updateState({ read: { ...this.#state.read, [side]: objects.size } })
+      this.publish({ read: { ...this.state.read, [side]: objects.size } })
       continueToken = page.continue
     } while (continueToken !== '')
   }
@@ -137,10 +100,10 @@ export class KindRun {
       if (row !== null && rows.length < maxRows) rows.push(row)
       if (performance.now() - sliceStart < timeSliceMs) continue
       await setImmediate()
-      if (this.#abortController.signal.aborted) return
+      if (this.signal.aborted) return
       sliceStart = performance.now()
     }
-    this.#updateState({ phase: 'done', counts, rows })
+    this.publish({ phase: 'done', counts, rows })
   }
 
   #compareObject(

@@ -6,7 +6,7 @@ import {
   type EventGroups,
   maxEventGroups,
 } from '#shared/ipc/index.ts'
-import { type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
+import { type ObjectRef, parseApiVersion, toRef } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 import { normalizeMessage } from './normalizeMessage.ts'
 import type { EventSummary } from './record.ts'
@@ -112,7 +112,5 @@ function toEventGroup({ key, newest, events, count, first }: Group, api: ApiClie
 function subjectOf({ apiVersion, kind, namespace, name }: EventSummary, api: ApiClient): ObjectRef | null {
   if (name === '') return null
   const info = api.findKind(parseApiVersion(apiVersion).group, kind)
-  if (info === null) return null
-  const resource = { group: info.group, version: info.version, resource: info.resource }
-  return { resource, namespace: info.namespaced ? namespace : '', name }
+  return info && toRef(info, info.namespaced ? namespace : '', name)
 }

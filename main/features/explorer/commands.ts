@@ -83,36 +83,39 @@ function rawArgs(request: BuiltRequest): readonly string[] | null {
 
 type FlagMapper = (value: string) => readonly string[] | null
 
+const flagIfTrue = (flag: string) => (value: string) => (value === 'true' ? [flag] : null)
+const dryRun: FlagMapper = value => (value === 'All' ? ['--dry-run=server'] : null)
+
 /** Maps query parameters to flags for each kubectl verb. `null` means that the value has no equivalent. */
 const flagsByVerb: Readonly<Record<string, Readonly<Record<string, FlagMapper>>>> = {
   list: {
     labelSelector: value => ['-l', value],
     fieldSelector: value => ['--field-selector', value],
-    watch: value => (value === 'true' ? ['--watch'] : null),
+    watch: flagIfTrue('--watch'),
   },
   get: {},
   delete: {
     gracePeriodSeconds: value => [`--grace-period=${value}`, ...(value === '0' ? ['--force'] : [])],
     propagationPolicy: value => [`--cascade=${value.toLowerCase()}`],
-    dryRun: value => (value === 'All' ? ['--dry-run=server'] : null),
+    dryRun,
   },
   patch: {
     fieldManager: value => [`--field-manager=${value}`],
-    dryRun: value => (value === 'All' ? ['--dry-run=server'] : null),
+    dryRun,
   },
   apply: {
     fieldManager: value => [`--field-manager=${value}`],
-    force: value => (value === 'true' ? ['--force-conflicts'] : null),
+    force: flagIfTrue('--force-conflicts'),
     fieldValidation: value => [`--validate=${value.toLowerCase()}`],
-    dryRun: value => (value === 'All' ? ['--dry-run=server'] : null),
+    dryRun,
   },
   log: {
     container: value => ['-c', value],
-    follow: value => (value === 'true' ? ['--follow'] : null),
-    previous: value => (value === 'true' ? ['--previous'] : null),
+    follow: flagIfTrue('--follow'),
+    previous: flagIfTrue('--previous'),
     tailLines: value => [`--tail=${value}`],
     sinceSeconds: value => [`--since=${value}s`],
-    timestamps: value => (value === 'true' ? ['--timestamps'] : null),
+    timestamps: flagIfTrue('--timestamps'),
     limitBytes: value => [`--limit-bytes=${value}`],
   },
   exec: {
@@ -165,15 +168,8 @@ function verbArgs(request: BuiltRequest): readonly string[] | null {
         return withOptions('apply', ['apply', '--server-side', ...subresourceArgs, '-f', 'body.yaml'])
       const type = /(?:application\/)(json|merge|strategic)/.exec(contentType)?.[1]
       if (type === undefined) return null
-      return withOptions('patch', [
-        'patch',
-        resourceArg,
-        target.name,
-        ...subresourceArgs,
-        `--type=${type}`,
-        '--patch-file',
-        'body.yaml',
-      ])
+      const patchArgs = [`--type=${type}`, '--patch-file', 'body.yaml']
+      return withOptions('patch', ['patch', resourceArg, target.name, ...subresourceArgs, ...patchArgs])
     }
     case 'connect':
       return connectArgs(request, target, withOptions)

@@ -1,6 +1,6 @@
 import type { ApiAction, ApiMethod, ApiOperation } from '#shared/ipc/index.ts'
 import type { GroupVersion, ResourceInfo } from '#shared/kube/index.ts'
-import { defaultAcceptTypes } from './operations.ts'
+import { defaultAcceptTypes, httpMethods, parsePathTemplate } from './operations.ts'
 import { getStandardParameters, pathParameters } from './parameters.ts'
 
 const patchTypes = [
@@ -21,7 +21,6 @@ const verbs: readonly (readonly [verb: string, ApiMethod, ApiAction, isCollectio
 ]
 
 const connectSubresources = new Set(['attach', 'exec', 'portforward', 'proxy'])
-const proxyMethods: readonly ApiMethod[] = ['GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'PATCH', 'DELETE']
 
 /** Derives a kind's operations from discovery, with the standard parameters from the API reference. */
 export function discoveredOperations(info: ResourceInfo): readonly ApiOperation[] {
@@ -53,7 +52,7 @@ function subresourceOperations(
   const path = `${objectPath}/${name}`
   if (name === 'proxy')
     return [path, `${path}/{path}`].flatMap(template =>
-      proxyMethods.map(method => createOperation(info, template, method, 'connect', name, kind)),
+      httpMethods.map(method => createOperation(info, template, method, 'connect', name, kind)),
     )
   if (connectSubresources.has(name))
     return (['GET', 'POST'] as const).map(method =>
@@ -131,7 +130,7 @@ export function nonResourceOperations(listed: readonly string[]): readonly ApiOp
     method: 'GET',
     path,
     action: 'read',
-    ...parseGroupVersion(path),
+    ...parsePathTemplate(path),
     ...{ resource: '', subresource: '', kind: '' },
     documentation: nonResourcePaths[path] ?? '',
     parameters: [...pathParameters(path), ...(healthCheckPattern.test(path) ? checkParameters : [])],
@@ -146,30 +145,18 @@ function isText(path: string): boolean {
   return /^\/(?:statusz|flagz|metrics|healthz|livez|readyz|logs|debug)(?:\/|$)/.test(path)
 }
 
-const checkParameters: ApiOperation['parameters'] = [
-  {
-    ...{
-      name: 'verbose',
-      in: 'query',
-      type: 'string',
-      isRequired: false,
-      isRepeated: false,
-      choices: ['true'],
-    },
-    documentation: 'Show the result of each check.',
-  },
-  {
-    ...{ name: 'exclude', in: 'query', type: 'string', isRequired: false, isRepeated: true, choices: [] },
-    documentation: 'Name of a check to skip.',
-  },
-]
-
-function parseGroupVersion(path: string): GroupVersion {
-  const [root = '', group = '', version = ''] = path.split('/').filter(segment => segment !== '')
-  if (root === 'api') return { group: '', version: group }
-  return root === 'apis' ? { group, version } : { group: '', version: '' }
-}
-
 function rootOf({ group, version }: GroupVersion): string {
   return group === '' ? `/api/${version}` : `/apis/${group}/${version}`
 }
+
+const checkParameter = { in: 'query', type: 'string', isRequired: false, isRepeated: false } as const
+const checkParameters: ApiOperation['parameters'] = [
+  { name: 'verbose', ...checkParameter, choices: ['true'], documentation: 'Show the result of each check.' },
+  {
+    name: 'exclude',
+    ...checkParameter,
+    isRepeated: true,
+    choices: [],
+    documentation: 'Name of a check to skip.',
+  },
+]

@@ -1,11 +1,11 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { Observable, type ReadonlyObservable } from '#shared/async/index.ts'
+import { mapConcurrent, Observable, type ReadonlyObservable } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { ApiCatalog, ApiOperation, ApiOperationSummary } from '#shared/ipc/index.ts'
-import { fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
+import { compareNames, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 import { discoveredOperations, nonResourceOperations } from './discoveryOperations.ts'
-import { parseOperations } from './operations.ts'
+import { httpMethods, parseOperations } from './operations.ts'
 
 /** Each document is several MB, and the server generates them on demand. */
 const maxConcurrency = 3
@@ -98,16 +98,11 @@ export class ApiDocuments {
     }
     const queue = served.filter(([name, url]) => url !== '' && this.#documents.get(name)?.url !== url)
     this.#pending = queue.length
-    const worker = async (): Promise<void> => {
-      for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-        const [name, url] = next
-        await this.#readDocument(name, url).catch(error => recordFailure(name, error))
-        this.#pending--
-        if (this.#abortController.signal.aborted) return
-        if (this.#pending % 8 === 0) this.#rebuildCatalog()
-      }
-    }
-    await Promise.all(Array.from({ length: maxConcurrency }, worker))
+    await mapConcurrent(queue, maxConcurrency, async ([name, url]) => {
+      if (this.#abortController.signal.aborted) return
+      await this.#readDocument(name, url).catch(error => recordFailure(name, error))
+      if (--this.#pending % 8 === 0) this.#rebuildCatalog()
+    })
     this.#failures = failures
     this.#pending = 0
     this.#rebuildCatalog()
@@ -160,10 +155,6 @@ function toSummary(operation: ApiOperation): ApiOperationSummary {
   return { id, method, path, action, group, version, resource, subresource, kind }
 }
 
-const methodOrder = ['GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'PATCH', 'DELETE']
-
 function compareOperations(a: ApiOperation, b: ApiOperation): number {
-  const pathOf = ({ path }: ApiOperation): string => path
-  if (a.path !== b.path) return pathOf(a) < pathOf(b) ? -1 : 1
-  return methodOrder.indexOf(a.method) - methodOrder.indexOf(b.method)
+  return compareNames(a.path, b.path) || httpMethods.indexOf(a.method) - httpMethods.indexOf(b.method)
 }

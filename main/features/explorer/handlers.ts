@@ -1,8 +1,8 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { type Clock, observeState } from '#shared/async/index.ts'
-import { isAppError } from '#shared/errors/index.ts'
-import type { ApiCall, HandlersOf, KindSchema, OpenState } from '#shared/ipc/index.ts'
+import { ignoreErrors } from '#shared/errors/index.ts'
+import type { ApiCall, HandlersOf, OpenState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { OpenChannel } from './channel.ts'
 import { toCurlCommand, toKubectlCommand } from './commands.ts'
@@ -105,12 +105,7 @@ export function createExplorer(deps: ExplorerDependencies): {
   }
 }
 
-function schemaHandlers({
-  contexts,
-}: ExplorerDependencies): Pick<
-  HandlersOf<'explorer'>,
-  'explorer.fields' | 'explorer.searchFields' | 'explorer.fieldVersions' | 'explorer.compareVersions'
-> {
+function schemaHandlers({ contexts }: ExplorerDependencies) {
   return {
     'explorer.fields': async ({ context, group, version, kind, path }) =>
       getFieldDetails(await contexts.get(context).schema(group, version, kind), path),
@@ -129,7 +124,7 @@ function schemaHandlers({
       const [before, after] = await Promise.all([api.schema(group, from, kind), api.schema(group, to, kind)])
       return diffSchemas(before, after)
     },
-  }
+  } satisfies Partial<HandlersOf<'explorer'>>
 }
 
 /** Returns the served versions of a kind, in discovery order. */
@@ -138,18 +133,8 @@ function versionsOf(api: ApiClient, group: string, kind: string): readonly strin
   return [...new Set(served.map(({ version }) => version))]
 }
 
-async function schemaOrNull(
-  api: ApiClient,
-  group: string,
-  version: string,
-  kind: string,
-): Promise<KindSchema | null> {
-  try {
-    return await api.schema(group, version, kind)
-  } catch (error) {
-    if (isAppError(error) && error.body.kind === 'gone') return null
-    throw error
-  }
+function schemaOrNull(api: ApiClient, group: string, version: string, kind: string) {
+  return api.schema(group, version, kind).catch(ignoreErrors('gone'))
 }
 
 /** Opens a stream once `request` resolves. It emits nothing until then, and throws if `request` rejects. */

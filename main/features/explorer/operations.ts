@@ -2,15 +2,7 @@ import type { ApiAction, ApiMethod, ApiOperation } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, stringOf } from '#shared/kube/index.ts'
 import { getStandardParameters, readParameters, takesBody } from './parameters.ts'
 
-const methods: Readonly<Record<string, ApiMethod>> = {
-  get: 'GET',
-  head: 'HEAD',
-  options: 'OPTIONS',
-  post: 'POST',
-  put: 'PUT',
-  patch: 'PATCH',
-  delete: 'DELETE',
-}
+export const httpMethods: readonly ApiMethod[] = ['GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'PATCH', 'DELETE']
 
 const actions: Readonly<Record<string, ApiAction>> = {
   get: 'get',
@@ -37,7 +29,8 @@ export function parseOperations(document: unknown): readonly ApiOperation[] {
   const interned = new Map<string, ApiOperation['parameters'][number]>()
   return Object.entries(fieldsOf(paths)).flatMap(([path, item]) => {
     const pathItem = fieldsOf(item)
-    return Object.entries(methods).flatMap(([key, method]) => {
+    return httpMethods.flatMap(method => {
+      const key = method.toLowerCase()
       if (!Object.hasOwn(pathItem, key)) return []
       const operation = parseOperation(method, path, fieldsOf(pathItem[key]), pathItem.parameters, schemas)
       return [

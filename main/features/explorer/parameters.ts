@@ -131,16 +131,10 @@ export function readParameters(path: string, lists: readonly unknown[]): readonl
   for (const parameter of pathParameters(path)) {
     if (!parameters.has(`path ${parameter.name}`)) parameters.set(`path ${parameter.name}`, parameter)
   }
-  const positionInPath = (name: string): number => path.indexOf(`{${name}}`)
-  return [...parameters.values()].sort((a, b) =>
-    a.in === b.in
-      ? a.in === 'path'
-        ? positionInPath(a.name) - positionInPath(b.name)
-        : 0
-      : a.in === 'path'
-        ? -1
-        : 1,
-  )
+  // Path parameters come first, in the order of the path.
+  const position = ({ name, in: location }: ApiParameter): number =>
+    location === 'path' ? path.indexOf(`{${name}}`) : path.length
+  return [...parameters.values()].sort((a, b) => position(a) - position(b))
 }
 
 function parseParameter(fields: Fields, name: string, location: 'path' | 'query'): ApiParameter {

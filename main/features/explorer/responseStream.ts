@@ -3,7 +3,7 @@ import { LineSplitter } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiStreamEntry, ApiStreamFrame, OpenState } from '#shared/ipc/index.ts'
-import { type Fields, fieldsOf, parseExact, stringOf } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, stringOf, tryParseExact } from '#shared/kube/index.ts'
 import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
 import type { BuiltRequest } from './request.ts'
 import { getResponseHead, toApiRequest } from './sendRequest.ts'
@@ -141,12 +141,8 @@ export class ResponseStream implements OpenState<unknown, ApiStreamFrame> {
 }
 
 function parseEvent(line: string): Fields | null {
-  try {
-    const value = fieldsOf(parseExact(line))
-    return typeof value.type === 'string' ? value : null
-  } catch {
-    return null
-  }
+  const value = fieldsOf(tryParseExact(line))
+  return typeof value.type === 'string' ? value : null
 }
 
 function textEntry(line: string): Omit<ApiStreamEntry, 'seq' | 'at'> {

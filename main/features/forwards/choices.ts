@@ -10,10 +10,8 @@ import {
 } from './candidates.ts'
 import { findFreePort } from './listen.ts'
 import { getDeclaredPorts } from './ports.ts'
-import type { Target } from './target.ts'
+import { podCollection, type Target } from './target.ts'
 
-const pods = { group: '', version: 'v1', resource: 'pods' }
-const slices = { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }
 /** Enough for a list that the user picks from. */
 const maxListedPods = 200
 
@@ -25,20 +23,11 @@ export interface PodListing {
 
 /** Lists the target's Pods without watching them. */
 export async function readPods(api: ApiClient, target: Target, signal?: AbortSignal): Promise<PodListing> {
-  const { pods: source, object, service, ref } = target
-  const listOptions = {
-    namespace: ref.namespace,
-    limit: maxListedPods,
-    ...(signal === undefined ? {} : { signal }),
-  }
+  const { pods: source, object, service } = target
   if (source.type === 'pod') return toPodListing([object], target)
-  if (source.type === 'selector')
-    return toPodListing(
-      (await api.list(pods, { ...listOptions, labelSelector: source.selector })).items,
-      target,
-    )
-  const labelSelector = `kubernetes.io/service-name=${source.service}`
-  const list = await api.list(slices, { ...listOptions, labelSelector })
+  const { resource, ...scope } = podCollection(target)
+  const list = await api.list(resource, { ...scope, limit: maxListedPods, ...(signal && { signal }) })
+  if (source.type === 'selector') return toPodListing(list.items, target)
   return { candidates: service === null ? [] : slicesToCandidates(list.items, service), podSpec: null }
 }
 

@@ -1,16 +1,15 @@
 import type { Socket } from 'node:net'
-import type { Duplex } from 'node:stream'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { openPort } from '#main/cluster/channels/portforward.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
-import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
+import { type Clock, pause, type Unsubscribe } from '#shared/async/index.ts'
+import { AppError } from '#shared/errors/index.ts'
 import type { Forward, ForwardedPort } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { type Candidate, selectPod } from './candidates.ts'
 import { Connections } from './connections.ts'
 import { type Listener, listen } from './listen.ts'
-import { formatSeconds, getForwardPhase, podTerminatedError, podTimeoutError } from './phase.ts'
+import { getForwardPhase, podTerminatedError, podTimeoutError } from './phase.ts'
 import type { Target } from './target.ts'
 import { TargetPods } from './targetPods.ts'
 
@@ -41,8 +40,6 @@ export class RunningForward {
   readonly #connections: Connections
   readonly #unsubscribe: Unsubscribe
   readonly #startedAt: number
-  /** Callbacks of connections that are waiting for a Pod. */
-  readonly #waiters = new Set<() => void>()
   #listeners: readonly Listener[] = []
   #pod: Candidate | null = null
   /** UID of the last selected Pod, kept even while no Pod is ready. */
@@ -61,7 +58,8 @@ export class RunningForward {
       onChange,
       onBug,
       waitForPod: (excluded, signal) => this.#waitForPod(excluded, signal),
-      open: (pod, port, signal) => this.#open(pod, port, signal),
+      open: (pod, port, signal) =>
+        openPort(api.session, { namespace: pod.namespace, pod: pod.name, port }, signal),
     })
     this.#unsubscribe = this.#pods.subscribe(() => this.#handlePodsChanged())
   }
@@ -161,7 +159,6 @@ export class RunningForward {
       this.#podSwitches += 1
     }
     if (this.#pods.watchStatus.state === 'current') this.#closeDeadConnections(candidates)
-    for (const wake of [...this.#waiters]) wake()
     this.#setup.onChange()
   }
 
@@ -172,7 +169,7 @@ export class RunningForward {
   }
 
   async #waitForPod(excluded: ReadonlySet<string>, signal: AbortSignal): Promise<Candidate> {
-    const { clock } = this.#setup
+    const { clock, target } = this.#setup
     const timeoutMs = excluded.size === 0 ? podTimeoutMs : retryPodTimeoutMs
     const deadline = clock.elapsed() + timeoutMs
     for (;;) {
@@ -182,29 +179,8 @@ export class RunningForward {
       const { watchStatus } = this.#pods
       if (watchStatus.state === 'lost') throw new AppError(watchStatus.reason)
       const remainingMs = deadline - clock.elapsed()
-      if (remainingMs <= 0) throw new AppError(this.#timeoutError(timeoutMs))
-      await this.#waitForChange(remainingMs, signal)
+      if (remainingMs <= 0) throw new AppError(podTimeoutError(target, this.#pods.candidates, timeoutMs))
+      await pause(clock, remainingMs, signal, wake => this.#pods.subscribe(wake))
     }
-  }
-
-  #timeoutError(timeoutMs: number): AppErrorBody {
-    return podTimeoutError(this.#setup.target, this.#pods.candidates, formatSeconds(timeoutMs))
-  }
-
-  #waitForChange(timeoutMs: number, signal: AbortSignal): Promise<void> {
-    const { promise, resolve } = Promise.withResolvers<void>()
-    const wake = (): void => resolve()
-    const timer: Timer = this.#setup.clock.after(timeoutMs, wake)
-    this.#waiters.add(wake)
-    signal.addEventListener('abort', wake)
-    return promise.finally(() => {
-      timer.cancel()
-      this.#waiters.delete(wake)
-      signal.removeEventListener('abort', wake)
-    })
-  }
-
-  #open({ namespace, name }: Candidate, port: number, signal: AbortSignal): Promise<Duplex> {
-    return openPort(this.#setup.api.session, { namespace, pod: name, port }, signal)
   }
 }

@@ -23,13 +23,8 @@ export interface ListenOptions {
 }
 
 /** @throws AppError `conflict` if the port is in use, naming its owner if known */
-export async function listen({
-  address,
-  port,
-  onConnection,
-  onAcceptError,
-  describeForwardOnPort,
-}: ListenOptions): Promise<Listener> {
+export async function listen(options: ListenOptions): Promise<Listener> {
+  const { address, port, onConnection, onAcceptError } = options
   const server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, onConnection)
   server.maxConnections = maxConnections
   try {
@@ -38,7 +33,7 @@ export async function listen({
     return { port: boundPort, close: () => server.close() }
   } catch (error) {
     server.close()
-    throw await toListenError(error, address, port, describeForwardOnPort)
+    throw await toListenError(error, options)
   }
 }
 
@@ -70,12 +65,7 @@ function bind(server: Server, address: string, port: number): Promise<number> {
   return promise
 }
 
-async function toListenError(
-  error: unknown,
-  address: string,
-  port: number,
-  describeForwardOnPort: ListenOptions['describeForwardOnPort'],
-): Promise<unknown> {
+async function toListenError(error: unknown, { address, port, describeForwardOnPort }: ListenOptions) {
   const code = (error as NodeJS.ErrnoException).code
   const resource = `listen on ${address}:${port}`
   switch (code) {

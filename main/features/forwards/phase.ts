@@ -37,12 +37,12 @@ function waitingReason(target: Target, candidates: readonly Candidate[]): AppErr
 export function podTimeoutError(
   target: Target,
   candidates: readonly Candidate[],
-  duration: string,
+  timeoutMs: number,
 ): AppErrorBody {
   return {
     kind: 'gone',
     reason: 'NoPod',
-    message: `${describeNoReadyPod(target, candidates)} The connection timed out after ${duration}.`,
+    message: `${describeNoReadyPod(target, candidates)} The connection timed out after ${timeoutMs / 1000} s.`,
   }
 }
 
@@ -52,10 +52,6 @@ export function podTerminatedError(target: Target): AppErrorBody {
     reason: 'PodOver',
     message: `The connection closed because the target Pod for ${targetName(target)} terminated.`,
   }
-}
-
-export function formatSeconds(milliseconds: number): string {
-  return `${Math.round(milliseconds / 1000)} s`
 }
 
 function describeNoReadyPod(target: Target, candidates: readonly Candidate[]): string {

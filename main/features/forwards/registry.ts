@@ -3,14 +3,8 @@ import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { orAborted } from '#main/cluster/session/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
-import {
-  type Clock,
-  Observable,
-  type ReadonlyObservable,
-  type Timer,
-  type Unsubscribe,
-} from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { type Clock, Observable, type Timer, type Unsubscribe } from '#shared/async/index.ts'
+import { AppError, type AppErrorBody, ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry, Forward, ForwardList } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { assertCanForward } from './assertCanForward.ts'
@@ -43,8 +37,7 @@ const publishIntervalMs = 100
 
 /** Manages running and saved port forwards. */
 export class ForwardRegistry {
-  readonly list: ReadonlyObservable<ForwardList>
-  readonly #list = new Observable<ForwardList>({ forwards: [] })
+  readonly list = new Observable<ForwardList>({ forwards: [] })
   readonly #options: ForwardsOptions
   readonly #running = new Map<
     string,
@@ -60,7 +53,6 @@ export class ForwardRegistry {
 
   constructor(options: ForwardsOptions) {
     this.#options = options
-    this.list = this.#list
     this.#unsubscribe = options.settings.value.subscribe(() => {
       this.#stopReadOnly()
       this.#schedulePublish()
@@ -73,12 +65,7 @@ export class ForwardRegistry {
     const api = this.#options.contexts.get(context)
     const id = randomUUID()
     return this.#withStartSignal(id, startSignal =>
-      this.#run(
-        id,
-        api,
-        request,
-        signal === undefined ? startSignal : AbortSignal.any([signal, startSignal]),
-      ),
+      this.#run(id, api, request, AbortSignal.any([signal ?? startSignal, startSignal])),
     )
   }
 
@@ -102,7 +89,7 @@ export class ForwardRegistry {
       })
     } catch (error) {
       if (isStopped()) throw notStartedError()
-      const reason = bodyOf(error)
+      const reason = isAppError(error) && error.body
       this.#lastStates.set(id, { ...toStoppedForward(saved), phase: 'failed', ...(reason && { reason }) })
       this.#publish()
       throw error
@@ -168,24 +155,22 @@ export class ForwardRegistry {
   }
 
   async #run(id: string, api: ApiClient, request: ForwardRequest, signal: AbortSignal): Promise<Forward> {
-    const { clock, watches, onBug } = this.#options
     const { ref, address } = request
     assertCanForward(this.#options.getContextEntry(api.context), api.context)
     const target = await readTarget(api, ref, signal)
-    const { podSpec } = await readPods(api, target, signal).catch(ignoreForbidden)
+    // A user who cannot list Pods may still be allowed to forward to one.
+    const pods = await readPods(api, target, signal).catch(ignoreErrors('denied'))
     const ports = request.ports.map(({ asked, local }) => {
-      const { scheme, remote } = resolveRequestedPort(target, asked, podSpec)
+      const { scheme, remote } = resolveRequestedPort(target, asked, pods?.podSpec ?? null)
       return { asked, local, scheme, remote }
     })
     const forward = new RunningForward({
+      ...this.#options,
       id,
       api,
       target,
       address,
       ports,
-      watches,
-      clock,
-      onBug,
       onChange: () => this.#schedulePublish(),
       describeForwardOnPort: port => this.#describeForwardOnPort(port),
     })
@@ -278,7 +263,7 @@ export class ForwardRegistry {
     })
     // List running forwards even if they are missing from the settings.
     const unsaved = [...this.#running].filter(([id]) => !this.#isSaved(id))
-    this.#list.set({ forwards: [...saved, ...unsaved.map(([, { forward }]) => forward.state())] })
+    this.list.set({ forwards: [...saved, ...unsaved.map(([, { forward }]) => forward.state())] })
   }
 }
 
@@ -297,14 +282,4 @@ function readOnlyError(name: string): AppErrorBody {
     reason: 'ProtectedContext',
     message: `The port forward stopped because ${name} is now read-only.`,
   }
-}
-
-/** A user who cannot list Pods may still be allowed to forward to one. */
-function ignoreForbidden(error: unknown): { readonly podSpec: unknown } {
-  if (isAppError(error) && error.body.kind === 'denied') return { podSpec: null }
-  throw error
-}
-
-function bodyOf(error: unknown): AppErrorBody | null {
-  return isAppError(error) ? error.body : null
 }

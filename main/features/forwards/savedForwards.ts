@@ -1,4 +1,5 @@
 import type { Forward, Settings } from '#shared/ipc/index.ts'
+import { toRef } from '#shared/kube/index.ts'
 
 export type SavedForward = Settings['forwards'][number]
 
@@ -6,13 +7,11 @@ export type SavedForward = Settings['forwards'][number]
 const maxSavedForwards = 200
 
 export function toSavedForward({ id, context, ref, kind, address, ports }: Forward): SavedForward {
-  const { resource, namespace, name } = ref
-  const { group, version } = resource
   return {
     id,
     context,
     kind,
-    ref: { resource: { group, version, resource: resource.resource }, namespace, name },
+    ref: toRef(ref.resource, ref.namespace, ref.name),
     address: address === '::1' || address === '0.0.0.0' ? address : '127.0.0.1',
     ports: ports.map(({ asked, local, remote, scheme }) => ({ asked, local, remote, scheme })),
   }

@@ -1,5 +1,6 @@
-import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { type ApiClient, getJson, resourcePath } from '#main/cluster/api/index.ts'
+import type { WatchTarget } from '#main/cluster/watch/index.ts'
+import { AppError, ignoreErrors } from '#shared/errors/index.ts'
 import { mapSelector, selectorAt } from '#shared/kinds/index.ts'
 import {
   at,
@@ -43,13 +44,7 @@ export async function readTarget(api: ApiClient, ref: ObjectRef, signal?: AbortS
 }
 
 /** For example, `Service shop/web`. */
-export function targetName({
-  kind,
-  ref: { namespace, name },
-}: {
-  readonly kind: string
-  readonly ref: Pick<ObjectRef, 'namespace' | 'name'>
-}): string {
+export function targetName({ kind, ref: { namespace, name } }: Target): string {
   return `${kind} ${namespace === '' ? name : `${namespace}/${name}`}`
 }
 
@@ -82,19 +77,9 @@ function getSpecSelector(object: KubeObject): string | null {
 async function fetchScaleSelector(api: ApiClient, ref: ObjectRef, signal?: AbortSignal): Promise<string> {
   const info = api.find(ref.resource)
   if (info !== null && !info.subresources.some(({ name }) => name === 'scale')) return ''
-  const { namespace, name } = ref
-  try {
-    const response = await api.session.request({
-      method: 'GET',
-      path: resourcePath(ref.resource, { namespace, name, subresource: 'scale' }),
-      purpose: `get scale of ${ref.resource.resource} ${name}`,
-      ...(signal === undefined ? {} : { signal }),
-    })
-    return textAt(await response.json(), 'status', 'selector')
-  } catch (error) {
-    if (error instanceof AppError && error.body.kind === 'gone') return ''
-    throw error
-  }
+  const path = resourcePath(ref.resource, { ...ref, subresource: 'scale' })
+  const purpose = `get scale of ${ref.resource.resource} ${ref.name}`
+  return textAt(await getJson(api, path, purpose, signal).catch(ignoreErrors('gone')), 'status', 'selector')
 }
 
 function noPodsMessage(kind: string, name: string): string {
@@ -106,4 +91,14 @@ function noPodsMessage(kind: string, name: string): string {
 function noPodsError(api: ApiClient, ref: ObjectRef, message: string): AppError {
   const resource = `forward to ${ref.resource.resource} ${ref.name}`
   return new AppError({ kind: 'invalid', reason: 'NoPods', context: api.context, resource, message })
+}
+
+/** The collection that contains the target's Pods, or their EndpointSlices. */
+export function podCollection({ pods, ref }: Target): WatchTarget {
+  const resource = { group: '', version: 'v1', resource: 'pods' }
+  const all = { resource, namespace: ref.namespace, labelSelector: '', fieldSelector: '' }
+  if (pods.type === 'pod') return { ...all, fieldSelector: `metadata.name=${pods.name}` }
+  if (pods.type === 'selector') return { ...all, labelSelector: pods.selector }
+  const slices = { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }
+  return { ...all, resource: slices, labelSelector: `kubernetes.io/service-name=${pods.service}` }
 }

@@ -4,10 +4,7 @@ import type { Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SourcePhase } from '#shared/ipc/index.ts'
 import { allowsUnreadyPods, type Candidate, podToCandidate, slicesToCandidates } from './candidates.ts'
-import type { Target } from './target.ts'
-
-const pods = { group: '', version: 'v1', resource: 'pods' }
-const slices = { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }
+import { podCollection, type Target } from './target.ts'
 
 export type PodWatchStatus =
   | { readonly state: 'reading' }
@@ -21,23 +18,8 @@ export class TargetPods {
   readonly #watch: ObjectWatch
 
   constructor(api: ApiClient, watches: Pick<Watches, 'objects'>, target: Target) {
-    const { pods: source, ref } = target
     this.#target = target
-    this.#watch = watches.objects(
-      api,
-      {
-        resource: source.type === 'slices' ? slices : pods,
-        namespace: ref.namespace,
-        labelSelector:
-          source.type === 'slices'
-            ? `kubernetes.io/service-name=${source.service}`
-            : source.type === 'selector'
-              ? source.selector
-              : '',
-        fieldSelector: source.type === 'pod' ? `metadata.name=${source.name}` : '',
-      },
-      'objects',
-    )
+    this.#watch = watches.objects(api, podCollection(target), 'objects')
   }
 
   get watchStatus(): PodWatchStatus {

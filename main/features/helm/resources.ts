@@ -10,6 +10,7 @@ import {
   type ObjectRef,
   parseApiVersion,
   textAt,
+  toRef,
 } from '#shared/kube/index.ts'
 import { Loader } from './loader.ts'
 import type { ManifestObjects } from './manifest.ts'
@@ -48,11 +49,7 @@ export function watchResources(
     const info = versions.find(candidate => candidate.version === version) ?? versions[0]
     const namespace = info?.namespaced === false ? '' : textAt(metadata, 'namespace') || storage.namespace
     const { name } = metadata
-    const ref = info && {
-      resource: { group, version: info.version, resource: info.resource },
-      namespace,
-      name,
-    }
+    const ref = info && toRef(info, namespace, name)
     const getState = (): LiveState => {
       const list = sources.readKind(group, kind, { namespace, form: 'metadata' })
       if (list.state === 'loading') return loading

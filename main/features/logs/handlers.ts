@@ -1,24 +1,17 @@
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { Slicer, type Watches } from '#main/cluster/watch/index.ts'
-import type { Clock } from '#shared/async/index.ts'
+import { Slicer } from '#main/cluster/watch/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { exportLog, getClipboardText, getFullLine } from './exportLog.ts'
 import { type StoreLimits, storeLimits } from './lineStore.ts'
 import { saveText } from './saveText.ts'
-import { LogSession } from './session.ts'
+import { LogSession, type SessionDependencies } from './session.ts'
 
-export interface LogsOptions {
-  readonly contexts: OpenContexts
-  readonly watches: Watches
-  readonly clock: Clock
+export interface LogsOptions extends Omit<SessionDependencies, 'random' | 'limits' | 'slicer'> {
   /** The user's home folder. */
   readonly home: string
   /** In [0, 1), for the jitter of retries. */
   readonly random?: () => number
   readonly limits?: StoreLimits
-  readonly isSnapshot: (context: string) => boolean
-  readonly onBug: (error: unknown) => void
 }
 
 export interface Logs {

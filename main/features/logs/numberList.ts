@@ -1,3 +1,5 @@
+import { bisect } from '#shared/async/index.ts'
+
 const chunkLength = 8192
 
 /** A sorted list of numbers that is appended to at the end and trimmed from the front. */
@@ -27,14 +29,7 @@ export class NumberList {
 
   /** Returns the index of the first element that is at least `number`. */
   lowerBound(number: number): number {
-    let low = 0
-    let high = this.#length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (this.at(middle) < number) low = middle + 1
-      else high = middle
-    }
-    return low
+    return bisect(this.#length, index => this.at(index) >= number)
   }
 
   /** Removes the elements below `number` and returns how many were removed. */

@@ -1,7 +1,7 @@
 import { type FactStore, factStores } from '#main/cluster/live/index.ts'
 import type { StoreFactory } from '#main/cluster/watch/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
-import { isMapping, type KubeObject, stringOf } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, isMapping, type KubeObject, objectsAt, stringOf } from '#shared/kube/index.ts'
 
 export interface Termination {
   readonly exitCode: number
@@ -37,11 +37,6 @@ export const podStores: StoreFactory<FactStore<PodRecord>> = factStores('objects
   object === null ? null : toPodRecord(object),
 )
 
-type Fields = Readonly<Record<string, unknown>>
-
-const fieldsOf = (value: unknown): Fields => (isMapping(value) ? value : {})
-const listOf = (value: unknown): readonly Fields[] => (Array.isArray(value) ? value.map(fieldsOf) : [])
-
 export function toPodRecord(pod: KubeObject): PodRecord {
   const { metadata } = pod
   const spec = fieldsOf(pod.spec)
@@ -55,8 +50,8 @@ export function toPodRecord(pod: KubeObject): PodRecord {
     statuses: unknown,
     kind: LogSource['kind'],
   ): readonly ContainerRecord[] => {
-    const statusByName = new Map(listOf(statuses).map(entry => [stringOf(entry.name), entry]))
-    return listOf(containers).map(container =>
+    const statusByName = new Map(objectsAt(statuses).map(entry => [stringOf(entry.name), entry]))
+    return objectsAt(containers).map(container =>
       toContainerRecord(
         container,
         statusByName.get(stringOf(container.name)) ?? {},
@@ -130,7 +125,7 @@ function waitingText(value: unknown): string {
 }
 
 function unscheduledText(status: Fields): string {
-  const condition = listOf(status.conditions).find(({ type }) => type === 'PodScheduled')
+  const condition = objectsAt(status.conditions).find(({ type }) => type === 'PodScheduled')
   if (condition === undefined || condition.status !== 'False') return ''
   return `the Pod is not scheduled: ${stringOf(condition.message) || stringOf(condition.reason)}`
 }

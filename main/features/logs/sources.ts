@@ -141,7 +141,8 @@ export class Sources {
       return
     }
     const merge = new TailMerge(clock, slicer, (source, tailLine) => {
-      this.#countLine(source)
+      const entry = this.#byId.get(source)
+      if (entry !== undefined) entry.lines++
       onLine(source, tailLine)
     })
     this.#merge = merge
@@ -212,11 +213,6 @@ export class Sources {
       message: 'Cannot read this log because of an internal error. See the log in Diagnostics.',
     }
     this.#options.onChange()
-  }
-
-  #countLine(id: number): void {
-    const source = this.#byId.get(id)
-    if (source !== undefined) source.lines++
   }
 
   #update(source: Source, candidate: Candidate | undefined): void {

@@ -29,7 +29,7 @@ export interface TargetPodsOptions {
 export class TargetPods {
   readonly #target: LogTarget
   readonly #options: TargetPodsOptions
-  #owner: { readonly watch: ObjectWatch; readonly unsubscribe: () => void } | null = null
+  #owner: ObjectWatch | null = null
   #pods: {
     readonly share: SharedWatch<FactStore<PodRecord>>
     readonly stop: () => void
@@ -68,8 +68,7 @@ export class TargetPods {
     this.#abortController.abort()
     this.#timer?.cancel()
     this.#releasePods()
-    this.#owner?.unsubscribe()
-    this.#owner?.watch.release()
+    this.#owner?.release()
     this.#owner = null
   }
 
@@ -102,7 +101,8 @@ export class TargetPods {
       this.#syncOwner(watch, name)
       this.#options.onChange()
     }
-    this.#owner = { watch, unsubscribe: watch.subscribe(handleChange) }
+    this.#owner = watch
+    watch.subscribe(handleChange)
     handleChange()
   }
 
@@ -167,15 +167,6 @@ function getPodSelector(object: KubeObject): string | AppErrorBody {
 }
 
 function errorOf(phase: SourcePhase | undefined): AppErrorBody | null {
-  switch (phase?.phase) {
-    case 'denied':
-    case 'failed':
-    case 'loginNeeded':
-    case 'kindGone':
-      return phase.error
-    case 'stale':
-      return phase.reason
-    default:
-      return null
-  }
+  if (phase?.phase === 'stale') return phase.reason
+  return phase !== undefined && 'error' in phase ? phase.error : null
 }

@@ -1,5 +1,5 @@
 import type { Impact, ImpactObject, OpenState } from '#shared/ipc/index.ts'
-import { isEqual, parseApiVersion, sourceGaps } from '#shared/kube/index.ts'
+import { isEqual, parseApiVersion, sourceGaps, toRef } from '#shared/kube/index.ts'
 import { isNetworkPolicy, policyKinds } from '#shared/network/model.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
@@ -34,16 +34,7 @@ export function networkImpact(
   const api = options.contexts.get(context)
   const toImpactObject = ({ apiVersion, kind, namespace, name }: NetworkRef): ImpactObject | [] => {
     const info = api.findKind(parseApiVersion(apiVersion).group, kind)
-    return info === null
-      ? []
-      : {
-          kind,
-          ref: {
-            resource: { group: info.group, version: info.version, resource: info.resource },
-            namespace,
-            name,
-          },
-        }
+    return info === null ? [] : { kind, ref: toRef(info, namespace, name) }
   }
   const stream = openNetwork<NetworkChanges>(options, context, { changes }, notify)
   return {

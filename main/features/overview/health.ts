@@ -17,14 +17,14 @@ export class ServerHealth {
   readonly #onChange: () => void
   readonly #abort = new AbortController()
   readonly #unsubscribe: Unsubscribe
-  #reports: readonly HealthReport[] = paths.map(path => ({
+  reports: readonly HealthReport[] = paths.map(path => ({
     path,
     state: 'loading',
     checks: [],
     error: null,
     checkedAt: 0,
   }))
-  #server: ServerSummary
+  server: ServerSummary
   #timer: Timer | null = null
   #isPolling = false
 
@@ -32,7 +32,7 @@ export class ServerHealth {
     this.#api = api
     this.#clock = clock
     this.#onChange = onChange
-    this.#server = { version: api.session.state.get().serverVersion ?? '', platform: '', error: null }
+    this.server = { version: api.session.state.get().serverVersion ?? '', platform: '', error: null }
     let wasReady = false
     const onSessionChange = (): void => {
       const isReady = api.session.state.get().phase === 'ready'
@@ -43,14 +43,6 @@ export class ServerHealth {
     onSessionChange()
   }
 
-  get reports(): readonly HealthReport[] {
-    return this.#reports
-  }
-
-  get server(): ServerSummary {
-    return this.#server
-  }
-
   close(): void {
     this.#unsubscribe()
     this.#timer?.cancel()
@@ -59,7 +51,7 @@ export class ServerHealth {
 
   /** The endpoints share most checks, so alternate between them while both pass. */
   get #due(): readonly HealthReport[] {
-    const oldestFirst = this.#reports.toSorted((a, b) => a.checkedAt - b.checkedAt)
+    const oldestFirst = this.reports.toSorted((a, b) => a.checkedAt - b.checkedAt)
     return oldestFirst.every(({ state }) => state === 'good') ? oldestFirst.slice(0, 1) : oldestFirst
   }
 
@@ -67,15 +59,15 @@ export class ServerHealth {
     if (this.#isPolling) return
     this.#isPolling = true
     this.#timer?.cancel()
-    const due = includeVersion ? this.#reports : this.#due
+    const due = includeVersion ? this.reports : this.#due
     const [server, ...reports] = await Promise.all([
-      includeVersion || this.#server.error?.kind === 'unreachable' ? this.#fetchVersion() : this.#server,
-      ...this.#reports.map(report => (due.includes(report) ? this.#fetchReport(report.path) : report)),
+      includeVersion || this.server.error?.kind === 'unreachable' ? this.#fetchVersion() : this.server,
+      ...this.reports.map(report => (due.includes(report) ? this.#fetchReport(report.path) : report)),
     ])
     this.#isPolling = false
     if (this.#abort.signal.aborted) return
-    this.#server = server
-    this.#reports = reports
+    this.server = server
+    this.reports = reports
     this.#onChange()
     this.#timer = getRequestBudget(this.#api.session, this.#clock).after(
       pollIntervalMs,
@@ -110,8 +102,8 @@ export class ServerHealth {
       const kubeletVersion = textAt(version, 'kubeletVersion')
       return kubeletVersion === '' ? info : { ...info, kubeletVersion }
     } catch (error) {
-      if (error instanceof SyntaxError) return this.#server
-      return { ...this.#server, error: toAppError(error).body }
+      if (error instanceof SyntaxError) return this.server
+      return { ...this.server, error: toAppError(error).body }
     }
   }
 

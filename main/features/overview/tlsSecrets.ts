@@ -33,7 +33,8 @@ export async function listTlsCertificates(
       if (textAt(object, 'type') !== type) continue
       readCount++
       const entry = toCertificateEntry(object)
-      if (entry === null) undecodable.push(`${textAt(object, 'metadata', 'namespace')}/${nameOf(object)}`)
+      if (entry === null)
+        undecodable.push(`${textAt(object, 'metadata', 'namespace')}/${object.metadata.name}`)
       else items.push(entry)
     }
     token = page.continue
@@ -50,11 +51,7 @@ export async function listTlsCertificates(
 function toCertificateEntry(object: KubeObject): ClusterCertificate | null {
   const certificate = readCertificate(Buffer.from(textAt(object, 'data', 'tls.crt'), 'base64'))
   if (certificate === null) return null
-  const name = nameOf(object)
+  const name = object.metadata.name
   const ref = { resource, namespace: textAt(object, 'metadata', 'namespace'), name }
   return { location: 'tlsSecret', ref, name, ...certificate }
-}
-
-function nameOf(object: KubeObject): string {
-  return textAt(object, 'metadata', 'name')
 }

@@ -1,5 +1,5 @@
 import type { SearchHit } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, compareNames } from '#shared/kube/index.ts'
 import type { EntryGroup } from './kinds.ts'
 import { slicer } from './list.ts'
 import type { ObjectEntry } from './protobuf.ts'
@@ -62,14 +62,10 @@ function compare(a: Candidate, b: Candidate): number {
     a.group.rank - b.group.rank ||
     a.sourceOrder - b.sourceOrder ||
     a.entry.name.length - b.entry.name.length ||
-    compareText(a.entry.name, b.entry.name) ||
-    compareText(a.group.kind, b.group.kind) ||
-    compareText(a.entry.namespace, b.entry.namespace)
+    compareNames(a.entry.name, b.entry.name) ||
+    compareNames(a.group.kind, b.group.kind) ||
+    compareNames(a.entry.namespace, b.entry.namespace)
   )
-}
-
-function compareText(a: string, b: string): number {
-  return a === b ? 0 : a < b ? -1 : 1
 }
 
 function toHit({

@@ -7,14 +7,13 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { readOnlyContextError } from '#main/cluster/session/index.ts'
 import { type Clock, observeState } from '#shared/async/index.ts'
-import { AppError, assertNever } from '#shared/errors/index.ts'
-import type { HandlersOf, TerminalTarget } from '#shared/ipc/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { createAttachSource } from './attachSource.ts'
 import { createDebugging } from './debug/index.ts'
 import { TerminalRegistry } from './registry.ts'
 import { createShellSource } from './shellSource.ts'
-import type { TerminalSource } from './terminalSource.ts'
 
 export interface TerminalsOptions {
   readonly contexts: OpenContexts
@@ -41,10 +40,14 @@ export function createTerminals({ contexts, clock, onBug }: TerminalsOptions): T
       'terminals.list': (_params, notify) => observeState(registry.list, notify),
       'terminals.open': async ({ context, target, isTty, ...size }) => {
         getWritableApi(context, 'open a terminal in a container')
-        const source = createSource(() => contexts.get(context), context, target, isTty)
+        const getApi = () => contexts.get(context)
+        const source =
+          target.kind === 'shell'
+            ? createShellSource(getApi, context, target, isTty)
+            : createAttachSource(getApi, context, target)
         return { id: registry.open(source, size).terminal.id }
       },
-      ...debugging.handlers,
+      ...debugging,
       'terminals.output': ({ id, from }, notify) => registry.get(id).output.read(from, notify),
       'terminals.input': async ({ id, bytes }) => {
         await registry.get(id).write(bytes)
@@ -70,21 +73,5 @@ export function createTerminals({ contexts, clock, onBug }: TerminalsOptions): T
       },
     },
     close: () => registry.closeAll(),
-  }
-}
-
-function createSource(
-  getApi: () => ApiClient,
-  context: ContextId,
-  target: TerminalTarget,
-  isTty: boolean,
-): TerminalSource {
-  switch (target.kind) {
-    case 'shell':
-      return createShellSource(getApi, context, target, isTty)
-    case 'attach':
-      return createAttachSource(getApi, context, target)
-    default:
-      return assertNever(target)
   }
 }

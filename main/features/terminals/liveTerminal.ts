@@ -1,6 +1,6 @@
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import type { Clock } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, errorMessage, isAppError } from '#shared/errors/index.ts'
+import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
 import { OutputRing } from './outputRing.ts'
 import type { Size, TerminalSource } from './terminalSource.ts'
@@ -142,7 +142,7 @@ export class LiveTerminal {
         source.canReopen(null),
       )
     } catch (error) {
-      const appError = isAppError(error) ? error : new AppError(toInternalError(error))
+      const appError = isAppError(error) ? error : new AppError(errorBody(error))
       if (!isAppError(error) && !signal.aborted) this.#options.onBug(error)
       const wasOpen = this.#terminal.phase === 'open'
       processResolvers.reject(appError)
@@ -183,8 +183,4 @@ export class LiveTerminal {
   #invalidStateError(reason: string, message: string): AppError {
     return new AppError({ kind: 'invalid', reason, message, context: this.#terminal.context })
   }
-}
-
-function toInternalError(error: unknown): AppErrorBody {
-  return { kind: 'internal', message: errorMessage(error) }
 }

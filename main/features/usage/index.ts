@@ -12,22 +12,10 @@ import { MetricsFeed } from './metricsFeed.ts'
 import { watchObjectUsage } from './object.ts'
 import { prometheusHandlers, type UsageDependencies } from './prometheus/handlers.ts'
 import { RowUsageStream, type UsageSetup } from './rows.ts'
-import { type MetricWatch, watchUsageColumn } from './usageColumn.ts'
-
-interface Usage {
-  readonly handlers: HandlersOf<'usage'>
-  /** Watches a usage column so that a table can sort by it. Returns null for other columns. */
-  watchMetric(
-    context: ContextId,
-    resource: Resource,
-    namespaces: readonly string[],
-    column: string,
-    onChange: () => void,
-  ): MetricWatch | null
-}
+import { watchUsageColumn } from './usageColumn.ts'
 
 /** A context's data is released when its session closes. */
-export function createUsage(options: UsageDependencies): Usage {
+export function createUsage(options: UsageDependencies) {
   const { contexts, watches, clock } = options
   const getFeed = perSession(api => new MetricsFeed(api, clock))
   const setup = (context: ContextId, notify: () => void): UsageSetup => {
@@ -40,8 +28,13 @@ export function createUsage(options: UsageDependencies): Usage {
       'usage.rows': (params, notify) => new RowUsageStream(params, setup(params.context, notify)),
       'usage.cluster': ({ context }, notify) => watchClusterUsage(setup(context, notify)),
       'usage.object': (params, notify) => watchObjectUsage(params, setup(params.context, notify)),
-    },
-    watchMetric: (context, resource, namespaces, column, onChange) =>
-      watchUsageColumn(() => getFeed(contexts.get(context)), resource, namespaces, column, onChange),
+    } satisfies HandlersOf<'usage'>,
+    watchMetric: (
+      context: ContextId,
+      resource: Resource,
+      namespaces: readonly string[],
+      column: string,
+      onChange: () => void,
+    ) => watchUsageColumn(() => getFeed(contexts.get(context)), resource, namespaces, column, onChange),
   }
 }

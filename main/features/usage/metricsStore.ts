@@ -1,5 +1,11 @@
 import { at, listAt, textAt } from '#shared/kube/index.ts'
-import { type CpuMemory, parseMillicores, parseWholeUnits, unsetCpuMemory } from './quantities.ts'
+import {
+  addCpuMemory,
+  type CpuMemory,
+  parseMillicores,
+  parseWholeUnits,
+  unsetCpuMemory,
+} from './quantities.ts'
 import { Series, type Timeline } from './series.ts'
 
 interface ContainerHistory {
@@ -31,16 +37,10 @@ export class MetricsHistory {
 
   /** The total of all containers in the last poll. */
   get latest(): CpuMemory {
-    let cpu = 0
-    let memory = 0
-    let isMeasured = false
-    for (const container of this.containers.values()) {
-      if (container.tick !== this.tick) continue
-      cpu += container.latest.cpu ?? 0
-      memory += container.latest.memory ?? 0
-      isMeasured = true
-    }
-    return isMeasured ? { cpu, memory } : unsetCpuMemory
+    let sum = unsetCpuMemory
+    for (const { tick, latest } of this.containers.values())
+      if (tick === this.tick) sum = addCpuMemory(sum, latest)
+    return sum
   }
 
   latestOf(name: string): CpuMemory {

@@ -98,12 +98,10 @@ function computeUsage(
   )
   const list = facts.map(pod => ({ pod, history: getHistory(pod) }))
   const { from, times } = feed.timeline.recent()
-  const hasAny = (histories: readonly (MetricsHistory | undefined)[]): boolean =>
-    histories.some(history => history !== undefined)
   const allHistories = subject === 'node' ? [nodeHistory] : list.map(({ history }) => history)
   const isPerContainer = subject === 'pod' || subject === 'workload'
   const containers = isPerContainer ? sumByContainer(list) : []
-  const lines = !hasAny(allHistories)
+  const lines = !allHistories.some(Boolean)
     ? []
     : isPerContainer
       ? containers
@@ -134,12 +132,7 @@ function sumByContainer(list: PodHistories): readonly ContainerResourceUsage[] {
   >()
   for (const { pod, history } of list)
     for (const { name, type, requests, limits } of pod.containers) {
-      const container = containers.get(name) ?? {
-        type,
-        used: unsetCpuMemory,
-        requests: unsetCpuMemory,
-        limits: unsetCpuMemory,
-      }
+      const container = containers.get(name) ?? { type, ...emptyTally() }
       const used = history?.latestOf(name) ?? unsetCpuMemory
       containers.set(name, {
         type: container.type,

@@ -1,7 +1,5 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
-import { KindWatch } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
-import type { Clock, Timer } from '#shared/async/index.ts'
+import { KindWatch, type LiveViewOptions } from '#main/cluster/live/index.ts'
+import type { Timer } from '#shared/async/index.ts'
 import type { Contract, OpenState, ParamsOf, RowsUsage, RowUsage, UpdateOf } from '#shared/ipc/index.ts'
 import type { MetricsFeed, MetricsSubscription } from './metricsFeed.ts'
 import type { MetricsHistory } from './metricsStore.ts'
@@ -13,12 +11,8 @@ const maxPoints = 24
 /** Batches row requests while the user scrolls. */
 const debounceMs = 40
 
-export interface UsageSetup {
-  readonly api: ApiClient
-  readonly watches: Watches
-  readonly clock: Clock
+export interface UsageSetup extends LiveViewOptions {
   readonly feed: MetricsFeed
-  readonly notify: () => void
 }
 
 /** Streams usage for a table's visible rows. Requests and limits are watched once metrics are live. */

@@ -1,4 +1,5 @@
 import { basename, join } from 'node:path'
+import { streamChanges } from '#main/cluster/live/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import { observeState } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
@@ -72,19 +73,7 @@ interface Services {
   readonly worker: ManifestWorker
 }
 
-type DraftMethod =
-  | 'writes.drafts'
-  | 'writes.openDraft'
-  | 'writes.openFiles'
-  | 'writes.draft'
-  | 'writes.saveDraft'
-  | 'writes.saveChoices'
-  | 'writes.saveFile'
-  | 'writes.discardDraft'
-  | 'writes.rebase'
-  | 'writes.rebased'
-
-function draftHandlers({ deps, drafts, worker }: Services): Pick<HandlersOf<'writes'>, DraftMethod> {
+function draftHandlers({ deps, drafts, worker }: Services) {
   return {
     'writes.drafts': (_params, notify) => {
       void resolvePendingOutcomes(drafts, deps)
@@ -109,24 +98,16 @@ function draftHandlers({ deps, drafts, worker }: Services): Pick<HandlersOf<'wri
       }
     },
     'writes.draft': ({ id }, notify) => {
-      let isChanged = true
-      const subscription = drafts.observe(id, () => {
-        isChanged = true
-        // The draft's context may have opened since the last check.
-        void resolvePendingOutcomes(drafts, deps)
-        notify()
-      })
+      const stream = streamChanges(notify, onChange =>
+        drafts.observe(id, () => {
+          // The draft's context may have opened since the last check.
+          void resolvePendingOutcomes(drafts, deps)
+          onChange()
+        }),
+      )
       void resolvePendingOutcomes(drafts, deps)
       queueMicrotask(notify)
-      return {
-        take: () => {
-          if (!isChanged) return undefined
-          isChanged = false
-          return subscription.take()
-        },
-        update: () => undefined,
-        close: subscription.close,
-      }
+      return stream
     },
     'writes.saveDraft': ({ id, text }) => drafts.save(id, text),
     'writes.saveChoices': async ({ id, choices }) => {
@@ -139,25 +120,10 @@ function draftHandlers({ deps, drafts, worker }: Services): Pick<HandlersOf<'wri
     },
     'writes.rebase': (params, signal) => rebase(drafts, deps, worker, params, signal),
     'writes.rebased': params => commitRebase(drafts, params),
-  }
+  } satisfies Partial<HandlersOf<'writes'>>
 }
 
-type RunMethod =
-  | 'writes.send'
-  | 'writes.runs'
-  | 'writes.run'
-  | 'writes.cancelRun'
-  | 'writes.resumeRun'
-  | 'writes.planRetry'
-  | 'writes.removeRun'
-  | 'writes.response'
-
-function runHandlers({
-  deps: { settings },
-  plans,
-  drafts,
-  runs,
-}: Services): Pick<HandlersOf<'writes'>, RunMethod> {
+function runHandlers({ deps: { settings }, plans, drafts, runs }: Services) {
   return {
     'writes.send': async ({ plan: id, typed, only }) => {
       const { plan, draft, steps, retries } = plans.find(id)
@@ -201,5 +167,5 @@ function runHandlers({
       return null
     },
     'writes.response': async ({ run, step }) => runs.find(run).takeResponse(step),
-  }
+  } satisfies Partial<HandlersOf<'writes'>>
 }

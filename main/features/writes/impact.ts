@@ -1,3 +1,4 @@
+import { combineStates } from '#main/cluster/live/index.ts'
 import type { HandlersOf, Impact, ImpactEffect, OpenState } from '#shared/ipc/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { Writes } from './types.ts'
@@ -13,23 +14,8 @@ export function impactHandlers(
   predictors: readonly ImpactPredictor[],
 ): HandlersOf<'impact'> {
   return {
-    'impact.ofPlan': ({ plan, steps }, notify) => {
-      const planned = getChanges(plan, steps)
-      const streams = openAll(predictors, planned, notify)
-      let latest: readonly (Impact | undefined)[] = []
-      return {
-        take() {
-          const updates = streams.map(stream => stream.take())
-          if (updates.every(impact => impact === undefined)) return undefined
-          latest = updates.map((impact, index) => impact ?? latest[index])
-          return combineImpacts(latest)
-        },
-        update: () => undefined,
-        close() {
-          for (const stream of streams) stream.close()
-        },
-      }
-    },
+    'impact.ofPlan': ({ plan, steps }, notify) =>
+      combineStates(openAll(predictors, getChanges(plan, steps), notify), combineImpacts),
   }
 }
 
@@ -56,7 +42,7 @@ function combineImpacts(all: readonly (Impact | undefined)[]): Impact {
   const parts = all.filter(part => part !== undefined)
   const states = new Set(all.map(part => part?.state ?? 'running'))
   return {
-    state: combineStates(states),
+    state: overallState(states),
     checked: parts.reduce((sum, { checked }) => sum + checked, 0),
     total: parts.reduce((sum, { total }) => sum + total, 0),
     effects: parts
@@ -67,7 +53,7 @@ function combineImpacts(all: readonly (Impact | undefined)[]): Impact {
   }
 }
 
-function combineStates(states: ReadonlySet<Impact['state']>): Impact['state'] {
+function overallState(states: ReadonlySet<Impact['state']>): Impact['state'] {
   if (states.has('running')) return 'running'
   if (states.has('pending')) return states.has('done') ? 'running' : 'pending'
   return states.has('done') ? 'done' : 'none'

@@ -2,20 +2,21 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
-import type { Clock } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { type Clock, mapConcurrent, Observable, pause } from '#shared/async/index.ts'
+import { AppError, type AppErrorBody, ignoreErrors, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '#shared/ipc/index.ts'
-import { type KubeObject, minorOf, type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { itemsOf, type KubeObject, minorOf, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
 import { compact } from '#shared/policy/audit/reported.ts'
 import { AuditTally } from '#shared/policy/audit/tally.ts'
 import type { AuditCaveats, AuditFinding, EngineAudit, NotEvaluated } from '#shared/policy/audit/types.ts'
 import type { OwnerIndex } from '../owners.ts'
+import { bindingKinds, policyKinds } from '../policies.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { dependencyKey, newStateKey } from '../trace/keys.ts'
 import { maskTexts } from '../trace/mask.ts'
-import type { AuditJob } from '../trace/messages.ts'
+import type { AuditJob, Job, JobResults } from '../trace/messages.ts'
 import { ClusterStateLoader } from '../trace/stateLoader.ts'
 import { assumedAdmin, assumedVersion } from '../trace/user.ts'
 import { createMissingBindings, toDraft } from './draft.ts'
@@ -25,10 +26,8 @@ import { findMissingNamespaces, throwIfNamespacesMissing, validateSelection } fr
 import {
   formatIncompleteMessage,
   getLoadError,
-  ignoreAppError,
   loadTimeoutMs,
   noResultsError,
-  waitForAbort,
   waitForDiscovery,
 } from './waiting.ts'
 
@@ -52,9 +51,6 @@ const cancelGraceMs = 400
 /** Target batch duration. The batch size halves above `max` and doubles below `min`. */
 const batchDurationMs = { min: 100, max: 300 }
 const countConcurrency = 4
-
-const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
-const bindingKinds = ['ValidatingAdmissionPolicyBinding', 'MutatingAdmissionPolicyBinding']
 
 type Page = Awaited<ReturnType<ApiClient['list']>>
 
@@ -86,7 +82,7 @@ export class AuditSession {
   readonly #assumptions: string[] = [
     'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE are evaluated with an UPDATE request that changes nothing.',
   ]
-  #changed = Promise.withResolvers<void>()
+  readonly #loaderVersion = new Observable(0)
   #state: AuditView['state'] = 'reading'
   #problem: Pick<AuditView, 'error' | 'line' | 'column'> = {}
   #unexpectedError: unknown = null
@@ -180,10 +176,7 @@ export class AuditSession {
       ownEngines === undefined ? [] : (await this.findings()).filter(({ engine }) => engine !== undefined)
     const added = engines ?? (ownEngines && { engines: { ...ownEngines, findings }, countsEngines: true })
     const job = { type: 'exportAudit', format, remarks: { ...this.remarks(), ...added } } as const
-    const file = await this.#worker.run(
-      { job, ...this.#resultJobInput() },
-      { signal, timeoutMs: jobTimeoutMs },
-    )
+    const file = await this.#readResults(job, signal)
     return { ...file, text: maskTexts(file.text, this.#loader.loadedSecrets()) }
   }
 
@@ -191,8 +184,7 @@ export class AuditSession {
   findings(): Promise<readonly AuditFinding[]> {
     const fetchRest = async (): Promise<readonly AuditFinding[]> => {
       while (this.#progress !== null) {
-        const job = { type: 'auditFindings', start: this.#findings.length } as const
-        const page = await this.#worker.run({ job, ...this.#resultJobInput() }, { timeoutMs: jobTimeoutMs })
+        const page = await this.#readResults({ type: 'auditFindings', start: this.#findings.length })
         if (page.length === 0) break
         const time = this.#startedAt
         this.#findings.push(
@@ -208,22 +200,18 @@ export class AuditSession {
   /** The engine rules that match one object but have no result for it. @throws AppError */
   async notEvaluatedFor(object: ObjectId): Promise<readonly NotEvaluated[]> {
     if (!this.#progress?.engines?.notEvaluated.length) return []
-    const job = { type: 'auditNotEvaluated', object } as const
-    const rules = await this.#worker.run({ job, ...this.#resultJobInput() }, { timeoutMs: jobTimeoutMs })
+    const rules = await this.#readResults({ type: 'auditNotEvaluated', object })
     return maskTexts(rules, this.#loader.loadedSecrets())
   }
 
-  /** The input of a job that reads the results. */
-  #resultJobInput(): {
-    readonly stateKey: string
-    readonly getUpdates: (generation: number) => readonly never[]
-  } {
+  #readResults<J extends Job>(job: J, signal?: AbortSignal): Promise<JobResults[J['type']]> {
     if (this.#progress === null || this.#isClosed) throw noResultsError()
     const getUpdates = (generation: number): readonly never[] => {
       if (generation !== this.#resultsGeneration) throw noResultsError()
       return []
     }
-    return { stateKey: this.#stateKey, getUpdates }
+    const options = { timeoutMs: jobTimeoutMs, ...(signal && { signal }) }
+    return this.#worker.run({ job, stateKey: this.#stateKey, getUpdates }, options)
   }
 
   #engines(): EngineAudit | undefined {
@@ -286,8 +274,7 @@ export class AuditSession {
 
   #handleChange(): void {
     this.#loader.refresh()
-    this.#changed.resolve()
-    this.#changed = Promise.withResolvers<void>()
+    this.#loaderVersion.set(this.#loaderVersion.get() + 1)
   }
 
   async #begin(): Promise<void> {
@@ -297,7 +284,7 @@ export class AuditSession {
     if (this.#options.review === undefined) await this.#validateRequest()
     if (this.#draft === null) return
     const lists = bindingKinds.map(kind => this.#loader.getObjects(admissionKindQuery(kind)))
-    const bindings = lists.flatMap(item => (item.state === 'known' ? item.items : []))
+    const bindings = lists.flatMap(itemsOf)
     const added = createMissingBindings(this.#draft, bindings)
     if (added.length === 0) return
     this.#draft = [...this.#draft, ...added]
@@ -373,14 +360,8 @@ export class AuditSession {
     const deadline = this.#options.clock.elapsed() + loadTimeoutMs
     for (let isFinal = false; ; ) {
       const progress = await step(isFinal)
-      this.#loader.load([
-        ...new Map(
-          [...this.#loader.dependencies, ...progress.dependencies].map(dependency => [
-            dependencyKey(dependency),
-            dependency,
-          ]),
-        ).values(),
-      ])
+      const all = [...this.#loader.dependencies, ...progress.dependencies]
+      this.#loader.load([...new Map(all.map(item => [dependencyKey(item), item])).values()])
       if (!progress.isWaiting || isFinal) {
         this.#progress = progress
         return
@@ -388,12 +369,9 @@ export class AuditSession {
       isFinal = !(await this.#waitForDependencies(deadline))
       // If loading has finished and only authorization checks remain, waiting longer cannot help.
       isFinal ||=
-        this.#loader.progress.done === this.#loader.progress.total && !this.#hasLoadableDependencies(progress)
+        this.#loader.progress.done === this.#loader.progress.total &&
+        progress.dependencies.every(({ type }) => type === 'authorization')
     }
-  }
-
-  #hasLoadableDependencies(progress: AuditProgress): boolean {
-    return progress.dependencies.some(dependency => dependency.type !== 'authorization')
   }
 
   /** Returns false if the dependencies have not loaded by the deadline. */
@@ -402,10 +380,7 @@ export class AuditSession {
     while (this.#loader.progress.done < this.#loader.progress.total) {
       const remainingMs = deadline - clock.elapsed()
       if (remainingMs <= 0) return false
-      const timeout = Promise.withResolvers<void>()
-      const timer = clock.after(remainingMs, timeout.resolve)
-      await Promise.race([this.#changed.promise, timeout.promise, waitForAbort(this.#readAbort.signal)])
-      timer.cancel()
+      await pause(clock, remainingMs, this.#readAbort.signal, wake => this.#loaderVersion.subscribe(wake))
       this.#readAbort.signal.throwIfAborted()
     }
     return true
@@ -420,15 +395,11 @@ export class AuditSession {
     return await this.#worker.run(work, { signal: this.#jobAbort.signal, timeoutMs: jobTimeoutMs })
   }
 
-  get #namespaces(): readonly string[] {
-    const { namespaces = [] } = this.#request
-    return namespaces.length === 0 ? [''] : namespaces
-  }
-
   #scopesOf({ namespaced }: ResourceInfo): readonly string[] {
-    if (namespaced) return this.#namespaces
+    const { namespaces = [] } = this.#request
+    if (namespaced) return namespaces.length === 0 ? [''] : namespaces
     // Skip cluster-scoped resources when specific namespaces are selected.
-    return this.#namespaces[0] === '' ? [''] : []
+    return namespaces[0] ? [] : ['']
   }
 
   /** Estimates the total number of objects from the lists' remaining item counts. */
@@ -437,15 +408,11 @@ export class AuditSession {
       this.#scopesOf(info).map(namespace => ({ info, namespace })),
     )
     const { signal } = this.#readAbort
-    const count = async (): Promise<void> => {
-      for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
-        const { info, namespace } = next
-        // Ignore errors here. They are reported when the objects are listed.
-        const list = await this.#options.api.list(info, { namespace, limit: 1, signal }).catch(ignoreAppError)
-        this.#total += list === null ? 0 : list.items.length + (list.remaining ?? 0)
-      }
-    }
-    await Promise.all(Array.from({ length: countConcurrency }, count))
+    await mapConcurrent(queue, countConcurrency, async ({ info, namespace }) => {
+      // Ignore errors here. They are reported when the objects are listed.
+      const list = await this.#options.api.list(info, { namespace, limit: 1, signal }).catch(ignoreErrors())
+      this.#total += list === null ? 0 : list.items.length + (list.remaining ?? 0)
+    })
   }
 
   async #readAll(info: ResourceInfo): Promise<void> {

@@ -1,5 +1,5 @@
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
-import type { Manifest } from '../trace/manifest.ts'
+import { invalidManifest, type Manifest } from '../trace/manifest.ts'
 
 export type Draft =
   | { readonly type: 'draft'; readonly objects: readonly KubeObject[] }
@@ -12,24 +12,13 @@ export function toDraft(manifest: Manifest): Draft {
   for (const { object, line } of manifest.objects) {
     const { apiVersion, kind, metadata } = object
     const name = isMapping(metadata) ? metadata.name : undefined
-    const message =
-      typeof apiVersion !== 'string' || typeof kind !== 'string'
-        ? 'An object in the draft is missing apiVersion or kind.'
-        : typeof name !== 'string' || name === ''
-          ? 'An object in the draft has no name.'
-          : null
-    if (message !== null)
-      return {
-        type: 'invalid',
-        problem: { error: { kind: 'invalid', message }, line, column: 1 },
-      }
+    if (typeof apiVersion !== 'string' || typeof kind !== 'string')
+      return invalidManifest('An object in the draft is missing apiVersion or kind.', line)
+    if (typeof name !== 'string' || name === '')
+      return invalidManifest('An object in the draft has no name.', line)
     objects.push(stripServerMetadata(object))
   }
-  if (objects.length > 0) return { type: 'draft', objects }
-  return {
-    type: 'invalid',
-    problem: { error: { kind: 'invalid', message: 'The draft contains no objects.' } },
-  }
+  return objects.length > 0 ? { type: 'draft', objects } : invalidManifest('The draft contains no objects.')
 }
 
 /** Strips server-set metadata, so that the draft is not mistaken for the stored object. */

@@ -1,4 +1,5 @@
 import type { OpenContexts } from '#main/cluster/api/index.ts'
+import { streamChanges } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
@@ -17,18 +18,8 @@ export interface AuditSources extends SnapshotChecks {
   readonly audits: OpenAudits
 }
 
-export function auditHandlers({
-  contexts,
-  watches,
-  clock,
-  opa,
-  audits,
-  fromSnapshot,
-  sourcesFor,
-}: AuditSources): Pick<
-  HandlersOf<'admission'>,
-  'admission.audit' | 'admission.exportAudit' | 'admission.saveAudit'
-> {
+export function auditHandlers(deps: AuditSources) {
+  const { contexts, audits, fromSnapshot } = deps
   const getAudit = (run: string): AuditSession => {
     const audit = audits.get(run)
     if (audit === undefined)
@@ -39,44 +30,31 @@ export function auditHandlers({
     return audit
   }
   return {
-    'admission.audit': (request, notify) => {
-      let isChanged = true
-      const onChange = (): void => {
-        isChanged = true
-        notify()
-        audits.notifyChanged()
-      }
-      const api = contexts.get(request.context)
-      const audit = new AuditSession(
-        {
-          api,
-          watches,
-          clock,
-          opa,
-          isSnapshot: fromSnapshot(request.context),
-          sourcesFor,
-          onChange,
-        },
-        request,
-      )
-      audits.add(audit, request)
-      return {
-        take() {
-          if (!isChanged) return undefined
-          isChanged = false
-          return audit.view()
-        },
-        update: () => audit.cancel(),
-        close() {
-          audits.delete(audit)
-          audit.close()
-        },
-      }
-    },
+    'admission.audit': (request, notify) =>
+      streamChanges(notify, markChanged => {
+        const onChange = (): void => {
+          markChanged()
+          audits.notifyChanged()
+        }
+        const api = contexts.get(request.context)
+        const audit = new AuditSession(
+          { ...deps, api, isSnapshot: fromSnapshot(api.context), onChange },
+          request,
+        )
+        audits.add(audit, request)
+        return {
+          take: () => audit.view(),
+          update: () => audit.cancel(),
+          close() {
+            audits.delete(audit)
+            audit.close()
+          },
+        }
+      }),
     'admission.exportAudit': async ({ run, format }, signal) => getAudit(run).exportFile(format, signal),
     'admission.saveAudit': async ({ run, format, folder }, signal) => {
       const { name, text } = await getAudit(run).exportFile(format, signal)
       return { path: await writeNewFile({ folder, name, content: text, description: 'The audit' }) }
     },
-  }
+  } satisfies Partial<HandlersOf<'admission'>>
 }

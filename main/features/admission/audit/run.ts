@@ -1,7 +1,6 @@
 import type { RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import type { ClusterState, Dependency } from '#shared/apiserver/request/types.ts'
-import { assertNever } from '#shared/errors/index.ts'
 import type { AuditFile } from '#shared/ipc/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import {
@@ -26,12 +25,14 @@ import { getLevelChange, podSecurityImpact, podSecurityResources } from '#shared
 import { engineRuleResources, getAuditResources } from '#shared/policy/audit/scope.ts'
 import { AuditTally } from '#shared/policy/audit/tally.ts'
 import type { AuditCaveats, AuditedObject, AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
+import { bindingKinds, isAdmissionKind, policyKinds } from '../policies.ts'
 import { maskTexts } from '../trace/mask.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import { EngineTally } from './engineTally.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoBatch, RegoResults } from './messages.ts'
 
 const maxGroups = 100
+const mediaTypes = { csv: 'text/csv', json: 'application/json', sarif: 'application/sarif+json' }
 const version = process.env.GATEHOUSE_VERSION ?? 'development'
 
 /** Findings that the worker sends in one message. */
@@ -73,15 +74,14 @@ export class AuditRun {
 
   /** Reads the policies and determines which resources they match. */
   begin(): AuditProgress {
-    const { cluster, getDependencies: dependencies } = this.#getClusterState()
+    const { cluster, getDependencies } = this.#getClusterState()
     const { review } = this.#config
     const scenarios = this.#createScenarios(cluster, () => undefined)
     const last = scenarios[1] ?? scenarios[0]
-    this.#policies = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
+    this.#policies = policyKinds
       .map(kind => last.cluster.objects(admissionKindQuery(kind)))
       .reduce((count, list) => count + (list.state === 'known' ? list.items.length : 0), 0)
-    for (const kind of ['ValidatingAdmissionPolicyBinding', 'MutatingAdmissionPolicyBinding'])
-      last.cluster.objects(admissionKindQuery(kind))
+    for (const kind of bindingKinds) last.cluster.objects(admissionKindQuery(kind))
     this.#engines.begin(last.engines)
     this.#engineNames = last.engines.names
     const hasLevelChange = review?.changes.some(change => getLevelChange(change) !== null)
@@ -101,7 +101,7 @@ export class AuditRun {
     this.#engineResources = added.map(resourceName)
     this.#byKind.clear()
     for (const info of this.#resources) this.#byKind.set(`${apiVersionOf(info)} ${info.kind}`, info)
-    return this.#progress(dependencies())
+    return this.#progress(getDependencies())
   }
 
   /**
@@ -114,7 +114,7 @@ export class AuditRun {
     rego: RegoResults = noRegoResults,
     owners: readonly AuditedObject[] = [],
   ): AuditProgress {
-    const { cluster, getDependencies: dependencies } = this.#getClusterState()
+    const { cluster, getDependencies } = this.#getClusterState()
     const queries = new Map<string, RegoBatch>()
     const scenarios = this.#createScenarios(cluster, ({ key, input, ...shared }) => {
       const result = rego.results.get(key)
@@ -130,9 +130,9 @@ export class AuditRun {
       const native = scenarios.map(({ auditor }) => auditor.audit(object, info))
       return [{ object, info, native, engines: scenarios.map(({ engines }) => engines.audit(object, info)) }]
     })
-    if (this.#isCancelled() || (!isFinal && this.#isWaiting(dependencies())))
-      return this.#progress(dependencies())
-    if (queries.size > 0) return { ...this.#progress(dependencies()), queries: [...queries.values()] }
+    if (this.#isCancelled() || (!isFinal && this.#isWaiting(getDependencies())))
+      return this.#progress(getDependencies())
+    if (queries.size > 0) return { ...this.#progress(getDependencies()), queries: [...queries.values()] }
     for (const { engines } of scenarios) this.#engines.addGaps(engines.gaps)
     const levels = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
     for (const { object, info, native, engines } of results) {
@@ -151,7 +151,7 @@ export class AuditRun {
         ])
       }
     }
-    return this.#progress(dependencies())
+    return this.#progress(getDependencies())
   }
 
   /** One page of the native and engine findings. */
@@ -194,25 +194,14 @@ export class AuditRun {
   exportFile(format: 'csv' | 'json' | 'sarif', remarks: AuditCaveats): AuditFile {
     const { findings, totals } = this.#tally
     const report = { ...remarks, findings, totals }
-    switch (format) {
-      case 'csv':
-        return { name: 'audit.csv', mediaType: 'text/csv', text: formatAuditCsv(report) }
-      case 'json':
-        return { name: 'audit.json', mediaType: 'application/json', text: formatAuditJson(report) }
-      case 'sarif':
-        return {
-          name: 'audit.sarif',
-          mediaType: 'application/sarif+json',
-          text: formatAuditSarif(report, version),
-        }
-      default:
-        return assertNever(format)
-    }
+    const formatter = { csv: formatAuditCsv, json: formatAuditJson }
+    const text = format === 'sarif' ? formatAuditSarif(report, version) : formatter[format](report)
+    return { name: `audit.${format}`, mediaType: mediaTypes[format], text }
   }
 
   #getClusterState(): ReturnType<ClusterStateStore['createRecordedState']> {
     const { minor, now, user } = this.#config
-    const { cluster, getDependencies: dependencies } = this.#store.createRecordedState({
+    const { cluster, getDependencies } = this.#store.createRecordedState({
       minor,
       now,
       assumeWebhooks: 'unknown',
@@ -220,7 +209,7 @@ export class AuditRun {
     // The audit user is assumed to be an administrator, so no access review is needed.
     const authorize: ClusterState['authorize'] = request =>
       request.subject === user ? { decision: 'allow', reason: '' } : cluster.authorize(request)
-    return { cluster: { ...cluster, authorize }, getDependencies: dependencies }
+    return { cluster: { ...cluster, authorize }, getDependencies }
   }
 
   /** Returns the current cluster state and, for a draft or review, the state after the changes. */
@@ -299,10 +288,6 @@ export class AuditRun {
       skipsSecrets: this.#skipsSecrets,
     }
   }
-}
-
-function isAdmissionKind(kind: string): boolean {
-  return /^(?:Validating|Mutating)(?:AdmissionPolicy(?:Binding)?|WebhookConfiguration)$/.test(kind)
 }
 
 function policyNamesOf(object: KubeObject): readonly string[] {

@@ -1,7 +1,14 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import { getListError, isMapping, type KubeObject, type ObjectListState } from '#shared/kube/index.ts'
+import {
+  getListError,
+  isMapping,
+  itemsOf,
+  type KubeObject,
+  type ObjectListState,
+} from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
+import { isAdmissionKind } from '../policies.ts'
 
 /** Error `reason` for a requested policy or namespace that does not exist. */
 export const notFoundReason = 'NotThere'
@@ -28,10 +35,7 @@ export function validateSelection({
   engineNames = [],
 }: AuditSelection): AppErrorBody | null {
   if (policyLists.some(list => list.state === 'loading' || getListError(list) !== null)) return null
-  const objects = [
-    ...policyLists.flatMap(list => (list.state === 'known' ? list.items : [])),
-    ...(draft ?? []),
-  ]
+  const objects = [...policyLists.flatMap(itemsOf), ...(draft ?? [])]
   const names = new Set([...objects.filter(isPolicy).map(({ metadata }) => metadata.name), ...engineNames])
   const missing = (policies ?? []).filter(name => !names.has(name))
   if (missing.length > 0)
@@ -91,10 +95,7 @@ function isPolicy({ kind }: KubeObject): boolean {
 
 /** Namespaces count because selectors match on their labels. */
 function affectsAdmission({ kind, apiVersion }: KubeObject): boolean {
-  return (
-    /^(?:Validating|Mutating)(?:AdmissionPolicy(?:Binding)?|WebhookConfiguration)$/.test(kind) ||
-    (kind === 'Namespace' && apiVersion === 'v1')
-  )
+  return isAdmissionKind(kind) || (kind === 'Namespace' && apiVersion === 'v1')
 }
 
 function isParameter({ apiVersion, kind }: KubeObject, objects: readonly KubeObject[]): boolean {

@@ -11,6 +11,7 @@ import {
   type ObjectRef,
   quantityNumber,
   textAt,
+  toRef,
 } from '#shared/kube/index.ts'
 import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
 
@@ -21,11 +22,7 @@ const inNamespace = (subject: string, { namespace }: Denial): string =>
   namespace === '' ? subject : `${subject} in namespace ${namespace}`
 
 function coreRef(resource: string, { metadata }: KubeObject): ObjectRef {
-  return {
-    resource: { group: '', version: 'v1', resource },
-    namespace: metadata.namespace ?? '',
-    name: metadata.name,
-  }
+  return toRef({ group: '', version: 'v1', resource }, metadata.namespace ?? '', metadata.name)
 }
 
 function isSameQuantity(stored: unknown, reported: string): boolean {

@@ -3,7 +3,7 @@
 import type { Sources } from '#main/cluster/live/index.ts'
 import { engineRuleKind } from '#shared/admission/trace/attribution.ts'
 import { type Denial, findDenials } from '#shared/admission/trace/denials.ts'
-import type { ContextCauses, DenialCause, OpenState } from '#shared/ipc/index.ts'
+import type { DenialCause } from '#shared/ipc/index.ts'
 import { limitRangeCause, pluginCause, podSecurityCause, quotaCause, rbacCause } from './builtIn.ts'
 import { policyCause, webhookCause } from './dynamic.ts'
 import { engineDenialCause, engineWarningCause, generatedPolicyCause } from './engines.ts'
@@ -31,23 +31,4 @@ function findCause(denial: Denial, sources: Sources): DenialCause {
   if (kind === 'ResourceQuota') return quotaCause(denial, sources)
   if (kind === 'LimitRanger') return limitRangeCause(denial, sources)
   return kind === 'PodSecurity' ? podSecurityCause(denial, sources) : pluginCause(denial)
-}
-
-/** Combines the streams of several contexts into one. */
-export function combineContexts(
-  views: readonly OpenState<unknown, ContextCauses>[],
-): OpenState<unknown, readonly ContextCauses[]> {
-  let latest: readonly (ContextCauses | undefined)[] = []
-  return {
-    take() {
-      const updates = views.map(view => view.take())
-      if (updates.every(value => value === undefined)) return undefined
-      latest = updates.map((value, index) => value ?? latest[index])
-      return latest.filter(value => value !== undefined)
-    },
-    update: () => undefined,
-    close() {
-      for (const view of views) view.close()
-    },
-  }
 }

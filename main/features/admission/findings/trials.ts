@@ -15,7 +15,7 @@ import {
 import type { Trial, TrialSubject } from '#shared/policy/findings/trials.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
-import { newStateKey, objectQueryKey } from '../trace/keys.ts'
+import { newStateKey, objectKey, objectQueryKey } from '../trace/keys.ts'
 import type { StateUpdate } from '../trace/messages.ts'
 import { batchSize, createBatchRunner, type RunBatched } from './batches.ts'
 import { maxSamplesPerKind, type Sample, sampleQuery, type TrialResults } from './messages.ts'
@@ -171,7 +171,11 @@ export class Trials {
     if (params === undefined) return emptyResults
     const namespaces = this.#api.findKind('', 'Namespace')
     const lists = new Map<string, readonly KubeObject[]>()
-    if (namespaces !== null) lists.set(objectQueryKey(sampleQuery(namespaces)), await this.#namespaces())
+    if (namespaces !== null)
+      lists.set(
+        objectQueryKey(sampleQuery(namespaces)),
+        await this.#list({ info: namespaces, namespace: '' }, maxNamespaces),
+      )
     for (const sample of task.samples) lists.set(keyOf(sample), await this.#list(sample))
     const { texts, minor, owner, matchers, samples } = task
     const job = { type: 'evaluateSamples', texts, minor, owner, matchers, params, samples } as const
@@ -202,29 +206,19 @@ export class Trials {
     }
   }
 
-  #namespaces(): Promise<readonly KubeObject[]> {
-    const info = this.#api.findKind('', 'Namespace')
-    return info === null ? Promise.resolve([]) : this.#list({ info, namespace: '' }, maxNamespaces)
-  }
-
   /** Returns the cached sample objects, or an empty list if they cannot be listed. */
   #list(sample: Sample, limit = maxSamplesPerKind): Promise<readonly KubeObject[]> {
     const key = keyOf(sample)
     const cached = this.#lists.get(key)
     if (cached !== undefined) return cached
     if (this.#lists.size >= maxLists) return Promise.resolve([])
-    const request = this.#fetchList(sample, limit)
+    const options = { namespace: sample.namespace, limit, signal: this.#abortController.signal }
+    const request = this.#api.list(sample.info, options).then(
+      ({ items }) => items,
+      error => (isAppError(error) ? [] : Promise.reject(error)),
+    )
     this.#lists.set(key, request)
     return request
-  }
-
-  async #fetchList({ info, namespace }: Sample, limit: number): Promise<readonly KubeObject[]> {
-    try {
-      return (await this.#api.list(info, { namespace, limit, signal: this.#abortController.signal })).items
-    } catch (error) {
-      if (!isAppError(error)) throw error
-      return []
-    }
   }
 
   /** Returns updates for the lists that the worker has not received yet. */
@@ -240,8 +234,10 @@ export class Trials {
           type: 'objects' as const,
           key,
           state: { state: 'known' as const, staleSince: null },
-          upserted: objects.map(object => [nameOf(object), object] as const),
-          removed: (before ?? []).map(nameOf).filter(name => !objects.some(item => nameOf(item) === name)),
+          upserted: objects.map(object => [objectKey(object), object] as const),
+          removed: (before ?? [])
+            .map(objectKey)
+            .filter(name => !objects.some(item => objectKey(item) === name)),
         },
       ]
     })
@@ -259,10 +255,6 @@ function selectSamples(infos: readonly ResourceInfo[], reach: BindingEntry['reac
   return infos.flatMap(info =>
     (info.namespaced && isNarrow ? selected : ['']).map(namespace => ({ info, namespace })),
   )
-}
-
-function nameOf({ metadata }: KubeObject): string {
-  return `${metadata.namespace ?? ''}/${metadata.name}`
 }
 
 function createTasks(input: CheckInput): readonly TrialTask[] {

@@ -5,7 +5,7 @@ import type { ServingCertificate } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import { at, type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kube/index.ts'
+import { type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kube/index.ts'
 import { describeCertificate, readPem } from '../bundle.ts'
 import { isTrusted } from './trust.ts'
 
@@ -122,30 +122,18 @@ export class ServingCertificates {
     }
     const [pod] = entry.path.service?.pods ?? []
     const object = pod === undefined ? null : await this.#get(pod.ref, reasons)
-    if (object !== null) {
-      for (const volume of listAt(object, 'spec', 'volumes')) {
-        const names = [textAt(volume, 'secret', 'secretName')]
-        for (const source of listAt(volume, 'projected', 'sources'))
-          names.push(textAt(source, 'secret', 'name'))
-        for (const name of names) add(pod?.ref.namespace ?? '', name, `Mounted by Pod ${pod?.ref.name}.`)
-      }
+    for (const volume of listAt(object, 'spec', 'volumes')) {
+      const names = [textAt(volume, 'secret', 'secretName')]
+      for (const source of listAt(volume, 'projected', 'sources'))
+        names.push(textAt(source, 'secret', 'name'))
+      for (const name of names) add(pod?.ref.namespace ?? '', name, `Mounted by Pod ${pod?.ref.name}.`)
     }
-    const [namespace = '', name = ''] = annotation(configuration, 'cert-manager.io/inject-ca-from').split('/')
-    if (name !== '') {
-      const certificate = await this.#certificate(namespace, name, reasons)
-      if (certificate !== null)
-        add(
-          namespace,
-          textAt(certificate, 'spec', 'secretName'),
-          `Managed by cert-manager Certificate ${name}.`,
-        )
-    }
+    const source = textAt(configuration, 'metadata', 'annotations', 'cert-manager.io/inject-ca-from')
+    const [namespace = '', name = ''] = source.split('/')
+    const resource = name === '' ? null : this.#api.findKind('cert-manager.io', 'Certificate')
+    const certificate = resource && (await this.#get({ resource, namespace, name }, reasons))
+    add(namespace, textAt(certificate, 'spec', 'secretName'), `Managed by cert-manager Certificate ${name}.`)
     return [...secrets.values()]
-  }
-
-  #certificate(namespace: string, name: string, reasons: string[]): Promise<KubeObject | null> {
-    const kind = this.#api.findKind('cert-manager.io', 'Certificate')
-    return kind === null ? Promise.resolve(null) : this.#get({ resource: kind, namespace, name }, reasons)
   }
 
   async #get(ref: ObjectRef, reasons: string[]): Promise<KubeObject | null> {
@@ -169,11 +157,6 @@ function getSkipReason(entry: WebhookEntry): string {
   return entry.path.service === null
     ? 'The webhook uses a URL, so its certificate cannot be read from the cluster.'
     : 'No Pods were found for the Service.'
-}
-
-function annotation(configuration: KubeObject | null, name: string): string {
-  const value = configuration === null ? '' : at(configuration, 'metadata', 'annotations', name)
-  return typeof value === 'string' ? value : ''
 }
 
 // Picks the most likely serving certificate. It must match the server name or be trusted by the CA bundle,

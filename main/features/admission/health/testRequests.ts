@@ -3,10 +3,11 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { webhookMatches } from '#shared/admission/inventory/chains.ts'
 import { selectorMatches } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
-import { isAppError, isCancelled } from '#shared/errors/index.ts'
+import { ignoreErrors } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { starterManifest } from '#shared/kinds/index.ts'
-import { apiVersionOf, type KubeObject, type ResourceInfo } from '#shared/kube/index.ts'
+import { apiVersionOf, type KubeObject, type ResourceInfo, toRef } from '#shared/kube/index.ts'
+import { createQuery } from '../trace/request.ts'
 
 const maxKinds = 4
 const maxObjects = 3
@@ -23,14 +24,8 @@ export async function* testRequests(
   signal: AbortSignal,
 ): AsyncGenerator<TraceQuery> {
   const list = async (info: ResourceInfo | null): Promise<readonly KubeObject[]> => {
-    try {
-      return info === null || info.kind === 'Secret'
-        ? []
-        : (await api.list(info, { limit: 500, signal })).items
-    } catch (error) {
-      if (!isAppError(error) || isCancelled(error)) throw error
-      return []
-    }
+    if (info === null || info.kind === 'Secret') return []
+    return (await api.list(info, { limit: 500, signal }).catch(ignoreErrors()))?.items ?? []
   }
   const allNamespaces = await list(api.findKind('', 'Namespace'))
   const selected = allNamespaces.filter(
@@ -72,7 +67,7 @@ function buildRequest(
   object: KubeObject,
   namespace: string,
 ): TraceQuery {
-  const { group, version, resource, kind } = info
+  const { kind } = info
   const labels = { ...object.metadata.labels }
   const selectors = [webhook.objectSelector, ...(kind === 'Namespace' ? [webhook.namespaceSelector] : [])]
   for (const { key, operator, values } of selectors.flatMap(item => item.requirements))
@@ -82,15 +77,7 @@ function buildRequest(
     ...(operation === 'CREATE' ? { name: 'gatehouse-test', annotations } : object.metadata),
     labels,
   }
-  const text = JSON.stringify({ ...object, apiVersion: apiVersionOf(info), kind, metadata })
-  return {
-    operation,
-    resource: { group, version, resource },
-    subresource: '',
-    namespace: info.namespaced ? namespace : '',
-    name: metadata.name,
-    object: operation === 'DELETE' ? { type: 'stored' } : { type: 'text', text },
-    user: null,
-    assumeWebhooks: 'unknown',
-  }
+  const ref = toRef(info, info.namespaced ? namespace : '', metadata.name)
+  const query = createQuery(ref, { ...object, apiVersion: apiVersionOf(info), kind, metadata })
+  return { ...query, operation, ...(operation === 'DELETE' && { object: { type: 'stored' } }) }
 }

@@ -1,4 +1,3 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
 import { getCallIdentifiers } from '#shared/admission/health/health.ts'
 import type { Counts, WebhookTest } from '#shared/admission/health/types.ts'
 import { parseCallError, parseFailedWebhookName } from '#shared/admission/health/verdict.ts'
@@ -6,10 +5,9 @@ import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
-import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { type DryRunResponse, dryRun } from '../trace/dryRun.ts'
 import { mayHaveChanged } from '../trace/observe.ts'
-import { requireTrace, runOnce, type TraceSetup } from '../trace/runTrace.ts'
+import { requireTrace, runOnce, type TraceCall } from '../trace/runTrace.ts'
 import { ObservedCalls, singleCall } from './calls.ts'
 import { testRequests } from './testRequests.ts'
 
@@ -21,12 +19,11 @@ const unknown = (message: string): Result => ({ outcome: 'unknown', message })
 
 /** Sends dry runs until one reaches the webhook, and adds the result to the webhook's status. */
 export async function testWebhook(
-  setup: TraceSetup,
-  api: ApiClient,
+  call: TraceCall,
   { ref, name }: { readonly ref: ObjectRef; readonly name: string },
-  options: { readonly worker: AdmissionWorker; readonly signal: AbortSignal },
 ): Promise<WebhookTest> {
-  const webhook = readWebhooks(await api.get(ref, options.signal)).find(candidate => candidate.name === name)
+  const { setup, api, signal } = call
+  const webhook = readWebhooks(await api.get(ref, signal)).find(candidate => candidate.name === name)
   if (webhook === undefined) throw new AppError({ kind: 'gone', message: `Webhook ${name} was not found.` })
   const { id, series } = getCallIdentifiers(webhook)
   const { calls, release } = ObservedCalls.acquire(api, setup.clock, () => undefined)
@@ -35,8 +32,8 @@ export async function testWebhook(
   )
   let dryRunCount = 0
   try {
-    for await (const query of testRequests(api, webhook, options.signal)) {
-      const { state } = await runOnce(setup, api, query, { ...options, dryRun: true })
+    for await (const query of testRequests(api, webhook, signal)) {
+      const { state } = await runOnce(call, query, { dryRun: true })
       if (state.state === 'invalid') continue
       const { trace, request } = requireTrace(state)
       const steps = trace.steps.filter(
@@ -47,7 +44,7 @@ export async function testWebhook(
       )
       if (!steps.some(step => step.name === ref.name && step.phase.startsWith(webhook.phase))) continue
       if (dryRunCount === 0) await calls.metricsPoller.read()
-      const response = await dryRun(api, request, null, options.signal)
+      const response = await dryRun(api, request, null, signal)
       const at = setup.clock.now()
       const interval = (await calls.metricsPoller.read()).get(series)
       const counts = interval?.source === 'metrics' ? interval.counts : {}

@@ -11,10 +11,11 @@ const maxEvents = 1000
 /** Polls the cluster's recent Warning events until closed. */
 export class WarningEventPoller {
   readonly #poll: Poll
-  #events: EventIndex = new Map()
+  events: EventIndex = new Map()
   /** Explains why events may be missing. Empty if all were loaded. */
-  #gap = ''
-  #isLoaded = false
+  gap = ''
+  /** True once the first load attempt has finished. */
+  isLoaded = false
 
   constructor(api: ApiClient, clock: Clock, onChange: () => void) {
     this.#poll = new Poll(api.session, clock, pollIntervalMs, async signal => {
@@ -25,7 +26,7 @@ export class WarningEventPoller {
       }
       try {
         const page = await api.list(kind, { fieldSelector: 'type=Warning', limit: maxEvents, signal })
-        this.#events = indexEvents(page.items)
+        this.events = indexEvents(page.items)
         this.#markLoaded(page.continue === '' ? '' : `Only ${maxEvents} Warning events were checked.`)
       } catch (error) {
         if (isCancelled(error)) return 'later'
@@ -38,21 +39,8 @@ export class WarningEventPoller {
   }
 
   #markLoaded(gap: string): void {
-    this.#gap = gap
-    this.#isLoaded = true
-  }
-
-  /** True once the first load attempt has finished. */
-  get isLoaded(): boolean {
-    return this.#isLoaded
-  }
-
-  get events(): EventIndex {
-    return this.#events
-  }
-
-  get gap(): string {
-    return this.#gap
+    this.gap = gap
+    this.isLoaded = true
   }
 
   close(): void {

@@ -17,11 +17,12 @@ import { stripServerMetadata } from '../audit/draft.ts'
 import { createBundleDecoder } from '../bundle.ts'
 import { findingSteps, WorkerExpressions } from '../findings/index.ts'
 import { OwnerIndex } from '../owners.ts'
+import { isAdmissionKind } from '../policies.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { configurationEffects, findingEffects, objectEffects } from './effects.ts'
 import { type FindingChanges, findingChanges, scopedExpressions } from './findings.ts'
-import { computeScope, getEngineKinds, isAdmissionKind, type Scope } from './scope.ts'
+import { computeScope, getEngineKinds, type Scope } from './scope.ts'
 
 interface ImpactSetup extends SnapshotChecks {
   readonly contexts: OpenContexts

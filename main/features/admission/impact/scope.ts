@@ -18,6 +18,7 @@ import { affectedNames, isEngineObject } from '#shared/policy/audit/engines.ts'
 import { applyChanges } from '#shared/policy/audit/overlay.ts'
 import { hasParamKind, usesParameter, versionsOf } from '#shared/policy/audit/parameters.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
+import { bindingKinds, policyKinds, webhookKinds } from '../policies.ts'
 
 /** The part of the admission configuration that a set of changes affects. */
 export interface Scope {
@@ -32,12 +33,6 @@ export interface Scope {
 }
 
 const { group } = admissionKindQuery('')
-const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
-const bindingKinds = policyKinds.map(kind => `${kind}Binding`)
-const webhookKinds = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']
-
-export const isAdmissionKind = (kind: string): boolean =>
-  [...policyKinds, ...bindingKinds, ...webhookKinds].includes(kind)
 
 const hasKind =
   (kinds: readonly string[]) =>

@@ -29,7 +29,6 @@ export class TraceBatch {
   readonly #options: BatchOptions
   readonly #state = new BatchState()
   #session: TraceSession | null = null
-  #onChange: () => void = () => undefined
   /** The latest result, without masking. */
   #latest: TraceResult | null = null
   #hasEarlier = false
@@ -51,22 +50,16 @@ export class TraceBatch {
    */
   async trace(query: TraceQuery, object?: Fields): Promise<TraceResult> {
     const { signal, ...options } = this.#options
-    const onChange = (): void => this.#onChange()
     const isFirst = this.#session === null
-    this.#onChange = () => undefined
     this.#session ??= openSession(this.#setup, this.#api, query, {
       ...options,
       dryRun: false,
       batch: this.#state,
-      onChange,
     })
     const session = this.#session
     if (object !== undefined) session.setParsed(query, object)
     if (!isFirst) session.setQuery(query)
-    const subscribe = (listener: () => void): void => {
-      this.#onChange = listener
-    }
-    const result = requireTrace(await waitForResult(session, subscribe, this.#setup.clock, signal))
+    const result = requireTrace(await waitForResult(session, this.#setup.clock, signal))
     this.#latest = result
     const sizedTrace = applySizeLimits(result.trace, result.request)
     const trace = this.#hasEarlier

@@ -2,10 +2,10 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { originTitle } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
-import type { TraceQuery } from '#shared/ipc/index.ts'
 import { formatPath, type JsonObject, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
 import type { Traces } from './handlers.ts'
 import { differingFields, mayHaveChanged } from './observe.ts'
+import { createQuery } from './request.ts'
 
 /** A field that admission changes. `by` is null if the responsible step is unknown. */
 interface FieldChange {
@@ -31,15 +31,8 @@ export async function findAdmissionChanges(
   { object, old, stored, ref }: Write,
   signal: AbortSignal,
 ): Promise<readonly FieldChange[]> {
-  const query: TraceQuery = {
-    operation: old === null ? 'CREATE' : 'UPDATE',
-    ...{ resource: ref.resource, subresource: '', namespace: ref.namespace, name: ref.name },
-    object: { type: 'text', text: JSON.stringify(object) },
-    ...(old === null ? {} : { old: JSON.stringify(old) }),
-    user: null,
-    assumeWebhooks: 'unknown',
-  }
-  const { trace } = await traces.trace(api, query, signal)
+  const update = old && ({ operation: 'UPDATE', old: JSON.stringify(old) } as const)
+  const { trace } = await traces.trace(api, { ...createQuery(ref, object), ...update }, signal)
   return [...predictedChanges(trace), ...otherChanges(trace, stored)]
 }
 

@@ -5,7 +5,7 @@ import { findDenials } from '#shared/admission/trace/denials.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
-import { isMapping, type JsonObject } from '#shared/kube/index.ts'
+import { isJsonObject, isMapping, type JsonObject } from '#shared/kube/index.ts'
 import { assertDryRunSupported, unsupportedDryRun } from './dryRunSupport.ts'
 
 /** The API server's response to a dry run. */
@@ -53,7 +53,7 @@ export async function dryRun(
       message: '',
       causes: [],
       warnings: response.warnings,
-      object: isStatus(body) ? null : asObject(body),
+      object: isJsonObject(body) && !isStatus(body) ? body : null,
       durationMs: performance.now() - start,
     }
   } catch (error) {
@@ -129,8 +129,4 @@ function isImpersonationForbidden({ status, message }: AppErrorBody): boolean {
 
 function isStatus(body: unknown): boolean {
   return isMapping(body) && body.kind === 'Status' && body.apiVersion === 'v1'
-}
-
-function asObject(body: unknown): JsonObject | null {
-  return isMapping(body) ? (body as unknown as JsonObject) : null
 }

@@ -1,41 +1,12 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, getJson } from '#main/cluster/api/index.ts'
 import { type ApiRequest, explainNoDryRun, supportsDryRun } from '#main/cluster/session/index.ts'
-import { AppError, isAppError } from '#shared/errors/index.ts'
-import { at, fieldsOf, isMapping } from '#shared/kube/index.ts'
+import { AppError, ignoreErrors } from '#shared/errors/index.ts'
+import { isBuiltInGroup } from '#shared/kinds/index.ts'
+import { at, fieldsOf, isMapping, objectsAt, type Resource } from '#shared/kube/index.ts'
 
-interface Target {
-  readonly group: string
-  readonly version: string
-  readonly resource: string
-  readonly subresource: string
-}
+type Target = Resource & { readonly subresource: string }
 
-/** API groups that the API server itself serves. They all honor `dryRun`. */
-const builtInGroups = new Set([
-  '',
-  'admissionregistration.k8s.io',
-  'apiextensions.k8s.io',
-  'apiregistration.k8s.io',
-  'apps',
-  'authentication.k8s.io',
-  'authorization.k8s.io',
-  'autoscaling',
-  'batch',
-  'certificates.k8s.io',
-  'coordination.k8s.io',
-  'discovery.k8s.io',
-  'events.k8s.io',
-  'flowcontrol.apiserver.k8s.io',
-  'internal.apiserver.k8s.io',
-  'networking.k8s.io',
-  'node.k8s.io',
-  'policy',
-  'rbac.authorization.k8s.io',
-  'resource.k8s.io',
-  'scheduling.k8s.io',
-  'storage.k8s.io',
-  'storagemigration.k8s.io',
-])
+const ignoreUnavailable = ignoreErrors('gone', 'denied')
 
 /**
  * Checks that an endpoint honors `dryRun`. An aggregated API server may ignore the parameter and write.
@@ -49,7 +20,8 @@ export async function assertDryRunSupported(
   signal: AbortSignal,
 ): Promise<void> {
   if (!supportsDryRun(method, target)) throw unsupportedDryRun(explainNoDryRun(target))
-  if (builtInGroups.has(target.group)) return
+  // The API server's own groups all honor `dryRun`. It no longer serves `extensions` itself.
+  if (isBuiltInGroup(target.group) && target.group !== 'extensions') return
   if (await declaresDryRun(api, method, target, signal)) return
   if (await isCustomResource(api, target, signal)) return
   throw unsupportedDryRun(
@@ -70,12 +42,8 @@ async function declaresDryRun(
 ): Promise<boolean> {
   const { group, version, resource, subresource } = target
   const base = `/apis/${encodeURIComponent(group)}/${encodeURIComponent(version)}`
-  const document = await readOrNull(
-    api,
-    `/openapi/v3${base}`,
-    'check whether the API supports dry run',
-    signal,
-  )
+  const purpose = 'check whether the API supports dry run'
+  const document = await getJson(api, `/openapi/v3${base}`, purpose, signal).catch(ignoreUnavailable)
   if (!isMapping(document) || !isMapping(document.paths)) return false
   const isCollection = method === 'POST' && subresource === ''
   const suffix = [isCollection ? '' : '/{name}', subresource === '' ? '' : `/${subresource}`].join('')
@@ -110,32 +78,7 @@ async function isCustomResource(
   signal: AbortSignal,
 ): Promise<boolean> {
   const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${encodeURIComponent(`${resource}.${group}`)}`
-  const crd = fieldsOf(await readOrNull(api, path, 'check whether the kind is a custom resource', signal))
-  const { versions } = fieldsOf(crd.spec)
-  return (
-    Array.isArray(versions) &&
-    versions.some(entry => fieldsOf(entry).name === version && fieldsOf(entry).served === true)
-  )
-}
-
-/** Null if the path is missing or forbidden. */
-async function readOrNull(
-  api: ApiClient,
-  path: string,
-  purpose: string,
-  signal: AbortSignal,
-): Promise<unknown> {
-  try {
-    const response = await api.session.request({
-      method: 'GET',
-      path,
-      accept: 'application/json',
-      purpose,
-      signal,
-    })
-    return await response.json()
-  } catch (error) {
-    if (isAppError(error) && (error.body.kind === 'gone' || error.body.kind === 'denied')) return null
-    throw error
-  }
+  const purpose = 'check whether the kind is a custom resource'
+  const crd = await getJson(api, path, purpose, signal).catch(ignoreUnavailable)
+  return objectsAt(crd, 'spec', 'versions').some(({ name, served }) => name === version && served === true)
 }

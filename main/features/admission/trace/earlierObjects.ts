@@ -10,7 +10,7 @@ import {
   type ResourceInfo,
   textAt,
 } from '#shared/kube/index.ts'
-import { objectQueryKey } from './keys.ts'
+import { objectKey, objectQueryKey } from './keys.ts'
 
 interface KindEntry {
   /** By `namespace/name`. */
@@ -18,8 +18,6 @@ interface KindEntry {
   /** Merged query results, valid while the cluster's result stays the same. */
   readonly merged: Map<string, { readonly cluster: ObjectListState; readonly result: ObjectListState }>
 }
-
-const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ''}/${metadata.name}`
 
 /**
  * Placeholder UID for a quota that has already inherited the cluster's usage, so that later charges are kept.
@@ -29,7 +27,7 @@ const inheritedUsageUid = 'usage-taken-over'
 /** A quota from the input inherits the usage of the quota that it replaces. */
 function withClusterUsage(object: KubeObject, cluster: readonly KubeObject[]): KubeObject {
   if (object.kind !== 'ResourceQuota') return object
-  const stored = cluster.find(item => keyOf(item) === keyOf(object))
+  const stored = cluster.find(item => objectKey(item) === objectKey(object))
   if (stored === undefined || object.metadata.uid === inheritedUsageUid) return object
   return reconciled({
     ...object,
@@ -48,7 +46,7 @@ export class EarlierObjects {
     const key = `${parseApiVersion(object.apiVersion).group}/${object.kind}`
     const entry = this.#byKind.get(key) ?? { objects: new Map(), merged: new Map() }
     this.#byKind.set(key, entry)
-    entry.objects.set(keyOf(object), reconciled({ ...object, metadata }))
+    entry.objects.set(objectKey(object), reconciled({ ...object, metadata }))
     entry.merged.clear()
   }
 
@@ -72,11 +70,11 @@ export class EarlierObjects {
     const base =
       cluster.state === 'known' ? cluster : ({ state: 'known', staleSince: null, items: [] } as const)
     const items = [
-      ...base.items.filter(item => !entry.objects.has(keyOf(item))),
+      ...base.items.filter(item => !entry.objects.has(objectKey(item))),
       ...[...entry.objects.values()]
         .filter(item => namespace === '' || item.metadata.namespace === namespace)
         .map(item => withClusterUsage(item, base.items)),
-    ].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
+    ].sort((a, b) => (objectKey(a) < objectKey(b) ? -1 : 1))
     const result = { ...base, items }
     entry.merged.set(objectQueryKey(query), { cluster, result })
     return result

@@ -1,4 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import { streamChanges } from '#main/cluster/live/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import { listFunctions } from '#shared/cel/kubernetes/index.ts'
 import { AppError, assertNever } from '#shared/errors/index.ts'
@@ -59,8 +60,8 @@ export function createTraces(setup: TraceSetup): Traces {
   // The Playground has its own worker, so that a slow expression does not delay traces.
   const playgroundWorker = new AdmissionWorker()
   return {
-    trace: (api, query, signal) => traceOnce(setup, api, query, { worker, signal }),
-    check: (api, query, signal) => dryRunOnce(setup, api, query, { worker, signal }),
+    trace: (api, query, signal) => traceOnce({ setup, api, worker, signal }, query),
+    check: (api, query, signal) => dryRunOnce({ setup, api, worker, signal }, query),
     watch: (api, query, options) => openStream(setup, api, query, { ...options, worker }),
     batch: (api, options) => new TraceBatch(setup, api, { ...options, worker }),
     series: (api, signal, traceAll) => traceSeries(setup, api, { signal, worker }, traceAll),
@@ -70,32 +71,25 @@ export function createTraces(setup: TraceSetup): Traces {
       'admission.check': async ({ context, query, consented = false }, signal) => {
         const api = setup.contexts.get(context)
         if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
-        return dryRunOnce(setup, api, query, { worker, signal })
+        return dryRunOnce({ setup, api, worker, signal }, query)
       },
       'admission.testWebhook': async ({ context, consented, ...webhook }, signal) => {
         const api = setup.contexts.get(context)
         if (setup.fromSnapshot(context)) throw snapshotDryRunError(context)
         if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
-        return testWebhook(setup, api, webhook, { worker, signal })
+        return testWebhook({ setup, api, worker, signal }, webhook)
       },
       'admission.saveTest': async ({ context, query, folder }, signal) => {
-        const { name, text } = await buildPolicyTest(setup, setup.contexts.get(context), query, {
-          worker,
-          signal,
-        })
+        const api = setup.contexts.get(context)
+        const { name, text } = await buildPolicyTest({ setup, api, worker, signal }, query)
         return { path: await writeNewFile({ folder, name, content: text, description: 'The test' }) }
       },
       'admission.functions': async ({ minor }) => listFunctions(minor),
       'admission.evaluate': async ({ context, input, query }, signal) => {
         const api = setup.contexts.get(context)
-        const runOptions = {
-          dryRun: false,
-          worker: playgroundWorker,
-          playgroundInput: input,
-          signal,
-          isForRenderer: true,
-        }
-        const { state, secrets } = await runOnce(setup, api, query, runOptions)
+        const call = { setup, api, worker: playgroundWorker, signal }
+        const options = { dryRun: false, playgroundInput: input, isForRenderer: true }
+        const { state, secrets } = await runOnce(call, query, options)
         if (state.state === 'evaluated') return maskTexts(state.result, secrets)
         if (state.state !== 'invalid')
           throw new Error(
@@ -117,21 +111,15 @@ function openStream(
   query: TraceQuery,
   { notify, ...options }: StreamOptions & { readonly worker: AdmissionWorker },
 ): ReturnType<Handlers['admission.trace']> {
-  let isChanged = true
-  const onChange = (): void => {
-    isChanged = true
-    notify()
-  }
-  const session = openSession(setup, api, query, { ...options, dryRun: false, isForRenderer: true, onChange })
-  return {
-    take() {
-      if (!isChanged) return undefined
-      isChanged = false
-      return toTraceView(session, setup.maskSecret)
-    },
-    update: params => session.setQuery(params.query),
-    close: () => session.close(),
-  }
+  return streamChanges(notify, onChange => {
+    const session = openSession(setup, api, query, { ...options, dryRun: false, isForRenderer: true })
+    session.state.subscribe(onChange)
+    return {
+      take: () => toTraceView(session, setup.maskSecret),
+      update: params => session.setQuery(params.query),
+      close: () => session.close(),
+    }
+  })
 }
 
 function consentRequiredError(context: ContextId): AppError {
@@ -145,12 +133,12 @@ function consentRequiredError(context: ContextId): AppError {
 }
 
 function toTraceView(session: TraceSession, maskSecret: MaskSecret): TraceView {
-  const { state } = session
+  const state = session.state.get()
   switch (state.state) {
     case 'reading':
     case 'invalid':
       return state
-    case 'broken':
+    case 'crashed':
       throw state.error
     case 'evaluated':
       throw new Error('A trace returned a Playground result.')

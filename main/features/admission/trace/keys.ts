@@ -1,5 +1,5 @@
 import type { Dependency } from '#shared/apiserver/request/types.ts'
-import type { GroupVersionKind, ObjectQuery } from '#shared/kube/index.ts'
+import type { GroupVersionKind, KubeObject, ObjectQuery } from '#shared/kube/index.ts'
 
 let lastStateId = 0
 
@@ -34,3 +34,6 @@ export function dependencyKey(dependency: Dependency): string {
     }
   }
 }
+
+/** The key of an object within its set. */
+export const objectKey = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ''}/${metadata.name}`

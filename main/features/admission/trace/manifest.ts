@@ -36,22 +36,16 @@ export function singleObject(
 ): ({ readonly type: 'object' } & ManifestObject) | Extract<Manifest, { type: 'invalid' }> {
   if (manifest.type === 'invalid') return manifest
   const [first, second] = manifest.objects
-  if (first === undefined) return invalid('The input contains no object.')
+  if (first === undefined) return invalidManifest('The input contains no object.')
   if (second !== undefined)
-    return {
-      type: 'invalid',
-      problem: {
-        error: {
-          kind: 'invalid',
-          message: `The input contains ${manifest.objects.length} objects, but a request needs exactly one.`,
-        },
-        line: second.line,
-        column: 1,
-      },
-    }
+    return invalidManifest(
+      `The input contains ${manifest.objects.length} objects, but a request needs exactly one.`,
+      second.line,
+    )
   return { type: 'object', ...first }
 }
 
-function invalid(message: string): Extract<Manifest, { type: 'invalid' }> {
-  return { type: 'invalid', problem: { error: { kind: 'invalid', message } } }
+export function invalidManifest(message: string, line?: number): Extract<Manifest, { type: 'invalid' }> {
+  const position = line === undefined ? {} : { line, column: 1 }
+  return { type: 'invalid', problem: { error: { kind: 'invalid', message }, ...position } }
 }

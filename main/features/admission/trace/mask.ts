@@ -1,5 +1,5 @@
 import type { Trace } from '#shared/apiserver/request/types.ts'
-import { isMapping, type KubeObject, tryParseJson } from '#shared/kube/index.ts'
+import { isMapping, type KubeObject, textAt, tryParseJson } from '#shared/kube/index.ts'
 import { FragmentMatcher } from './fragmentMatcher.ts'
 
 /** Masking shorter values would hide ordinary words. */
@@ -44,23 +44,17 @@ function maskObjects(
     const redacted = isSecretObject(object)
       ? maskSecret(object as unknown as KubeObject)
       : withoutToken(object)
-    if (index === 0) collectTexts(redacted, submittedTexts)
+    if (index === 0)
+      mapStrings(redacted, text => {
+        submittedTexts.add(text)
+        return text
+      })
     const result =
       index === 0
         ? redacted
         : mapStrings(redacted, text => (submittedTexts.has(text) ? text : maskText(text)))
     return result as Trace['objects'][number]
   })
-}
-
-function collectTexts(value: unknown, into: Set<string>): void {
-  if (typeof value === 'string') into.add(value)
-  else if (Array.isArray(value)) for (const item of value) collectTexts(item, into)
-  else if (isMapping(value))
-    for (const [name, item] of Object.entries(value)) {
-      into.add(name)
-      collectTexts(item, into)
-    }
 }
 
 /** Masks Secret values in every string of a value. */
@@ -107,19 +101,12 @@ function withoutToken(object: unknown): unknown {
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** The last applied configuration, which contains earlier values. */
-function parseLastApplied({ metadata }: Readonly<Record<string, unknown>>): unknown {
-  const annotations = isMapping(metadata) ? metadata.annotations : undefined
-  const text = isMapping(annotations) ? annotations[lastApplied] : undefined
-  if (typeof text !== 'string') return null
-  return tryParseJson(text) ?? null
-}
-
 function collectValues(object: unknown, into: Set<string>): void {
   const tokenField = findToken(object)
   if (tokenField !== null) into.add(tokenField.token)
   if (!isMapping(object) || !isSecretObject(object)) return
-  const applied = parseLastApplied(object)
+  // The last applied configuration contains earlier values.
+  const applied = tryParseJson(textAt(object, 'metadata', 'annotations', lastApplied) || 'null')
   if (isMapping(applied)) collectFields({ ...applied, apiVersion: 'v1', kind: 'Secret' }, into)
   collectFields(object, into)
 }

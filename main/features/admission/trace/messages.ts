@@ -45,7 +45,7 @@ export type StateUpdate =
       readonly result: AuthorizationResult | null
     }
 
-/** `Known` without its items. */
+/** `ObjectListState` without its items. */
 export type ObjectsState =
   | { readonly state: 'known'; readonly staleSince: number | null; readonly partial?: AppErrorBody }
   | { readonly state: 'loading' }

@@ -247,16 +247,8 @@ function createUnattributedStep({ code, reason, message }: DryRunResponse): Trac
       : code === 404
         ? 'Not found: '
         : 'Denied by an unidentified step: '
-  return {
-    phase: 'builtIn',
-    kind: '',
-    name: '',
-    round: 0,
-    outcome: 'denied',
-    certainty: 'observed',
-    reason: `${prefix}${message}`,
-    status: { code, reason, message },
-  }
+  const step = createDenialStep({ phase: 'builtIn', kind: '', name: '' }, { code, reason, message })
+  return { ...step, reason: `${prefix}${message}` }
 }
 
 function formatStatusSuffix({ status }: Trace): string {

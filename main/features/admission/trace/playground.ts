@@ -2,7 +2,7 @@ import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types
 import type { PlaygroundInput, PlaygroundResult } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { evaluateExpression, evaluatePolicy } from '#shared/policy/playground/index.ts'
-import { readManifest, singleObject } from './manifest.ts'
+import { invalidManifest, readManifest, singleObject } from './manifest.ts'
 
 /** Evaluates Playground input against a request. Runs in a worker, because expressions can be slow. */
 export function evaluatePlayground(
@@ -19,17 +19,10 @@ export function evaluatePlayground(
   const parsed = singleObject(readManifest(input.text))
   if (parsed.type === 'invalid') return { state: 'invalid', part: 'input', ...parsed.problem }
   const { object, line } = parsed
-  if (object.kind !== 'ValidatingAdmissionPolicy' && object.kind !== 'MutatingAdmissionPolicy')
-    return {
-      state: 'invalid',
-      part: 'input',
-      error: {
-        kind: 'invalid',
-        message: 'Expected a ValidatingAdmissionPolicy or MutatingAdmissionPolicy.',
-      },
-      line,
-      column: 1,
-    }
+  if (object.kind !== 'ValidatingAdmissionPolicy' && object.kind !== 'MutatingAdmissionPolicy') {
+    const message = 'Expected a ValidatingAdmissionPolicy or MutatingAdmissionPolicy.'
+    return { state: 'invalid', part: 'input', ...invalidManifest(message, line).problem }
+  }
   const metadata = isMapping(object.metadata) ? object.metadata : {}
   const policy = { ...object, metadata: { name: '', ...metadata } } as unknown as KubeObject
   const evaluations = evaluatePolicy(policy, request, cluster, { isCancelled })

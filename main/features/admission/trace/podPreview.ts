@@ -5,6 +5,7 @@ import { isAppError } from '#shared/errors/index.ts'
 import type { PodPreview } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import type { Traces } from './handlers.ts'
+import { createQuery } from './request.ts'
 
 interface PlannedObject {
   readonly ref: ObjectRef
@@ -25,19 +26,8 @@ export async function previewPods(
   const isWorkload = ({ object }: PlannedObject): boolean => workloadTemplate(object) !== undefined
   let outage: PodPreview | null = null
   const preview = async ({ ref, object }: PlannedObject): Promise<PodPreview> => {
-    const text = JSON.stringify(object)
     try {
-      const { trace } = await batch.trace(
-        {
-          ...ref,
-          operation: 'CREATE',
-          subresource: '',
-          object: { type: 'text', text },
-          user: null,
-          assumeWebhooks: 'unknown',
-        },
-        object,
-      )
+      const { trace } = await batch.trace(createQuery(ref, object), object)
       return { outlook: podOutlook(trace), cause: podCause(trace) }
     } catch (error) {
       if (!isAppError(error) || signal.aborted) throw error

@@ -5,17 +5,20 @@ import type { TraceQuery } from '#shared/ipc/index.ts'
 import {
   apiVersionOf,
   type Fields,
+  fieldsOf,
   type GroupVersionKind,
   isMapping,
   type JsonObject,
   type KubeObject,
   type ObjectListState,
+  type ObjectRef,
   parseApiVersion,
   type ResourceInfo,
   stringOf,
+  withoutManagedFields,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
-import type { ManifestError, ManifestObject } from './manifest.ts'
+import { invalidManifest, type ManifestError, type ManifestObject } from './manifest.ts'
 
 export interface RequestInputs {
   readonly query: TraceQuery
@@ -32,17 +35,20 @@ export interface RequestInputs {
   readonly minor?: number
 }
 
+type Target = { readonly namespace: string; readonly name: string }
+
 export type RequestResult =
   | { readonly type: 'request'; readonly request: TraceRequest }
   | { readonly type: 'reading' }
   | { readonly type: 'invalid'; readonly problem: ManifestError }
 
 /** The request's namespace and name. Missing values come from the object. */
-export function resolveTarget({ query, info, object }: Pick<RequestInputs, 'query' | 'info' | 'object'>): {
-  readonly namespace: string
-  readonly name: string
-} {
-  const metadata = metadataOf(object)
+export function resolveTarget({
+  query,
+  info,
+  object,
+}: Pick<RequestInputs, 'query' | 'info' | 'object'>): Target {
+  const metadata = fieldsOf(object?.object.metadata)
   const isCreate = query.operation === 'CREATE' && query.subresource === ''
   const objectName = stringOf(metadata.name)
   const name = isCreate ? objectName || query.name : query.name || objectName
@@ -72,7 +78,9 @@ export function buildTraceRequest(inputs: RequestInputs): RequestResult {
   if (mismatch !== null) return mismatch
   if (query.object.type !== 'unknown' && query.operation !== 'CREATE' && target.name === '')
     return invalidRequest('invalid', 'Specify the name of the object.')
-  const old = needsStored(query) ? storedObject(inputs, target.name) : providedOldObject(inputs)
+  const old = needsStored(query)
+    ? storedObject(inputs, target.name)
+    : { object: (inputs.old?.object ?? null) as KubeObject | null }
   if ('type' in old) return old
   return assembleRequest(inputs, kind, target, old.object)
 }
@@ -80,7 +88,7 @@ export function buildTraceRequest(inputs: RequestInputs): RequestResult {
 function assembleRequest(
   inputs: RequestInputs,
   kind: GroupVersionKind,
-  target: { readonly namespace: string; readonly name: string },
+  target: Target,
   stored: KubeObject | null,
 ): RequestResult {
   const { query, info, object, user, dryRun, minor } = inputs
@@ -90,7 +98,7 @@ function assembleRequest(
     object !== null
       ? withTarget(object.object, target, info)
       : query.object.type === 'stored' && stored !== null
-        ? withoutManagedFields(asSubresource(stored, subresource))
+        ? asSubresource(withoutManagedFields(stored), subresource)
         : skeleton
   const old = stored === null ? null : asSubresource(stored, subresource)
   const isNew = operation === 'CREATE' || (operation === 'UPDATE' && stored === null && needsStored(query))
@@ -137,53 +145,45 @@ export function requestKind(info: ResourceInfo, subresource: string): GroupVersi
 function findMismatch(
   { query, info, object }: RequestInputs,
   kind: GroupVersionKind,
-  target: { readonly namespace: string; readonly name: string },
+  target: Target,
 ): RequestResult | null {
   if (object === null) return null
+  const mismatch = (field: string, message: string): RequestResult => ({
+    type: 'invalid',
+    problem: { ...invalidManifest(message, object.line).problem, field },
+  })
   const { apiVersion, kind: objectKind } = object.object
   const expected = `${apiVersionOf(kind)} ${kind.kind}`
   if (typeof apiVersion !== 'string' || typeof objectKind !== 'string' || objectKind === '')
-    return invalidRequest(
-      'invalid',
-      `The object is missing apiVersion or kind. Expected ${expected}.`,
-      object,
+    return mismatch(
       typeof apiVersion === 'string' ? 'kind' : 'apiVersion',
+      `The object is missing apiVersion or kind. Expected ${expected}.`,
     )
   if (apiVersion !== apiVersionOf(kind) || objectKind !== kind.kind)
-    return invalidRequest(
-      'invalid',
-      `The object is ${apiVersion} ${objectKind}, but the request is for ${expected}.`,
-      object,
+    return mismatch(
       objectKind === kind.kind ? 'apiVersion' : 'kind',
+      `The object is ${apiVersion} ${objectKind}, but the request is for ${expected}.`,
     )
   const { metadata } = object.object
   if (metadata !== undefined && metadata !== null && !isMapping(metadata))
-    return invalidRequest('invalid', 'The object’s metadata must be a mapping.', object, 'metadata')
-  const objectMetadata = metadataOf(object)
+    return mismatch('metadata', 'The object’s metadata must be a mapping.')
+  const objectMetadata = fieldsOf(object?.object.metadata)
   const objectNamespace = stringOf(objectMetadata.namespace)
   if (info.namespaced && objectNamespace !== '' && objectNamespace !== target.namespace)
-    return invalidRequest(
-      'invalid',
-      `The namespace of the object (${objectNamespace}) does not match the namespace of the request (${target.namespace}).`,
-      object,
+    return mismatch(
       'metadata.namespace',
+      `The namespace of the object (${objectNamespace}) does not match the namespace of the request (${target.namespace}).`,
     )
   const objectName = stringOf(objectMetadata.name)
   if (query.operation !== 'CREATE' && objectName !== '' && objectName !== target.name)
-    return invalidRequest(
-      'invalid',
-      `The name of the object (${objectName}) does not match the name of the request (${target.name}).`,
-      object,
+    return mismatch(
       'metadata.name',
+      `The name of the object (${objectName}) does not match the name of the request (${target.name}).`,
     )
   return null
 }
 
 type OldObjectResult = { readonly object: KubeObject | null } | Exclude<RequestResult, { type: 'request' }>
-
-function providedOldObject({ old }: RequestInputs): OldObjectResult {
-  return { object: old === null ? null : (old.object as unknown as KubeObject) }
-}
 
 function storedObject({ stored, info, object, query }: RequestInputs, name: string): OldObjectResult {
   switch (stored.state) {
@@ -192,7 +192,7 @@ function storedObject({ stored, info, object, query }: RequestInputs, name: stri
     case 'unreadable':
       return { type: 'invalid', problem: { error: stored.error } }
     case 'notServed':
-      return invalidOldObject('gone', `The API server does not serve ${info.resource}.`)
+      return invalidRequest('gone', `The API server does not serve ${info.resource}.`)
     case 'known': {
       const match = stored.items.find(item => item.metadata.name === name)
       if (match !== undefined) return { object: match }
@@ -202,40 +202,14 @@ function storedObject({ stored, info, object, query }: RequestInputs, name: stri
       if (stored.partial !== undefined) return { type: 'invalid', problem: { error: stored.partial } }
       return query.operation === 'UPDATE' && query.object.type === 'text'
         ? { object: null }
-        : invalidOldObject('gone', `${info.resource} "${name}" not found`)
+        : invalidRequest('gone', `${info.resource} "${name}" not found`)
     }
   }
 }
 
-function invalidOldObject(
-  kind: AppErrorBody['kind'],
-  message: string,
-): Exclude<OldObjectResult, { object: unknown }> {
-  return { type: 'invalid', problem: { error: { kind, message } } }
-}
-
-function invalidRequest(
-  kind: AppErrorBody['kind'],
-  message: string,
-  source?: ManifestObject,
-  field?: string,
-): RequestResult {
-  const position =
-    source === undefined ? {} : { line: source.line, column: 1, ...(field === undefined ? {} : { field }) }
-  return { type: 'invalid', problem: { error: { kind, message }, ...position } }
-}
-
 function verbOf({ operation, subresource, isPatch }: TraceQuery, minor: number | undefined): string {
-  switch (operation) {
-    case 'CREATE':
-      return 'create'
-    case 'UPDATE':
-      return isPatch === true ? 'patch' : 'update'
-    case 'DELETE':
-      return 'delete'
-    case 'CONNECT':
-      return connectVerb(subresource, minor)
-  }
+  if (operation === 'CONNECT') return connectVerb(subresource, minor)
+  return operation === 'UPDATE' && isPatch === true ? 'patch' : operation.toLowerCase()
 }
 
 function buildOptions(operation: 'CREATE' | 'UPDATE' | 'DELETE', dryRun: boolean): JsonObject {
@@ -249,11 +223,7 @@ function buildOptions(operation: 'CREATE' | 'UPDATE' | 'DELETE', dryRun: boolean
 }
 
 /** The object with the namespace and name from the URL, as the API server decodes it. */
-function withTarget(
-  object: Fields,
-  target: { readonly namespace: string; readonly name: string },
-  info: ResourceInfo,
-): Fields {
+function withTarget(object: Fields, target: Target, info: ResourceInfo): Fields {
   const metadata = isMapping(object.metadata) ? object.metadata : {}
   const hasGeneratedName = stringOf(metadata.generateName) !== '' && stringOf(metadata.name) === ''
   const { name, namespace } = targetMetadata(target, info)
@@ -268,7 +238,7 @@ function withTarget(
 }
 
 function targetMetadata(
-  { namespace, name }: { readonly namespace: string; readonly name: string },
+  { namespace, name }: Target,
   info: ResourceInfo,
 ): { readonly name?: string; readonly namespace?: string } {
   return { ...(name === '' ? {} : { name }), ...(info.namespaced ? { namespace } : {}) }
@@ -276,17 +246,6 @@ function targetMetadata(
 
 function asSubresource(stored: KubeObject, subresource: string): Fields {
   return subresource === 'scale' ? toScale(stored) : stored
-}
-
-function withoutManagedFields(object: Fields): Fields {
-  if (!isMapping(object.metadata) || object.metadata.managedFields === undefined) return object
-  const { managedFields: _, ...metadata } = object.metadata
-  return { ...object, metadata }
-}
-
-function metadataOf(object: ManifestObject | null): Fields {
-  const metadata = object?.object.metadata
-  return isMapping(metadata) ? metadata : {}
 }
 
 const asJson = (value: object): JsonObject => value as unknown as JsonObject
@@ -315,4 +274,21 @@ const firstWebSocketMinor = 31
 /** The verb that kubectl of the server's version uses to connect. Before 1.31, streams began with a POST. */
 function connectVerb(subresource: string, minor: number = firstWebSocketMinor): string {
   return subresource === 'proxy' || minor >= firstWebSocketMinor ? 'get' : 'create'
+}
+
+function invalidRequest(kind: AppErrorBody['kind'], message: string) {
+  return { type: 'invalid', problem: { error: { kind, message } } } as const
+}
+
+/** A request from the current user to create `object`, with unknown webhook responses. */
+export function createQuery(ref: ObjectRef, object: object): TraceQuery {
+  const input = { type: 'text', text: JSON.stringify(object) } as const
+  return {
+    ...ref,
+    operation: 'CREATE',
+    subresource: '',
+    object: input,
+    user: null,
+    assumeWebhooks: 'unknown',
+  }
 }

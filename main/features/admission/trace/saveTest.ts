@@ -8,10 +8,9 @@ import { AppError } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { identityOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
 import { writePolicyTest } from '#shared/policy/tests/save.ts'
-import type { AdmissionWorker } from './admissionWorker.ts'
 import { objectQueryKey } from './keys.ts'
 import { containsCredential } from './mask.ts'
-import { requireTrace, runOnce, type TraceSetup } from './runTrace.ts'
+import { requireTrace, runOnce, type TraceCall } from './runTrace.ts'
 import type { LoadedObjects, TraceResult } from './traceSession.ts'
 
 const cannotSave = (reason: string): AppError =>
@@ -101,14 +100,10 @@ async function fetchCrd(
  * Builds the test file for a request. Non-engine webhooks are omitted and assumed to allow it.
  * @throws AppError
  */
-export async function buildPolicyTest(
-  setup: TraceSetup,
-  api: ApiClient,
-  query: TraceQuery,
-  options: { readonly worker: AdmissionWorker; readonly signal: AbortSignal },
-): Promise<{ readonly name: string; readonly text: string }> {
+export async function buildPolicyTest(call: TraceCall, query: TraceQuery) {
+  const { api, signal } = call
   const testQuery = { ...query, assumeWebhooks: 'allow' } as const
-  const { state, secrets, loaded } = await runOnce(setup, api, testQuery, { ...options, dryRun: false })
+  const { state, secrets, loaded } = await runOnce(call, testQuery, { dryRun: false })
   const result = requireTrace(state)
   const { request, trace } = result
   if (request.kind.kind !== 'Secret' && containsCredential(request.object))
@@ -126,7 +121,7 @@ export async function buildPolicyTest(
   const hasSecrets = secrets.length > 0 || request.kind.kind === 'Secret'
   const text = writePolicyTest({
     request,
-    objects: [...(await fetchCrd(result, api, options.signal)), ...collectObjects(result, loaded, api)],
+    objects: [...(await fetchCrd(result, api, signal)), ...collectObjects(result, loaded, api)],
     verdict: denial === undefined ? 'allowed' : 'denied',
     ...(subject !== undefined &&
       subject.phase !== 'schema' && { policy: isPolicy(subject) ? (name ?? '') : subject.kind }),

@@ -12,9 +12,15 @@ import type { Dependency, SchemaLookup } from '#shared/apiserver/request/types.t
 import type { Clock } from '#shared/async/index.ts'
 import { assertNever, isAppError } from '#shared/errors/index.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
-import type { GroupVersionKind, KubeObject, ObjectListState, ObjectQuery } from '#shared/kube/index.ts'
+import {
+  type GroupVersionKind,
+  itemsOf,
+  type KubeObject,
+  type ObjectListState,
+  type ObjectQuery,
+} from '#shared/kube/index.ts'
 import type { AuthorizationResult, Subject } from '#shared/rbac/request.ts'
-import { dependencyKey, kindKey, objectQueryKey } from './keys.ts'
+import { dependencyKey, kindKey, objectKey, objectQueryKey } from './keys.ts'
 import type { ObjectsState, StateUpdate } from './messages.ts'
 
 export interface LoaderOptions {
@@ -319,7 +325,7 @@ function diffObjects(list: ObjectListState, before: SentObjects | undefined): Ob
       ? null
       : source.changedSince(before.version)
   if (source === null || before === undefined || changed === null) {
-    const items = byName(list)
+    const items = new Map(itemsOf(list).map(item => [objectKey(item), item]))
     const upserted = [...items].filter(([name, object]) => before?.items.get(name) !== object)
     const removed = [...(before?.items.keys() ?? [])].filter(name => !items.has(name))
     return { sent: { ...base, items }, upserted, removed }
@@ -337,13 +343,6 @@ function diffObjects(list: ObjectListState, before: SentObjects | undefined): Ob
     }
   }
   return { sent: { ...base, items }, upserted, removed }
-}
-
-function byName(list: ObjectListState): Map<string, KubeObject> {
-  const items = new Map<string, KubeObject>()
-  if (list.state === 'known')
-    for (const item of list.items) items.set(`${item.metadata.namespace ?? ''}/${item.metadata.name}`, item)
-  return items
 }
 
 function stateOf(list: ObjectListState): ObjectsState {

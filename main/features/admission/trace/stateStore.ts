@@ -125,7 +125,9 @@ export class ClusterStateStore {
     const dependencies = new Map<string, Dependency>()
     const record = (dependency: Dependency): void =>
       void dependencies.set(dependencyKey(dependency), dependency)
-    const webhookResponse = assumedResponse(options.assumeWebhooks)
+    const { assumeWebhooks } = options
+    const webhookResponse: WebhookResponse | null =
+      assumeWebhooks === 'unknown' ? null : { type: 'answered', allowed: assumeWebhooks === 'allow' }
     return {
       getDependencies: () => [...dependencies.values()],
       cluster: {
@@ -155,17 +157,4 @@ function toSortedList({ state, items }: StoredObjects): ObjectListState {
   if (state.state !== 'known') return state
   const sorted = [...items].sort(([a], [b]) => (a < b ? -1 : 1))
   return { ...state, items: sorted.map(([, object]) => object) }
-}
-
-function assumedResponse(assume: AssumeWebhooks): WebhookResponse | null {
-  switch (assume) {
-    case 'allow':
-      return { type: 'answered', allowed: true }
-    case 'deny':
-      return { type: 'answered', allowed: false }
-    case 'unknown':
-      return null
-    default:
-      return assertNever(assume)
-  }
 }

@@ -5,8 +5,8 @@ import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
 import type { Dependency, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
-import type { Clock, Timer } from '#shared/async/index.ts'
-import { isAppError } from '#shared/errors/index.ts'
+import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
+import { ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import type { PlaygroundInput, PlaygroundResult, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import {
   type Fields,
@@ -51,8 +51,6 @@ export interface TraceSessionOptions {
   readonly batch?: BatchState
   /** Playground input to evaluate instead of a trace. */
   readonly playgroundInput?: PlaygroundInput
-  /** Called when `state` may have changed. */
-  readonly onChange: () => void
 }
 
 /** A trace and what it was computed from. */
@@ -77,7 +75,7 @@ export type SessionState =
   | TraceResult
   | { readonly state: 'evaluated'; readonly result: PlaygroundResult }
   /** An unexpected exception. */
-  | { readonly state: 'broken'; readonly error: unknown }
+  | { readonly state: 'crashed'; readonly error: unknown }
 
 const debounceMs = 30
 const largeDebounceMs = 300
@@ -98,7 +96,7 @@ export class TraceSession {
   readonly #unsubscribe: () => void
   readonly #parsed = new LRUCache<string, Manifest>({ max: 4 })
   #query: TraceQuery
-  #state: SessionState = { state: 'reading', done: 0, total: 0 }
+  readonly state = new Observable<SessionState>({ state: 'reading', done: 0, total: 0 })
   #loader: ClusterStateLoader | null = null
   #self: Subject | null = null
   #dependencies: readonly Dependency[] = []
@@ -114,10 +112,6 @@ export class TraceSession {
     this.#query = query
     this.#unsubscribe = options.api.discovery.subscribe(() => this.#scheduleRecompute())
     void this.#compute()
-  }
-
-  get state(): SessionState {
-    return this.#state
   }
 
   /** Secrets that the trace was computed from. */
@@ -149,7 +143,7 @@ export class TraceSession {
   setQuery(query: TraceQuery): void {
     this.#query = query
     this.#dependencies = []
-    this.#publish({ state: 'reading', done: 0, total: 0 })
+    this.state.set({ state: 'reading', done: 0, total: 0 })
     this.#isStale = true
     void this.#compute()
   }
@@ -164,12 +158,12 @@ export class TraceSession {
 
   #scheduleRecompute(): void {
     this.#isLoaderStale = true
-    if (this.#options.batch !== undefined && this.#state.state !== 'reading') return
+    if (this.#options.batch !== undefined && this.state.get().state !== 'reading') return
     if (this.#timer !== null || this.#abortController.signal.aborted) return
     const delayMs = this.#debounceMs()
     this.#timer = this.#options.clock.after(delayMs, () => {
       this.#timer = null
-      if (this.#options.batch !== undefined && this.#state.state !== 'reading') return
+      if (this.#options.batch !== undefined && this.state.get().state !== 'reading') return
       this.#isStale = true
       void this.#compute()
     })
@@ -177,7 +171,7 @@ export class TraceSession {
 
   #debounceMs(): number {
     if ((this.#loader?.size ?? 0) >= largeStateSize) return largeDebounceMs
-    return this.#state.state === 'reading' ? loadingDebounceMs : debounceMs
+    return this.state.get().state === 'reading' ? loadingDebounceMs : debounceMs
   }
 
   async #compute(): Promise<void> {
@@ -192,8 +186,8 @@ export class TraceSession {
         if (this.#abortController.signal.aborted) return
         // Ignore errors of a request that has been replaced.
         if (query === this.#query)
-          this.#publish(
-            isAppError(error) ? { state: 'invalid', error: error.body } : { state: 'broken', error },
+          this.state.set(
+            isAppError(error) ? { state: 'invalid', error: error.body } : { state: 'crashed', error },
           )
       }
       if (this.#abortController.signal.aborted) return
@@ -209,7 +203,7 @@ export class TraceSession {
     const built = await this.#buildRequest(query, loader, user)
     if (query !== this.#query) return
     if (built.type === 'reading') return this.#publishProgress(loader)
-    if (built.type === 'invalid') return this.#publish({ state: 'invalid', ...built.problem })
+    if (built.type === 'invalid') return this.state.set({ state: 'invalid', ...built.problem })
     const { request, info, dependencies, texts } = built
     const result = await this.#runJob(request, texts, query)
     if (query !== this.#query) return
@@ -228,7 +222,7 @@ export class TraceSession {
     const trace = { ...result.trace, ...pods, assumptions: [...new Set(assumptions)], dependencies: [] }
     const { durationMs, objectsText } = result
     const text = objectsText === undefined ? {} : { objectsText }
-    this.#publish({ state: 'traced', trace, ...text, request, info, durationMs })
+    this.state.set({ state: 'traced', trace, ...text, request, info, durationMs })
   }
 
   #load(loader: ClusterStateLoader, dependencies: readonly Dependency[]): void {
@@ -239,13 +233,13 @@ export class TraceSession {
 
   #publishEvaluation(result: PlaygroundResult, query: TraceQuery): void {
     if (result.state !== 'evaluated') {
-      this.#publish({ state: 'evaluated', result })
+      this.state.set({ state: 'evaluated', result })
       return
     }
     const since = this.#loader?.staleSince ?? null
     const stale = since === null ? [] : [formatStaleWarning(new Map([['the loaded objects', since]]))]
     const assumptions = [...result.assumptions, ...this.#assumptions(query), ...stale]
-    this.#publish({ state: 'evaluated', result: { ...result, assumptions } })
+    this.state.set({ state: 'evaluated', result: { ...result, assumptions } })
   }
 
   async #runJob(
@@ -253,16 +247,8 @@ export class TraceSession {
     texts: OutlinedTexts,
     query: TraceQuery,
   ): Promise<JobResults['trace' | 'evaluate']> {
-    const {
-      clock,
-      worker,
-      api,
-      opa,
-      playgroundInput,
-      batch,
-      isForRenderer = false,
-      isPodOnly = false,
-    } = this.#options
+    const { clock, worker, api, opa, playgroundInput, batch } = this.#options
+    const { isForRenderer = false, isPodOnly = false } = this.#options
     const minor = minorOf(api.session.state.get().serverVersion)
     const jobInput = { request, texts, minor, now: this.#options.now ?? clock.now() }
     const getUpdates = (generation: number) => [
@@ -284,13 +270,8 @@ export class TraceSession {
 
   /** Reports progress only if there is no previous trace to keep showing. */
   #publishProgress(loader: ClusterStateLoader): void {
-    if (this.#state.state === 'reading' || this.#state.state === 'invalid')
-      this.#publish({ state: 'reading', ...loader.progress })
-  }
-
-  #publish(state: SessionState): void {
-    this.#state = state
-    this.#options.onChange()
+    if (this.state.get().state === 'reading' || this.state.get().state === 'invalid')
+      this.state.set({ state: 'reading', ...loader.progress })
   }
 
   #assumptions(query: TraceQuery): readonly string[] {
@@ -317,24 +298,14 @@ export class TraceSession {
       if (isStale) this.#loader.refresh()
       return this.#loader
     }
-    const { api, watches, clock, wrapSources, isSnapshot } = this.#options
+    const { api, clock, isSnapshot } = this.#options
     const signal = this.#abortController.signal
-    if (!isSnapshot) this.#self = await readSelf(api.session, signal).catch(nullOnFailure)
+    if (!isSnapshot) this.#self = await readSelf(api.session, signal).catch(ignoreErrors())
     signal.throwIfAborted()
     const onChange = (): void => this.#scheduleRecompute()
     const self = isSnapshot ? null : this.#currentUser()
-    const loader = new ClusterStateLoader({
-      api,
-      watches,
-      now: () => clock.now(),
-      clock,
-      wrapSources,
-      isSnapshot,
-      self,
-      onChange,
-    })
-    this.#loader = loader
-    return loader
+    this.#loader = new ClusterStateLoader({ ...this.#options, now: () => clock.now(), self, onChange })
+    return this.#loader
   }
 
   async #buildRequest(query: TraceQuery, loader: ClusterStateLoader, user: Subject): Promise<BuiltRequest> {
@@ -417,9 +388,3 @@ type BuiltRequest =
       readonly texts: OutlinedTexts
     })
   | Exclude<RequestResult, { type: 'request' }>
-
-/** A trace can continue without knowing the current user. */
-function nullOnFailure(error: unknown): null {
-  if (isAppError(error) && error.body.kind !== 'cancelled') return null
-  throw error
-}

@@ -113,14 +113,7 @@ function isVisiblyEqual(before: Cell, after: Cell, now: number): boolean {
 }
 
 function toColumnType(type: string): Column['type'] {
-  switch (type) {
-    case 'number':
-    case 'integer':
-    case 'boolean':
-      return type
-    default:
-      return 'string'
-  }
+  return type === 'number' || type === 'integer' || type === 'boolean' ? type : 'string'
 }
 
 /** Returns the text used to filter and sort, without any age: `3 (5m ago)` becomes `3`. */

@@ -2,24 +2,13 @@ import type { Cell, Column, Row } from '#shared/ipc/index.ts'
 import { healthText } from '#shared/kinds/index.ts'
 import { type RowStore, rowKey, type StoredRow } from './rowStore.ts'
 
-const contextColumn: Column = {
-  name: 'Context',
-  description: 'Context of the row',
-  type: 'string',
-  priority: 0,
+function textColumn(name: string, description: string): Column {
+  return { name, description, type: 'string', priority: 0 }
 }
-const namespaceColumn: Column = {
-  name: 'Namespace',
-  description: 'Namespace of the object',
-  type: 'string',
-  priority: 0,
-}
-const healthColumn: Column = {
-  name: 'Health',
-  description: 'Health, computed from the status of the object',
-  type: 'string',
-  priority: 0,
-}
+
+const contextColumn = textColumn('Context', 'Context of the row')
+const namespaceColumn = textColumn('Namespace', 'Namespace of the object')
+const healthColumn = textColumn('Health', 'Health, computed from the status of the object')
 
 /**
  * Merges the columns of several stores by name. Adds Context and Namespace before them and Health after them,

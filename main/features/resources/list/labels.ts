@@ -1,7 +1,7 @@
 import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { collectionPath, getAcceptHeader } from '#main/cluster/watch/index.ts'
 import type { Contract, LabelTerms, ParamsOf } from '#shared/ipc/index.ts'
-import { isMapping } from '#shared/kube/index.ts'
+import { isMapping, listAt, textAt } from '#shared/kube/index.ts'
 
 const sampleSize = 500
 const maxKeys = 100
@@ -28,12 +28,11 @@ export async function fetchLabelTerms(
     signal,
   })
   const body = await response.json()
-  const items = isMapping(body) && Array.isArray(body.items) ? body.items.slice(0, sampleSize) : []
-  const continueToken = isMapping(body) && isMapping(body.metadata) ? body.metadata.continue : undefined
+  const items = listAt(body, 'items').slice(0, sampleSize)
   return {
     labels: rankLabels(items),
     sampled: items.length,
-    isComplete: typeof continueToken !== 'string' || continueToken === '',
+    isComplete: !textAt(body, 'metadata', 'continue'),
   }
 }
 

@@ -9,32 +9,28 @@ const maxSyncRows = 2000
 /** The rows that match a filter, in sorted order. Accepts changes while it is still being filled. */
 export class Ordering {
   readonly #filter: RowFilter
-  readonly #rows: SortedList<StoredRow>
+  readonly rows: SortedList<StoredRow>
   #isCancelled = false
   /** True once all existing rows have been added. */
   isFilled = false
 
   constructor(filter: RowFilter, compare: (a: StoredRow, b: StoredRow) => number) {
     this.#filter = filter
-    this.#rows = new SortedList(compare)
+    this.rows = new SortedList(compare)
   }
 
   get size(): number {
-    return this.#rows.size
-  }
-
-  get rows(): SortedList<StoredRow> {
-    return this.#rows
+    return this.rows.size
   }
 
   // Safe during `fill`: removing a missing row and inserting an existing one are both harmless.
   put(row: StoredRow, previous: StoredRow | undefined): void {
-    if (previous !== undefined) this.#rows.remove(previous)
-    if (this.#filter(row)) this.#rows.insert(row)
+    if (previous !== undefined) this.rows.remove(previous)
+    if (this.#filter(row)) this.rows.insert(row)
   }
 
   remove(row: StoredRow): void {
-    this.#rows.remove(row)
+    this.rows.remove(row)
   }
 
   /**

@@ -1,22 +1,12 @@
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
-import type { Clock } from '#shared/async/index.ts'
+import { streamChanges } from '#main/cluster/live/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { type ContextId, isMapping, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
-import type { ObjectFeed } from './feed.ts'
+import type { FeedOptions, ObjectFeed } from './feed.ts'
 import { isSecret } from './secrets.ts'
 import { FeedStore } from './store.ts'
 
-export interface ObjectsOptions {
-  readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'share'>
-  readonly clock: Clock
-  /** Returns a number in [0, 1). Used for retry jitter. */
-  readonly random?: () => number
-  /** Called with any error that is not an `AppError`. */
-  readonly onUnexpectedError: (error: unknown) => void
-}
+export type ObjectsOptions = Omit<FeedOptions, 'random'> & Partial<FeedOptions>
 
 /** Creates the `objects.*` handlers. `close` clears all cached objects and revisions. */
 export function createObjects(options: ObjectsOptions): {
@@ -49,21 +39,11 @@ export function createObjects(options: ObjectsOptions): {
 function objectHandlers(store: FeedStore, options: ObjectsOptions): HandlersOf<'objects'> {
   return {
     'objects.watch': ({ context, ref }, notify) => {
-      let isChanged = true
-      const { feed, close } = store.open(context, ref, () => {
-        isChanged = true
-        notify()
-      })
       queueMicrotask(notify)
-      return {
-        take: () => {
-          if (!isChanged) return undefined
-          isChanged = false
-          return feed.state()
-        },
-        update: () => undefined,
-        close,
-      }
+      return streamChanges(notify, onChange => {
+        const { feed, close } = store.open(context, ref, onChange)
+        return { take: () => feed.state(), close }
+      })
     },
     'objects.revision': async ({ context, ref, id }) => {
       const object = store.find(context, ref)?.revision(id) ?? null

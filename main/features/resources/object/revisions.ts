@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { Revision } from '#shared/ipc/index.ts'
-import { isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { isMapping, type KubeObject, objectsAt } from '#shared/kube/index.ts'
 
 /** History limits for each object. */
 const maxCount = 200
@@ -116,14 +116,9 @@ const revisionAnnotation = 'deployment.kubernetes.io/revision'
 
 /** Returns the field managers whose managedFields entry is new or changed. */
 function getChangedManagers(last: KubeObject, object: KubeObject): readonly string[] {
-  const previous = new Set(getManagedFields(last).map(entry => JSON.stringify(entry)))
-  const names = getManagedFields(object)
+  const previous = new Set(objectsAt(last, 'metadata', 'managedFields').map(entry => JSON.stringify(entry)))
+  const names = objectsAt(object, 'metadata', 'managedFields')
     .filter(entry => !previous.has(JSON.stringify(entry)))
     .map(entry => String(entry.manager ?? ''))
   return [...new Set(names)].filter(name => name !== '')
-}
-
-function getManagedFields(object: KubeObject): readonly Readonly<Record<string, unknown>>[] {
-  const entries: unknown = object.metadata.managedFields
-  return Array.isArray(entries) ? entries.filter(isMapping) : []
 }

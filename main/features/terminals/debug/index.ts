@@ -21,10 +21,6 @@ interface DebuggingOptions {
 
 type DebugMethod = 'terminals.planDebug' | 'terminals.openDebug' | 'terminals.removeLeftoverPod'
 
-interface Debugging {
-  readonly handlers: Pick<HandlersOf<'terminals'>, DebugMethod>
-}
-
 /** A node debug Pod that has not been deleted yet. */
 interface Leftover {
   readonly pod: LeftoverPod
@@ -35,7 +31,11 @@ interface Leftover {
 const maxPlans = 20
 
 /** Handlers that preview and create debug containers and Pods, and delete leftover Pods. */
-export function createDebugging({ getWritableApi, registry, clock }: DebuggingOptions): Debugging {
+export function createDebugging({
+  getWritableApi,
+  registry,
+  clock,
+}: DebuggingOptions): Pick<HandlersOf<'terminals'>, DebugMethod> {
   const plans = new Map<string, PreparedDebug>()
   const leftovers = new Map<string, Leftover>()
   const publish = (): void => registry.setLeftoverPods([...leftovers.values()].map(({ pod }) => pod))
@@ -72,30 +72,28 @@ export function createDebugging({ getWritableApi, registry, clock }: DebuggingOp
   }
 
   return {
-    handlers: {
-      'terminals.planDebug': async ({ context, target }, signal) => {
-        const description = target.kind === 'node' ? `node ${target.node}` : `pod ${target.pod}`
-        const api = getWritableApi(context, `debug ${description}`)
-        const prepared = await planDebug(api, target, Math.random, signal)
-        plans.set(prepared.plan.id, prepared)
-        for (const oldest of [...plans.keys()].slice(0, -maxPlans)) plans.delete(oldest)
-        return prepared.plan
-      },
-      'terminals.openDebug': async ({ plan, ...size }) => {
-        const prepared = plans.get(plan)
-        if (prepared === undefined) throw planExpiredError()
-        // Plans are single-use, because the cluster may have changed since the preview.
-        plans.delete(plan)
-        return { id: await open(prepared, size) }
-      },
-      'terminals.removeLeftoverPod': async ({ id }, signal) => {
-        const leftover = leftovers.get(id)
-        if (leftover !== undefined) await deleteLeftover(getWritableApi, leftover, signal)
-        leftovers.delete(id)
-        publish()
-        registry.find(id)?.setLeftBehind('')
-        return null
-      },
+    'terminals.planDebug': async ({ context, target }, signal) => {
+      const description = target.kind === 'node' ? `node ${target.node}` : `pod ${target.pod}`
+      const api = getWritableApi(context, `debug ${description}`)
+      const prepared = await planDebug(api, target, Math.random, signal)
+      plans.set(prepared.plan.id, prepared)
+      for (const oldest of [...plans.keys()].slice(0, -maxPlans)) plans.delete(oldest)
+      return prepared.plan
+    },
+    'terminals.openDebug': async ({ plan, ...size }) => {
+      const prepared = plans.get(plan)
+      if (prepared === undefined) throw planExpiredError()
+      // Plans are single-use, because the cluster may have changed since the preview.
+      plans.delete(plan)
+      return { id: await open(prepared, size) }
+    },
+    'terminals.removeLeftoverPod': async ({ id }, signal) => {
+      const leftover = leftovers.get(id)
+      if (leftover !== undefined) await deleteLeftover(getWritableApi, leftover, signal)
+      leftovers.delete(id)
+      publish()
+      registry.find(id)?.setLeftBehind('')
+      return null
     },
   }
 }

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
-import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
 import type { DebugPlan, DebugTarget } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, type KubeObject, objectsAt, withoutManagedFields } from '#shared/kube/index.ts'
 import { podPath, readPod } from '../pod.ts'
 import {
   buildContainerPatch,
@@ -115,24 +115,14 @@ async function dryRun(
     return { result: toPreview(result, target, name), warnings: response.warnings }
   } catch (error) {
     if (!isAppError(error) || signal.aborted) throw error
-    return { result: null, ...toFailure(error.body) }
+    return { result: null, warnings: error.body.warnings ?? [], problem: error.body }
   }
-}
-
-function toFailure(problem: AppErrorBody): Pick<DebugPlan, 'warnings' | 'problem'> {
-  return { warnings: problem.warnings ?? [], problem }
 }
 
 /** Returns only the added container for an existing Pod, or the new Pod without managedFields. */
 function toPreview(result: unknown, target: DebugTarget, name: string): unknown {
   if (typeof result !== 'object' || result === null) return result
-  if (target.kind === 'container') {
-    const { spec } = result as { readonly spec?: { readonly ephemeralContainers?: unknown } }
-    const all = Array.isArray(spec?.ephemeralContainers) ? (spec.ephemeralContainers as unknown[]) : []
-    const added = all.filter(container => (container as { readonly name?: unknown } | null)?.name === name)
-    return { spec: { ephemeralContainers: added } }
-  }
-  const { metadata, ...rest } = result as { readonly metadata?: Readonly<Record<string, unknown>> }
-  const { managedFields: _managedFields, ...otherMetadata } = metadata ?? {}
-  return { ...rest, metadata: otherMetadata }
+  if (target.kind === 'node') return withoutManagedFields({ metadata: {}, ...result } as KubeObject)
+  const added = objectsAt(result, 'spec', 'ephemeralContainers').filter(container => container.name === name)
+  return { spec: { ephemeralContainers: added } }
 }

@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { Clock } from '#shared/async/index.ts'
+import { type Clock, pause } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { describeWaiting, type Pod, type PodRef, readPod, stateOf } from '../pod.ts'
 
@@ -31,14 +31,8 @@ interface WaitOptions {
  * Waits up to two minutes for a container to run.
  * @throws AppError with the kubelet's reason if it cannot start, or `ContainerEnded` if it has exited
  */
-export async function waitUntilRunning({
-  api,
-  ref,
-  container,
-  clock,
-  onProgress,
-  signal,
-}: WaitOptions): Promise<Pod> {
+export async function waitUntilRunning(options: WaitOptions): Promise<Pod> {
+  const { api, ref, container, clock, onProgress, signal } = options
   const deadline = clock.elapsed() + timeoutMs
   let lastMessage = ''
   for (;;) {
@@ -54,7 +48,8 @@ export async function waitUntilRunning({
     if (message !== lastMessage) onProgress(message)
     lastMessage = message
     if (clock.elapsed() > deadline) throw new AppError(timeoutError(message, causes))
-    await pause(clock, signal)
+    await pause(clock, pollIntervalMs, signal)
+    signal.throwIfAborted()
   }
 }
 
@@ -90,19 +85,5 @@ function timeoutError(message: string, causes: readonly string[] | undefined): A
     reason: 'NotStarted',
     message: `${message} Timed out after 2 minutes.`,
     ...(causes === undefined ? {} : { causes }),
-  }
-}
-
-async function pause(clock: Clock, signal: AbortSignal): Promise<void> {
-  signal.throwIfAborted()
-  const { promise, resolve, reject } = Promise.withResolvers<void>()
-  const timer = clock.after(pollIntervalMs, resolve)
-  const abort = (): void => reject(signal.reason)
-  signal.addEventListener('abort', abort, { once: true })
-  try {
-    await promise
-  } finally {
-    timer.cancel()
-    signal.removeEventListener('abort', abort)
   }
 }

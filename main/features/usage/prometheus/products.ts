@@ -21,6 +21,9 @@ interface Product {
   readonly prefix?: readonly string[]
 }
 
+const vmSelect = { product: 'VictoriaMetrics', ports: ['http', 8481], prefix: ['select', '0', 'prometheus'] }
+const vmSingle = { product: 'VictoriaMetrics', ports: ['http', 8428, 8429] }
+
 const app = (pattern: RegExp): Readonly<Record<string, RegExp>> => ({ 'app.kubernetes.io/name': pattern })
 
 /**
@@ -47,30 +50,11 @@ const products: readonly Product[] = [
     ports: ['http-metrics', 'http', 80, 8080],
     prefix: ['prometheus'],
   },
-  {
-    product: 'VictoriaMetrics',
-    labels: app(/^(vmselect|vm-select)$/),
-    ports: ['http', 8481],
-    prefix: ['select', '0', 'prometheus'],
-  },
-  {
-    product: 'VictoriaMetrics',
-    labels: { 'app.kubernetes.io/component': /^vmselect$/ },
-    ports: ['http', 8481],
-    prefix: ['select', '0', 'prometheus'],
-  },
-  {
-    product: 'VictoriaMetrics',
-    labels: app(/^(vmsingle|victoria-metrics-single)$/),
-    ports: ['http', 8428, 8429],
-  },
-  {
-    product: 'VictoriaMetrics',
-    name: /^vmselect-/,
-    ports: ['http', 8481],
-    prefix: ['select', '0', 'prometheus'],
-  },
-  { product: 'VictoriaMetrics', name: /^vmsingle-/, ports: ['http', 8428, 8429] },
+  { ...vmSelect, labels: app(/^(vmselect|vm-select)$/) },
+  { ...vmSelect, labels: { 'app.kubernetes.io/component': /^vmselect$/ } },
+  { ...vmSingle, labels: app(/^(vmsingle|victoria-metrics-single)$/) },
+  { ...vmSelect, name: /^vmselect-/ },
+  { ...vmSingle, name: /^vmsingle-/ },
   {
     product: 'Prometheus',
     labels: { app: /^kube-prometheus-stack-prometheus$/ },

@@ -32,7 +32,7 @@ export class PrometheusSearch {
   readonly #listeners = new Set<() => void>()
   readonly #abortController = new AbortController()
   readonly #unsubscribe: Unsubscribe
-  #state: SearchState = { state: 'searching' }
+  state: SearchState = { state: 'searching' }
   #isSearching = false
   #searchedAt = Number.NEGATIVE_INFINITY
 
@@ -42,10 +42,6 @@ export class PrometheusSearch {
     this.#unsubscribe = api.session.state.subscribe(() => {
       if (this.#listeners.size > 0) this.#searchIfStale()
     })
-  }
-
-  get state(): SearchState {
-    return this.#state
   }
 
   subscribe(listener: () => void): Unsubscribe {
@@ -69,9 +65,9 @@ export class PrometheusSearch {
   async #search(): Promise<void> {
     this.#isSearching = true
     try {
-      this.#state = await this.#findEndpoints()
+      this.state = await this.#findEndpoints()
     } catch (error) {
-      this.#state = { state: 'unreadable', error: internalError }
+      this.state = { state: 'unreadable', error: internalError }
       throw error
     } finally {
       this.#isSearching = false

@@ -18,6 +18,7 @@ interface OpenDraftParams extends Pick<DraftMetadata, 'source' | 'choices'> {
 }
 
 const maxDrafts = 500
+const initialState = { version: 0, savedVersion: 0, isOnDisk: true, watched: null, pendingBase: null }
 
 /** Manages unapplied drafts. They are saved to disk, except those that may contain a Secret. */
 export class Drafts {
@@ -30,22 +31,18 @@ export class Drafts {
   readonly #writeQueues = new Map<string, Promise<unknown>>()
   readonly #sending = new Set<string>()
   readonly #opening = new Map<string, Promise<{ readonly id: string }>>()
-  readonly #ready: Promise<void>
+  /** Resolves once saved drafts have been restored. */
+  readonly ready: Promise<void>
 
   constructor(deps: WritesDependencies, folder: string) {
     this.#deps = deps
     this.#storage = new DraftStorage(folder)
-    this.#ready = this.#restore().catch(error => deps.onBug(error))
-  }
-
-  /** Resolves once saved drafts have been restored. */
-  get ready(): Promise<void> {
-    return this.#ready
+    this.ready = this.#restore().catch(error => deps.onBug(error))
   }
 
   /** @throws AppError if the object cannot be read */
   async open(params: OpenDraftParams, signal: AbortSignal): Promise<{ readonly id: string }> {
-    await this.#ready
+    await this.ready
     const { context, ref } = params
     const key = ref === null ? randomUUID() : `${context}\n${refKey(ref)}`
     const existing = ref === null ? undefined : this.#findByRef(context, ref)
@@ -73,7 +70,7 @@ export class Drafts {
    * @throws AppError if the disk write fails
    */
   async save(id: string, text: string): Promise<{ readonly version: number }> {
-    await this.#ready
+    await this.ready
     const draft = this.find(id)
     draft.text = text
     // Editing dismisses the outcome of the previous apply.
@@ -96,7 +93,7 @@ export class Drafts {
   }
 
   async discard(id: string): Promise<void> {
-    await this.#ready
+    await this.ready
     await this.#discard(id)
   }
 
@@ -105,7 +102,7 @@ export class Drafts {
    * @throws on file system errors
    */
   async clear(): Promise<void> {
-    await this.#ready
+    await this.ready
     const knownIds = new Set(this.#drafts.keys())
     const idleIds = [...knownIds].filter(id => !this.isSending(id))
     await Promise.allSettled(idleIds.map(id => this.#discard(id)))
@@ -178,7 +175,7 @@ export class Drafts {
 
   /** Waits for pending disk writes. */
   async close(): Promise<void> {
-    await this.#ready
+    await this.ready
     await Promise.allSettled(this.#writeQueues.values())
   }
 
@@ -217,10 +214,8 @@ export class Drafts {
       opened: opened === '' ? (text ?? '') : opened,
       base: object === null ? null : withoutManagedFields(object),
     }
-    const draft: OpenDraft = {
-      ...{ metadata, text: text ?? opened, version: 0, savedVersion: 0, changedAt: this.#deps.clock.now() },
-      ...{ watched: null, pendingBase: null, isOnDisk: true, isStored: false },
-    }
+    const changedAt = this.#deps.clock.now()
+    const draft: OpenDraft = { ...initialState, metadata, text: text ?? opened, changedAt, isStored: false }
     this.#drafts.set(metadata.id, draft)
     draft.isOnDisk = !this.#isSensitive(draft)
     const persisted = this.#persist(draft, () => this.#storage.saveMetadata(metadata))
@@ -233,17 +228,7 @@ export class Drafts {
 
   async #restore(): Promise<void> {
     for (const { text, changedAt, ...metadata } of await this.#storage.readAll()) {
-      const state = {
-        text,
-        version: 0,
-        savedVersion: 0,
-        changedAt,
-        isOnDisk: true,
-        isStored: true,
-        watched: null,
-        pendingBase: null,
-      }
-      this.#drafts.set(metadata.id, { metadata, ...state })
+      this.#drafts.set(metadata.id, { ...initialState, metadata, text, changedAt, isStored: true })
     }
     this.#publishSummaries()
   }

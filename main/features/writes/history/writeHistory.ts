@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { Observable } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { WriteHistoryEntry } from '#shared/ipc/index.ts'
-import { type KubeObject, parseExact } from '#shared/kube/index.ts'
+import { type KubeObject, tryParseExact } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 export interface UndoData {
@@ -178,10 +178,6 @@ async function* readEntries(file: string): AsyncGenerator<readonly StoredEntry[]
 }
 
 function parseEntry(line: string): readonly StoredEntry[] {
-  try {
-    const entry = parseExact(line) as StoredEntry
-    return typeof entry.id === 'string' && Array.isArray(entry.fields) ? [entry] : []
-  } catch {
-    return []
-  }
+  const entry = tryParseExact(line) as StoredEntry | undefined
+  return typeof entry?.id === 'string' && Array.isArray(entry.fields) ? [entry] : []
 }

@@ -58,9 +58,11 @@ function splitAddition(change: Change, attribution: Attribution): readonly Chang
   if (change.kind !== 'added' || change.path.length > 12) return [change]
   const requested = valueAt(attribution.intent, change.path)
   if (requested === undefined || isSame(requested, change.after)) return [change]
-  return getChildren(change.after, change.path, attribution.shape)
-    .flatMap(([path, after, index]) => splitAddition({ kind: 'added', path, after, index }, attribution))
-    .concat(hasChildren(change.after, change.path, attribution.shape) ? [] : [change])
+  const children = getChildren(change.after, change.path, attribution.shape)
+  if (children.length === 0) return [change]
+  return children.flatMap(([path, after, index]) =>
+    splitAddition({ kind: 'added', path, after, index }, attribution),
+  )
 }
 
 type Child = readonly [path: FieldPath, value: unknown, index: number | null]
@@ -75,9 +77,6 @@ function getChildren(value: unknown, path: FieldPath, shape: Shape): readonly Ch
   })
   return items.includes(null) ? [] : items.filter(item => item !== null)
 }
-
-const hasChildren = (value: unknown, path: FieldPath, shape: Shape): boolean =>
-  getChildren(value, path, shape).length > 0
 
 function keysAt(path: FieldPath, shape: Shape) {
   const pairing = shapeAt(path, shape).pairing()
@@ -141,15 +140,10 @@ function toAttributedChange(change: Change, cause: ChangeCause): AttributedChang
 }
 
 function getBeforeAndAfter(change: Change): readonly [unknown, unknown] {
-  switch (change.kind) {
-    case 'added':
-      return [undefined, change.after]
-    case 'removed':
-      return [change.before, undefined]
-    case 'changed':
-    case 'moved':
-      return [change.before, change.after]
-  }
+  return [
+    change.kind === 'added' ? undefined : change.before,
+    change.kind === 'removed' ? undefined : change.after,
+  ]
 }
 
 /** Semantic equality: compares quantities by value and ignores key order. */

@@ -1,6 +1,6 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, getJson } from '#main/cluster/api/index.ts'
 import { buildDryRunDeleteBody } from '#main/cluster/session/index.ts'
-import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, ignoreErrors } from '#shared/errors/index.ts'
 import { isMapping, type KubeObject, parseExact } from '#shared/kube/index.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { parseRequestPath } from './request.ts'
@@ -67,10 +67,7 @@ export function readIfAllowed(
   target: ReadTarget,
   signal: AbortSignal,
 ): Promise<KubeObject | null> {
-  return readLive(api, target, signal).catch((error: unknown) => {
-    if (isAppError(error) && error.body.kind === 'denied') return null
-    throw error
-  })
+  return readLive(api, target, signal).catch(ignoreErrors('denied'))
 }
 
 /**
@@ -83,21 +80,9 @@ export async function readLive(
   signal?: AbortSignal,
 ): Promise<KubeObject | null> {
   if (ref === null) return null
-  try {
-    // A Scale is a separate kind, so read it from the subresource.
-    if (parseRequestPath({ path })?.subresource === 'scale') return await readScale(api, path, signal)
-    return await api.get(ref, signal)
-  } catch (error) {
-    if (isAppError(error) && error.body.kind === 'gone') return null
-    throw error
-  }
-}
-
-async function readScale(api: ApiClient, path: string, signal?: AbortSignal): Promise<KubeObject | null> {
-  const response = await api.session.request({
-    ...{ method: 'GET', path, accept: 'application/json', purpose: 'get the scale subresource' },
-    ...(signal === undefined ? {} : { signal }),
-  })
-  const value = await response.json()
-  return isObject(value) ? value : null
+  if (parseRequestPath({ path })?.subresource !== 'scale')
+    return api.get(ref, signal).catch(ignoreErrors('gone'))
+  // A Scale is a separate kind, so read it from the subresource.
+  const scale = await getJson(api, path, 'get the scale subresource', signal).catch(ignoreErrors('gone'))
+  return isObject(scale) ? scale : null
 }

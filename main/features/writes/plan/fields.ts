@@ -4,8 +4,8 @@ import {
   isScalar,
   type KeyElement,
   type PathElement,
-  parseExact,
   type Scalar,
+  tryParseExact,
 } from '#shared/kube/index.ts'
 
 /** Returns undefined if the path does not exist. */
@@ -144,10 +144,6 @@ function parseItem(text: string): { readonly element: PathElement; readonly leng
 }
 
 function parseScalar(text: string): Scalar {
-  try {
-    const value: unknown = parseExact(text)
-    return isScalar(value) ? value : text
-  } catch {
-    return text
-  }
+  const value = tryParseExact(text)
+  return isScalar(value) ? value : text
 }

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { Run, RunStep, StepPhase } from '#shared/ipc/index.ts'
 import type { StoredPlan } from '../plan/plans.ts'
 import type { PlannedStep } from '../plan/step.ts'
@@ -154,11 +154,13 @@ export class LiveRun {
             ? receipt
             : ''
           : `The connection was lost before the response arrived. ${outcome.text}`
-      this.#set(
-        index,
-        { phase: 'done', ...(note === '' ? {} : { note }) },
-        { warnings, hasResponse: keepsResponse, ...(entry === undefined ? {} : { entry }) },
-      )
+      this.#set(index, {
+        phase: 'done',
+        ...(note === '' ? {} : { note }),
+        warnings,
+        hasResponse: keepsResponse,
+        ...(entry === undefined ? {} : { entry }),
+      })
       return { response, warnings }
     } catch (error) {
       if (!isAppError(error)) throw error
@@ -170,26 +172,11 @@ export class LiveRun {
     }
   }
 
-  #set(
-    index: number,
-    {
-      phase,
-      note,
-      error,
-    }: { readonly phase: StepPhase; readonly note?: string; readonly error?: AppErrorBody },
-    changes: Partial<RunStep> = {},
-  ): void {
+  #set(index: number, state: Pick<RunStep, 'phase'> & Partial<RunStep>): void {
     const step = this.#steps[index]
     if (step === undefined) return
     const { note: _note, error: _error, ...rest } = step
-    const next = {
-      ...rest,
-      ...changes,
-      phase,
-      ...(note === undefined ? {} : { note }),
-      ...(error === undefined ? {} : { error }),
-    }
-    this.#steps[index] = next
+    this.#steps[index] = { ...rest, ...state }
     this.#schedulePublish()
   }
 

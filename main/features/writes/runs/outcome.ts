@@ -15,6 +15,10 @@ export interface Outcome {
   readonly object?: KubeObject | null
 }
 
+const done = (text: string): Outcome => ({ state: 'done', text })
+const notDone = (text: string): Outcome => ({ state: 'notDone', text })
+const unknown = (text: string): Outcome => ({ state: 'unknown', text })
+
 /** A field that a write changes, with digests of its value before and after. */
 export interface FieldDigest {
   readonly path: FieldPath
@@ -75,42 +79,36 @@ export function inferOutcome(
   if (request.method === 'DELETE' || subresource === 'eviction') return inferDeletion(before, current)
   if (current === null) return inferFromMissingObject(before)
   if (before !== null && before.metadata.uid !== current.metadata.uid)
-    return {
-      state: 'unknown',
-      text: 'The result is unknown because the object was recreated in the meantime.',
-    }
+    return unknown('The result is unknown because the object was recreated in the meantime.')
   if (before !== null && before.metadata.resourceVersion === current.metadata.resourceVersion)
-    return { state: 'notDone', text: 'The change was not applied: the object is unchanged.' }
+    return notDone('The change was not applied: the object is unchanged.')
   if (subresource === 'binding') return inferBinding(request, current)
   return inferFromFields(request, before, current, digests)
 }
 
 function inferDeletion(before: KubeObject | null, current: KubeObject | null): Outcome {
-  if (current === null) return { state: 'done', text: 'The object was deleted.' }
+  if (current === null) return done('The object was deleted.')
   if (before !== null && before.metadata.uid !== current.metadata.uid)
-    return { state: 'done', text: 'The object was deleted, and a new object with the same name exists.' }
+    return done('The object was deleted, and a new object with the same name exists.')
   if (current.metadata.deletionTimestamp === undefined)
-    return { state: 'notDone', text: 'The object still exists and is not being deleted.' }
+    return notDone('The object still exists and is not being deleted.')
   return before?.metadata.deletionTimestamp === undefined
-    ? { state: 'done', text: 'The object is being deleted.' }
-    : { state: 'unknown', text: 'The object was already being deleted before the request.' }
+    ? done('The object is being deleted.')
+    : unknown('The object was already being deleted before the request.')
 }
 
 function inferFromMissingObject(before: KubeObject | null): Outcome {
   return before === null
-    ? { state: 'notDone', text: 'The change was not applied: the object does not exist.' }
-    : {
-        state: 'unknown',
-        text: 'The result is unknown because the object was deleted in the meantime.',
-      }
+    ? notDone('The change was not applied: the object does not exist.')
+    : unknown('The result is unknown because the object was deleted in the meantime.')
 }
 
 function inferBinding(request: PlannedRequest, current: KubeObject): Outcome {
   const target = parseRequestBody(request)?.target
   const node = isMapping(target) ? target.name : undefined
   const boundNode = isMapping(current.spec) ? current.spec.nodeName : undefined
-  if (boundNode === node) return { state: 'done', text: `The Pod is bound to node ${String(node)}.` }
-  return { state: 'notDone', text: 'The Pod is not bound to the requested node.' }
+  if (boundNode === node) return done(`The Pod is bound to node ${String(node)}.`)
+  return notDone('The Pod is not bound to the requested node.')
 }
 
 function inferFromFields(
@@ -123,23 +121,13 @@ function inferFromFields(
   const matchesSide = (side: 'before' | 'after'): boolean =>
     digests.length > 0 && digests.every(digest => digestAt(current, digest.path) === digest[side])
   if (!matchesSide('before') && lastWriteTime(current, manager) > lastWriteTime(before, manager))
-    return { state: 'done', text: `The change was applied: managedFields shows an update by ${manager}.` }
+    return done(`The change was applied: managedFields shows an update by ${manager}.`)
   if (before === null && manager !== '' && (current.metadata.managedFields ?? []).length > 0)
-    return {
-      state: 'notDone',
-      text: 'The change was not applied: another client created an object with this name.',
-    }
-  if (matchesSide('after'))
-    return { state: 'done', text: 'The change was applied: the object has the requested values.' }
+    return notDone('The change was not applied: another client created an object with this name.')
+  if (matchesSide('after')) return done('The change was applied: the object has the requested values.')
   if (matchesSide('before'))
-    return {
-      state: 'notDone',
-      text: 'The change was not applied: the fields still have their previous values.',
-    }
-  return {
-    state: 'unknown',
-    text: 'The result is unknown because another client changed the object in the meantime.',
-  }
+    return notDone('The change was not applied: the fields still have their previous values.')
+  return unknown('The result is unknown because another client changed the object in the meantime.')
 }
 
 /** Returns the manager's latest managedFields timestamp, or an empty string. */

@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type ConsentedRequest, consentTo } from '#main/cluster/session/index.ts'
-import type { Clock } from '#shared/async/index.ts'
+import { type Clock, pause } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { type KubeObject, tryParseExact } from '#shared/kube/index.ts'
 import { isVersionConflict, maxVersionRetries } from '../plan/conflicts.ts'
@@ -10,7 +10,6 @@ import { applyType } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import { assertNoConcurrentChanges, type PreconditionField, withPrecondition } from './concurrentChanges.ts'
 import { canVerifyOutcome, getFieldDigests, inferOutcome, isOutcomeUnknown, type Outcome } from './outcome.ts'
-import { pause } from './waitUntilReady.ts'
 
 export interface SendResult {
   readonly response: unknown
@@ -55,14 +54,8 @@ export async function sendOnce(
   const canRetry = step.request.refreshBody !== undefined || isApply(step.request)
   for (let attempt = 0; ; attempt++) {
     try {
-      return await send(
-        api,
-        step,
-        attempt < maxVersionedAttempts ? 'resourceVersion' : 'uid',
-        onBeforeSend,
-        clock,
-        signal,
-      )
+      const precondition = attempt < maxVersionedAttempts ? 'resourceVersion' : 'uid'
+      return await send(api, step, precondition, onBeforeSend, clock, signal)
     } catch (error) {
       // The next attempt rebuilds the request from the latest object.
       if (!canRetry || attempt >= maxVersionRetries || !isVersionConflict(error) || signal.aborted)
@@ -161,7 +154,7 @@ async function verifyOutcome(
     text: 'The result is unknown because the object could not be read from the API server.',
   }
   for (const delayMs of verifyDelaysMs) {
-    await pause(clock, delayMs, signal).catch(() => undefined)
+    await pause(clock, delayMs, signal)
     // After cancellation, return as soon as any outcome is known.
     if (signal.aborted && last.state !== 'unknown') return last
     try {

@@ -1,8 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { orAborted } from '#main/cluster/session/index.ts'
-import type { Clock } from '#shared/async/index.ts'
+import { type Clock, pause } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import { isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { fieldsOf, hasCondition, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { parseRequestBody, parseRequestPath } from '../plan/request.ts'
 import type { PlannedRequest } from '../types.ts'
 
@@ -27,14 +26,16 @@ export async function waitUntilReady(
   if (kind !== 'CustomResourceDefinition' && kind !== 'Namespace') return
   const startedAt = clock.elapsed()
   for (;;) {
+    const object = await api.get(ref, signal)
     const reason =
-      kind === 'Namespace'
-        ? getNamespaceWaitReason(await api.get(ref, signal))
-        : await getCrdWaitReason(api, request, signal)
+      kind === 'Namespace' ? getNamespaceWaitReason(object) : await getCrdWaitReason(api, object, request)
     if (reason === null) return
     onWaiting(reason)
-    if (clock.elapsed() - startedAt > timeoutMs) throw notReadyError(reason)
+    const message = `Timed out after 1 minute. ${reason}`
+    if (clock.elapsed() - startedAt > timeoutMs)
+      throw new AppError({ kind: 'invalid', reason: 'NotReady', message })
     await pause(clock, pollIntervalMs, signal)
+    if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The operation was canceled.' })
   }
 }
 
@@ -45,53 +46,12 @@ function getNamespaceWaitReason({ status, metadata }: KubeObject): string | null
     : `Waiting for namespace ${metadata.name} to become Active (currently ${String(phase)}).`
 }
 
-async function getCrdWaitReason(
-  api: ApiClient,
-  request: PlannedRequest,
-  signal: AbortSignal,
-): Promise<string | null> {
-  if (request.ref === null) return null
-  const { status, metadata } = await api.get(request.ref, signal)
-  const conditions =
-    isMapping(status) && Array.isArray(status.conditions) ? (status.conditions as unknown[]) : []
-  const established = conditions.find(condition => isMapping(condition) && condition.type === 'Established')
-  if (!isMapping(established) || established.status !== 'True')
-    return `Waiting for CRD ${metadata.name} to be established.`
-  const crd = parseCrdNames(request)
-  if (
-    crd === null ||
-    api.discovery.get().resources.some(info => info.group === crd.group && info.resource === crd.plural)
-  )
-    return null
-  await api.refreshDiscovery()
-  return api.discovery.get().resources.some(info => info.group === crd.group && info.resource === crd.plural)
-    ? null
-    : `Waiting for the API server to serve ${metadata.name}.`
-}
-
-function parseCrdNames(request: PlannedRequest): { readonly group: string; readonly plural: string } | null {
-  const spec = parseRequestBody(request)?.spec
-  if (!isMapping(spec) || !isMapping(spec.names)) return null
-  return { group: String(spec.group), plural: String(spec.names.plural) }
-}
-
-function notReadyError(reason: string): AppError {
-  return new AppError({
-    kind: 'invalid',
-    reason: 'NotReady',
-    message: `Timed out after 1 minute. ${reason}`,
-  })
-}
-
-/** @throws AppError `cancelled` */
-export async function pause(clock: Clock, delayMs: number, signal: AbortSignal): Promise<void> {
-  const { promise, resolve } = Promise.withResolvers<void>()
-  const timer = clock.after(delayMs, resolve)
-  try {
-    await orAborted(promise, signal)
-  } catch {
-    throw new AppError({ kind: 'cancelled', message: 'The operation was canceled.' })
-  } finally {
-    timer.cancel()
-  }
+async function getCrdWaitReason(api: ApiClient, crd: KubeObject, request: PlannedRequest) {
+  if (!hasCondition(crd, 'Established')) return `Waiting for CRD ${crd.metadata.name} to be established.`
+  const { group, names } = fieldsOf(parseRequestBody(request)?.spec)
+  if (!isMapping(names)) return null
+  const isServed = (): boolean =>
+    api.discovery.get().resources.some(info => info.group === group && info.resource === names.plural)
+  if (!isServed()) await api.refreshDiscovery()
+  return isServed() ? null : `Waiting for the API server to serve ${crd.metadata.name}.`
 }

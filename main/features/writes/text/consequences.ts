@@ -1,5 +1,5 @@
 import type { Consequence } from '#shared/ipc/index.ts'
-import { kindInfo, kindOf } from '#shared/kinds/index.ts'
+import { kindInfo, kindOf, podTemplatePath } from '#shared/kinds/index.ts'
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { isSame } from '../plan/changes.ts'
 import { type Effect, groupEffects } from '../plan/consequences.ts'
@@ -18,28 +18,28 @@ export function getManifestConsequences(steps: readonly PlannedStep[]): readonly
 
 function getEffects(live: KubeObject | null, object: KubeObject): readonly Effect[] {
   const effects: Effect[] = []
-  if (live?.metadata.deletionTimestamp !== undefined)
-    effects.push({ severity: 'warning', text: 'The object is being deleted.' })
-  const [before, after] = [live, object].map(item => valueAt(item, ['spec', 'template']))
+  const add = (severity: Effect['severity'], text: string) => effects.push({ severity, text })
+  if (live?.metadata.deletionTimestamp !== undefined) add('warning', 'The object is being deleted.')
+  const [before, after] = [live, object].map(item => valueAt(item, podTemplatePath(kindOf(object))))
   const rollsOut = kindInfo(kindOf(object)).operations?.includes('restart') === true
   if (live !== null && rollsOut && after !== undefined && !isSame(before, after))
-    effects.push({ severity: 'warning', text: 'Changing the Pod template triggers a rollout.' })
+    add('warning', 'Changing the Pod template triggers a rollout.')
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)
-    effects.push({ severity: 'danger', text: 'Scaling to 0 terminates all Pods of the workload.' })
+    add('danger', 'Scaling to 0 terminates all Pods of the workload.')
   if (object.kind === 'CustomResourceDefinition' && live !== null && removedVersions(live, object).length > 0)
-    effects.push({
-      severity: 'danger',
-      text: `These CRD versions will no longer be served: ${removedVersions(live, object).join(', ')}. Clients that use them will fail.`,
-    })
+    add(
+      'danger',
+      `These CRD versions will no longer be served: ${removedVersions(live, object).join(', ')}. Clients that use them will fail.`,
+    )
   if (/WebhookConfiguration$/.test(object.kind) && failsClosed(object))
-    effects.push({
-      severity: 'warning',
-      text: 'With failurePolicy: Fail, matching requests are rejected whenever the webhook is unavailable.',
-    })
+    add(
+      'warning',
+      'With failurePolicy: Fail, matching requests are rejected whenever the webhook is unavailable.',
+    )
   const role = valueAt(object, ['roleRef', 'name'])
   if (role === 'cluster-admin' && !isSame(valueAt(live, ['subjects']), valueAt(object, ['subjects'])))
-    effects.push({ severity: 'danger', text: 'This binding grants full access (cluster-admin).' })
+    add('danger', 'This binding grants full access (cluster-admin).')
   return effects
 }
 
