@@ -137,11 +137,11 @@ func evaluate(req request) (resp response) {
 func activation(req request) (map[string]any, error) {
 	variables := map[string]any{}
 	for name, raw := range map[string]json.RawMessage{
-		plugincel.ObjectVarName:    asked.Object,
-		plugincel.OldObjectVarName: asked.OldObject,
-		plugincel.ParamsVarName:    asked.Params,
-		plugincel.RequestVarName:   asked.Request,
-		plugincel.NamespaceVarName: asked.NamespaceObject,
+		plugincel.ObjectVarName:    req.Object,
+		plugincel.OldObjectVarName: req.OldObject,
+		plugincel.ParamsVarName:    req.Params,
+		plugincel.RequestVarName:   req.Request,
+		plugincel.NamespaceVarName: req.NamespaceObject,
 	} {
 		value, err := fromJSON(raw)
 		if err != nil {
