@@ -5,7 +5,7 @@
  * YAML 1.1 and 1.2 parsers.
  */
 export {
-  /** @public the way back of `changesOf`; merges of edits build on it */
+  /** @public the way back of `getChanges`; merges of edits build on it */
   applyChanges,
 } from './apply.ts'
 export { type Change, listChanges } from './changes.ts'

@@ -1,5 +1,5 @@
 import { isSet, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#shared/kube/index.ts'
-import { compareScaled as compareAmounts } from './quantity.ts'
+import { compareQuantities } from './quantity.ts'
 import { addLists, countQuantity, maxLists, type ResourceList, resourceListAt } from './resourceList.ts'
 
 export type RequestsOrLimits = 'requests' | 'limits'
@@ -69,7 +69,7 @@ function withOverhead(sum: ResourceList, spec: JsonObject, field: RequestsOrLimi
   if (field === 'requests') return addLists(sum, overhead)
   const applicable = [...overhead].filter(([name]) => {
     const limit = sum.get(name)
-    return limit !== undefined && compareAmounts(limit, countQuantity(0)) !== 0
+    return limit !== undefined && compareQuantities(limit, countQuantity(0)) !== 0
   })
   return addLists(sum, new Map(applicable))
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   addQuantities,
   asInt64,
-  compareScaled,
+  compareQuantities,
   parseExactQuantity,
   printQuantity,
   type Quantity,
@@ -38,9 +38,9 @@ describe('quantities', () => {
   })
 
   it('compares extreme exponents without expanding them', () => {
-    expect(compareScaled(quantity('1e999999999'), quantity('1e999999998'))).toBe(1)
-    expect(compareScaled(quantity('-1e999999999'), quantity('1'))).toBe(-1)
-    expect(compareScaled(quantity('1000m'), quantity('1'))).toBe(0)
+    expect(compareQuantities(quantity('1e999999999'), quantity('1e999999998'))).toBe(1)
+    expect(compareQuantities(quantity('-1e999999999'), quantity('1'))).toBe(-1)
+    expect(compareQuantities(quantity('1000m'), quantity('1'))).toBe(0)
   })
 
   it('rejects adding quantities with very different exponents', () => {

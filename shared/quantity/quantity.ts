@@ -114,9 +114,10 @@ function parseBigQuantity(
   const unrounded = isBinary ? number << BigInt(power) : number
   const exact = { unscaled: unrounded, exponent: (isBinary ? 0 : power) - fraction.length }
   const rounded = unrounded === 0n ? exact : roundUp(exact, nano)
-  const isOverflow = isBinary && compareScaled(rounded, { unscaled: maxInt64, exponent: 0 }) > 0
+  const isOverflow = isBinary && compareQuantities(rounded, { unscaled: maxInt64, exponent: 0 }) > 0
   const { unscaled, exponent } = isOverflow ? { unscaled: maxInt64, exponent: 0 } : rounded
-  const isSmall = unscaled > 0n && compareScaled({ unscaled, exponent }, { unscaled: 1n, exponent: 0 }) < 0
+  const isSmall =
+    unscaled > 0n && compareQuantities({ unscaled, exponent }, { unscaled: 1n, exponent: 0 }) < 0
   return {
     unscaled: isNegative ? -unscaled : unscaled,
     exponent,
@@ -158,7 +159,7 @@ function magnitude({ unscaled, exponent }: Scaled): number {
   return (unscaled < 0n ? -unscaled : unscaled).toString().length + exponent
 }
 
-export function compareScaled(a: Scaled, b: Scaled): number {
+export function compareQuantities(a: Scaled, b: Scaled): number {
   const [sign, otherSign] = [signOf(a.unscaled), signOf(b.unscaled)]
   if (sign !== otherSign || sign === 0) return Math.sign(sign - otherSign)
   const [size, otherSize] = [magnitude(a), magnitude(b)]
@@ -244,9 +245,10 @@ function printDecimal(quantity: Quantity): string {
 function printBinary(quantity: Quantity): string | null {
   const limit = { unscaled: 1024n, exponent: 0 }
   const isSmall =
-    compareScaled(quantity, { unscaled: -1024n, exponent: 0 }) > 0 && compareScaled(quantity, limit) < 0
+    compareQuantities(quantity, { unscaled: -1024n, exponent: 0 }) > 0 &&
+    compareQuantities(quantity, limit) < 0
   const whole = roundUp(quantity, 0)
-  if (isSmall || whole.exponent !== 0 || compareScaled(whole, quantity) !== 0) return null
+  if (isSmall || whole.exponent !== 0 || compareQuantities(whole, quantity) !== 0) return null
   const { number, times } = withoutFactors(whole.unscaled, 1024n)
   const suffix = [...binarySuffixes].find(([, power]) => power === times * 10)?.[0] ?? ''
   return `${number}${suffix}`

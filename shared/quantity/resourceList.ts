@@ -1,7 +1,7 @@
 import { type JsonObject, objectOf, ownValue } from '#shared/kube/index.ts'
 import {
   addQuantities,
-  compareScaled as compareAmounts,
+  compareQuantities,
   integerQuantity,
   negateQuantity,
   parseExactQuantity,
@@ -37,7 +37,7 @@ const zero = countQuantity(0)
 function addOrMax(a: Quantity, b: Quantity): Quantity {
   const sum = addQuantities(a, b)
   if (typeof sum !== 'string') return sum
-  return compareAmounts(a, b) > 0 ? a : b
+  return compareQuantities(a, b) > 0 ? a : b
 }
 
 export function addLists(a: ResourceList, b: ResourceList): ResourceList {
@@ -53,7 +53,7 @@ export function maxLists(a: ResourceList, b: ResourceList): ResourceList {
   const result = new Map(a)
   for (const [name, quantity] of b) {
     const existing = result.get(name)
-    if (existing === undefined || compareAmounts(quantity, existing) > 0) result.set(name, quantity)
+    if (existing === undefined || compareQuantities(quantity, existing) > 0) result.set(name, quantity)
   }
   return result
 }
@@ -79,7 +79,7 @@ export function resourceListsEqual(a: ResourceList, b: ResourceList): boolean {
     a.size === b.size &&
     [...a].every(([name, quantity]) => {
       const match = b.get(name)
-      return match !== undefined && compareAmounts(quantity, match) === 0
+      return match !== undefined && compareQuantities(quantity, match) === 0
     })
   )
 }

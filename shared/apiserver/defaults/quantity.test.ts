@@ -1,11 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseQuantity, roundToMilli } from '#shared/quantity/parse.ts'
-import {
-  addQuantities,
-  compareScaled as compareAmounts,
-  printQuantity,
-  type Quantity,
-} from '#shared/quantity/quantity.ts'
+import { addQuantities, compareQuantities, printQuantity, type Quantity } from '#shared/quantity/quantity.ts'
 import { reportBudget } from '#test/support/budget.ts'
 
 const canonicalize = (text: string) => {
@@ -56,8 +51,8 @@ it('rounds resource list values up to milli units', () => {
 
 it('adds and compares quantities with different suffixes', () => {
   expect(printQuantity(addQuantities(parse('1Gi'), parse('512Mi')) as Quantity)).toBe('1536Mi')
-  expect(compareAmounts(parse('1'), parse('1000m'))).toBe(0)
-  expect(compareAmounts(parse('1Ki'), parse('1k'))).toBe(1)
+  expect(compareQuantities(parse('1'), parse('1000m'))).toBe(0)
+  expect(compareQuantities(parse('1Ki'), parse('1k'))).toBe(1)
 })
 
 it('rejects a million digits, and keeps a large exponent', () => {

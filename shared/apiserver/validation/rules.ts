@@ -1,6 +1,6 @@
 import { type FieldProblem, notSupported } from '#shared/apiserver/schema/problem.ts'
 import { fieldsOf, isMapping } from '#shared/kube/index.ts'
-import { compareScaled as compareAmounts } from '#shared/quantity/quantity.ts'
+import { compareQuantities as compareParsed } from '#shared/quantity/quantity.ts'
 import { toQuantity } from '#shared/quantity/resourceList.ts'
 import { type Field, isEmpty } from './field.ts'
 
@@ -135,7 +135,7 @@ export const unique =
 /** NaN if either value is not a quantity. */
 export function compareQuantities(a: unknown, b: unknown): number {
   const [left, right] = [toQuantity(a), toQuantity(b)]
-  return left === null || right === null ? Number.NaN : compareAmounts(left, right)
+  return left === null || right === null ? Number.NaN : compareParsed(left, right)
 }
 
 /** The fields of Pods and PVCs that hold a quantity or a map of quantities. */

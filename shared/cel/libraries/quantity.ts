@@ -2,7 +2,7 @@ import {
   addQuantities,
   asFloat,
   asInt64,
-  compareScaled,
+  compareQuantities,
   integerQuantity,
   negateQuantity,
   parseExactQuantity,
@@ -28,7 +28,7 @@ class QuantityValue extends OpaqueValue {
   }
 
   equals(other: OpaqueValue): boolean {
-    return other instanceof QuantityValue && compareScaled(this.quantity, other.quantity) === 0
+    return other instanceof QuantityValue && compareQuantities(this.quantity, other.quantity) === 0
   }
 
   override toString(): string {
@@ -52,7 +52,7 @@ const defineComparison = (
     quantityPair,
     bool,
     (receiver: QuantityValue, other: QuantityValue) =>
-      predicate(compareScaled(receiver.quantity, other.quantity)),
+      predicate(compareQuantities(receiver.quantity, other.quantity)),
     unitCost,
   )
 
@@ -89,7 +89,7 @@ export const quantityFunctions: readonly FunctionDefinition[] = [
     quantityPair,
     int,
     (receiver: QuantityValue, other: QuantityValue) =>
-      BigInt(compareScaled(receiver.quantity, other.quantity)),
+      BigInt(compareQuantities(receiver.quantity, other.quantity)),
     unitCost,
   ),
   member(

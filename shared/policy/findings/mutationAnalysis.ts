@@ -71,7 +71,7 @@ export function patchOperations(compiled: ExpressionSummary): readonly StaticPat
 
 /**
  * Whether a JSON Patch value has `Object` structs in a list or map with no enclosing struct. The API server
- * panics when it converts these. See `patchJson`.
+ * panics when it converts these. See `toPatchJson`.
  */
 export function hasBareObjects(compiled: ExpressionSummary): boolean {
   for (const node of walkExpr(compiled.expr)) {

@@ -9,7 +9,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { resourcesOf, sumPodResources } from '#shared/quantity/podResources.ts'
-import { compareScaled as compareAmounts, printQuantity, type Quantity } from '#shared/quantity/quantity.ts'
+import { compareQuantities, printQuantity, type Quantity } from '#shared/quantity/quantity.ts'
 import { milliValue, type ResourceList, resourceListAt } from '#shared/quantity/resourceList.ts'
 
 /** A LimitRange violation, with the API server's message. */
@@ -94,7 +94,7 @@ const checkBound = (forbiddenSide: number, required: keyof Usage) => (bound: Qua
   if (usage[required] === undefined) return `.  No ${required} is specified`
   for (const part of [required, required === 'limit' ? 'request' : 'limit'] as const) {
     const value = usage[part]
-    if (value && compareAmounts(value, bound) === forbiddenSide)
+    if (value && compareQuantities(value, bound) === forbiddenSide)
       return `, but ${part} is ${printQuantity(value)}`
   }
   return null

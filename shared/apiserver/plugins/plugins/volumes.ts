@@ -1,5 +1,5 @@
 import { at, findObject, type JsonObject, objectOf, ownValue, stringsOf, textAt } from '#shared/kube/index.ts'
-import { compareScaled as compareAmounts } from '#shared/quantity/quantity.ts'
+import { compareQuantities } from '#shared/quantity/quantity.ts'
 import { toQuantity } from '#shared/quantity/resourceList.ts'
 import { writePlugin } from '../admissionPlugin.ts'
 
@@ -50,7 +50,7 @@ function isExpansion(object: JsonObject, old: JsonObject): boolean {
   const newSize = size(object)
   const oldSize = size(old)
   if (newSize === null) return false
-  return oldSize === null ? newSize.unscaled > 0n : compareAmounts(newSize, oldSize) > 0
+  return oldSize === null ? newSize.unscaled > 0n : compareQuantities(newSize, oldSize) > 0
 }
 
 /** The legacy annotation takes precedence over `spec.storageClassName`. */

@@ -8,7 +8,7 @@ import {
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import { compareScaled as compareAmounts, printQuantity } from '#shared/quantity/quantity.ts'
+import { compareQuantities, printQuantity } from '#shared/quantity/quantity.ts'
 import {
   addLists,
   maskResources,
@@ -116,7 +116,7 @@ function checkQuota(run: PluginRun, quota: KubeObject, added: ResourceList): Plu
   const newUsage = addLists(used, requested)
   const exceeded = [...requested.keys()].filter(resource => {
     const [total, limit] = [newUsage.get(resource), hard.get(resource)]
-    return total !== undefined && limit !== undefined && compareAmounts(total, limit) > 0
+    return total !== undefined && limit !== undefined && compareQuantities(total, limit) > 0
   })
   const field = `status.hard${exceeded[0] === undefined ? '' : `["${exceeded[0]}"]`}`
   if (exceeded.length > 0) {

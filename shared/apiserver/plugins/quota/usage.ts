@@ -9,7 +9,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { isPodLevelResource, resourcesOf, sumPodResources } from '#shared/quantity/podResources.ts'
-import { compareScaled as compareAmounts, type Quantity } from '#shared/quantity/quantity.ts'
+import { compareQuantities, type Quantity } from '#shared/quantity/quantity.ts'
 import {
   countQuantity,
   type ResourceList,
@@ -215,7 +215,8 @@ function claimUsage(claim: JsonObject): ResourceList {
   const allocated = isSet(status, 'allocatedResources')
     ? resourceListAt(status, 'allocatedResources').get('storage')
     : undefined
-  const storage = allocated !== undefined && compareAmounts(allocated, requested) > 0 ? allocated : requested
+  const storage =
+    allocated !== undefined && compareQuantities(allocated, requested) > 0 ? allocated : requested
   charge('requests.storage', roundUpToInteger(storage))
   return used
 }
