@@ -1,4 +1,4 @@
-import type { CauseTarget, LogTarget } from '#shared/ipc/index.ts'
+import type { CauseTarget, LogTarget, PolicySelection, WebhookSelection } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 import {
   type AuditParams,
@@ -37,8 +37,10 @@ export const addressOf = {
     formatAddress({ view: 'map', context, namespace, group }),
   helm: (context: ContextId, namespace = '', name = '', tab = ''): string =>
     formatAddress({ view: 'helm', context, namespace, name, tab }),
-  policies: withoutParams('policies'),
-  webhooks: withoutParams('webhooks'),
+  policies: (context: ContextId, selection?: PolicySelection): string =>
+    formatAddress({ view: 'policies', context, selection }),
+  webhooks: (context: ContextId, selection?: WebhookSelection): string =>
+    formatAddress({ view: 'webhooks', context, selection }),
   events: withoutParams('events'),
   usage: withoutParams('usage'),
   drafts: withoutParams('drafts'),
@@ -110,9 +112,9 @@ function causeAddress(context: ContextId, target: CauseTarget): string {
     case 'release':
       return addressOf.helm(context, target.object.namespace, target.object.name)
     case 'policy':
-      return formatAddress({ view: 'policies', context, selection: target.selection })
+      return addressOf.policies(context, target.selection)
     case 'webhook':
-      return formatAddress({ view: 'webhooks', context, selection: target.selection })
+      return addressOf.webhooks(context, target.selection)
     case 'object': {
       const { ref, violation } = target
       return formatAddress({ view: 'object', context, ref, tab: defaultObjectTab, violation })

@@ -1,10 +1,5 @@
-import {
-  type AdmissionQuery,
-  getTextParam,
-  parseAdmissionQuery,
-  setTextParam,
-  toAdmissionSearchParams,
-} from './admissionQuery.ts'
+import { type AdmissionQuery, getTextParam, toAdmissionValues, toTextParam } from './admissionQuery.ts'
+import { toQueryString } from './queryString.ts'
 
 /** Route parameters of the audit view. */
 export interface AuditParams {
@@ -30,11 +25,11 @@ export const defaultPlaygroundParams: PlaygroundParams = { type: 'expression', t
 
 /** Returns the query string, which is empty for the default parameters. */
 export function formatAuditParams({ policies, namespaces, draft }: AuditParams): string {
-  const params = new URLSearchParams()
-  for (const policy of policies) params.append('policy', policy)
-  for (const namespace of namespaces) params.append('ns', namespace)
-  if (draft !== null) setTextParam(params, 'draft', draft)
-  return toQueryString(params)
+  return toQueryString({
+    policy: policies,
+    ns: namespaces,
+    ...(draft !== null && toTextParam('draft', draft)),
+  })
 }
 
 export function parseAuditParams(params: URLSearchParams): AuditParams {
@@ -49,27 +44,16 @@ export function formatPlaygroundParams(
   { type, text, from }: PlaygroundParams,
   query: AdmissionQuery,
 ): string {
-  const params = toAdmissionSearchParams(query)
-  if (type === 'policy') params.set('scratch', 'policy')
-  if (from !== '') params.set('from', from)
-  if (text !== '') setTextParam(params, 'text', text)
-  return toQueryString(params)
+  const textParam = text !== '' && toTextParam('text', text)
+  return toQueryString({
+    ...toAdmissionValues(query),
+    scratch: type === 'policy' && type,
+    from,
+    ...textParam,
+  })
 }
 
-export function parsePlaygroundParams(params: URLSearchParams): {
-  readonly scratch: PlaygroundParams
-  readonly question: AdmissionQuery
-} {
+export function parsePlaygroundParams(params: URLSearchParams): PlaygroundParams {
   const type = params.get('scratch') === 'policy' ? 'policy' : 'expression'
-  const playground = {
-    type,
-    text: getTextParam(params, 'text') ?? '',
-    from: params.get('from') ?? '',
-  } as const
-  return { scratch: playground, question: parseAdmissionQuery(params) }
-}
-
-function toQueryString(params: URLSearchParams): string {
-  const text = params.toString()
-  return text === '' ? '' : `?${text}`
+  return { type, text: getTextParam(params, 'text') ?? '', from: params.get('from') ?? '' }
 }

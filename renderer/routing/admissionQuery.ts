@@ -1,5 +1,6 @@
 import type { TraceQuery } from '#shared/ipc/index.ts'
-import { parseResource, type Resource } from '#shared/kube/index.ts'
+import { parseResource, type Resource, resourceKey } from '#shared/kube/index.ts'
+import { type QueryValues, toQueryString } from './queryString.ts'
 
 /** An admission view's request, as stored in the URL. Nothing is evaluated while `resource` is null. */
 export interface AdmissionQuery extends Omit<TraceQuery, 'resource'> {
@@ -28,36 +29,29 @@ const textCache = new Map<string, string>()
 
 /** Returns the query string, which is empty for the default query. */
 export function formatAdmissionQuery(query: AdmissionQuery): string {
-  const text = toAdmissionSearchParams(query).toString()
-  return text === '' ? '' : `?${text}`
+  return toQueryString(toAdmissionValues(query))
 }
 
-export function toAdmissionSearchParams(query: AdmissionQuery): URLSearchParams {
+export function toAdmissionValues(query: AdmissionQuery): QueryValues {
   const { operation, isPatch, resource, object, user } = query
-  const params = new URLSearchParams()
-  if (operation !== 'CREATE') params.set('op', isPatch === true ? 'patch' : operation.toLowerCase())
-  if (resource !== null) params.set('kind', `${resource.group}/${resource.version}/${resource.resource}`)
-  if (query.subresource !== '') params.set('sub', query.subresource)
-  if (query.namespace !== '') params.set('ns', query.namespace)
-  if (query.name !== '') params.set('name', query.name)
-  if (object.type === 'stored') params.set('object', 'stored')
-  if (object.type === 'text') {
-    params.set('object', 'yaml')
-    if (canInline(object.text) && resource?.resource !== 'secrets') params.set('yaml', object.text)
-    else params.set('kept', cacheText(object.text))
+  const isInline = object.type === 'text' && canInline(object.text) && resource?.resource !== 'secrets'
+  return {
+    op: operation !== 'CREATE' && (isPatch ? 'patch' : operation.toLowerCase()),
+    kind: resource && resourceKey(resource),
+    sub: query.subresource,
+    ns: query.namespace,
+    name: query.name,
+    object: { stored: 'stored', text: 'yaml', unknown: null }[object.type],
+    ...(object.type === 'text' && (isInline ? { yaml: [object.text] } : { kept: cacheText(object.text) })),
+    as: user && [user.username],
+    group: user?.groups,
+    webhooks: query.assumeWebhooks !== 'unknown' && query.assumeWebhooks,
   }
-  if (user !== null) {
-    params.set('as', user.username)
-    for (const group of user.groups) params.append('group', group)
-  }
-  if (query.assumeWebhooks !== 'unknown') params.set('webhooks', query.assumeWebhooks)
-  return params
 }
 
 /** Stores text in a URL parameter. Long or sensitive text stays in memory and is referenced by key. */
-export function setTextParam(params: URLSearchParams, name: string, text: string): void {
-  if (canInline(text)) params.set(name, text)
-  else params.set(`${name}-kept`, cacheText(text))
+export function toTextParam(name: string, text: string): QueryValues {
+  return canInline(text) ? { [name]: [text] } : { [`${name}-kept`]: cacheText(text) }
 }
 
 /** Returns null if the parameter is absent, or an empty string if its text is not in memory. */

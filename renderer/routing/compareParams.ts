@@ -1,4 +1,5 @@
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { readTexts, toQueryString } from './queryString.ts'
 
 /** One side of a comparison of two objects. */
 export interface ComparedObject {
@@ -31,20 +32,12 @@ export const defaultCompareParams: CompareParams = {
 }
 
 export function formatCompareParams({ tab, before, after, other, kind, path }: CompareParams): string {
-  const params = new URLSearchParams()
-  if (tab !== defaultCompareParams.tab) params.set('tab', tab)
-  for (const [name, side] of [
-    ['before', before],
-    ['after', after],
-  ] as const) {
-    if (side.context !== '') params.set(`${name}In`, side.context)
-    if (side.ref !== null) params.set(name, formatRef(side.ref))
-  }
-  if (other !== '') params.set('other', other)
-  if (kind !== '') params.set('kind', kind)
-  if (path !== '') params.set('path', path)
-  const text = params.toString()
-  return text === '' ? '' : `?${text}`
+  const side = (name: string, { context, ref }: ComparedObject) => ({
+    [`${name}In`]: context,
+    [name]: ref && formatRef(ref),
+  })
+  const sides = { ...side('before', before), ...side('after', after) }
+  return toQueryString({ tab: tab !== defaultCompareParams.tab && tab, ...sides, other, kind, path })
 }
 
 export function parseCompareParams(params: URLSearchParams): CompareParams {
@@ -57,9 +50,7 @@ export function parseCompareParams(params: URLSearchParams): CompareParams {
     tab: tab === 'kind' || tab === 'manifests' ? tab : 'objects',
     before: parseSide('before'),
     after: parseSide('after'),
-    other: params.get('other') ?? '',
-    kind: params.get('kind') ?? '',
-    path: params.get('path') ?? '',
+    ...readTexts(params, 'other', 'kind', 'path'),
   }
 }
 

@@ -1,10 +1,10 @@
-import { currentContexts, currentSettings } from '#renderer/platform/live/index.ts'
+import { currentSettings, findContextEntry } from '#renderer/platform/live/index.ts'
 import { type ContextId, ownValue, type Resource } from '#shared/kube/index.ts'
 import { addressOf } from './address.ts'
 
 /** The namespaces that lists open in: the user's choice, else the kubeconfig's namespace. Empty means all. */
 export function getDefaultNamespaces(context: ContextId): readonly string[] {
-  const entry = currentContexts().find(({ id }) => id === context)
+  const entry = findContextEntry(context)
   const fromKubeconfig = entry?.origin === 'kubeconfig' && entry.namespace !== '' ? [entry.namespace] : []
   return ownValue(currentSettings()?.defaultNamespaces, context) ?? fromKubeconfig
 }

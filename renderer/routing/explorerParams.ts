@@ -1,3 +1,5 @@
+import { readTexts, toQueryString } from './queryString.ts'
+
 /** Route parameters of the API explorer. */
 export interface ExplorerParams {
   readonly tab: 'operations' | 'schema'
@@ -12,20 +14,10 @@ export interface ExplorerParams {
 export const defaultExplorerParams: ExplorerParams = { tab: 'operations', operation: '', kind: '', path: '' }
 
 export function formatExplorerParams({ tab, operation, kind, path }: ExplorerParams): string {
-  const params = new URLSearchParams()
-  if (tab !== defaultExplorerParams.tab) params.set('tab', tab)
-  if (operation !== '') params.set('op', operation)
-  if (kind !== '') params.set('kind', kind)
-  if (path !== '') params.set('path', path)
-  const text = params.toString()
-  return text === '' ? '' : `?${text}`
+  return toQueryString({ tab: tab !== defaultExplorerParams.tab && tab, op: operation, kind, path })
 }
 
 export function parseExplorerParams(params: URLSearchParams): ExplorerParams {
-  return {
-    tab: params.get('tab') === 'schema' ? 'schema' : 'operations',
-    operation: params.get('op') ?? '',
-    kind: params.get('kind') ?? '',
-    path: params.get('path') ?? '',
-  }
+  const tab = params.get('tab') === 'schema' ? 'schema' : 'operations'
+  return { tab, operation: params.get('op') ?? '', ...readTexts(params, 'kind', 'path') }
 }

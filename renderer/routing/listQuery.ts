@@ -1,4 +1,5 @@
 import type { ContextId } from '#shared/kube/index.ts'
+import { toQueryString } from './queryString.ts'
 
 /** The options of a list. */
 export interface ListQuery {
@@ -31,18 +32,17 @@ export const defaultListQuery: ListQuery = {
 }
 
 export function formatListQuery(query: ListQuery): string {
-  const params = new URLSearchParams()
-  for (const namespace of query.namespaces) params.append('ns', namespace)
-  if (query.filter !== '') params.set('q', query.filter)
-  if (query.labelSelector !== '') params.set('label', query.labelSelector)
-  if (query.fieldSelector !== '') params.set('field', query.fieldSelector)
-  if (query.sort !== null) params.set(query.sort.descending ? 'desc' : 'asc', query.sort.column)
-  if (query.isWide) params.set('wide', '1')
-  for (const column of query.hidden) params.append('hide', column)
-  for (const context of query.merged) params.append('with', context)
-  if (query.row > 0) params.set('row', String(query.row))
-  const text = params.toString()
-  return text === '' ? '' : `?${text}`
+  return toQueryString({
+    ns: query.namespaces,
+    q: query.filter,
+    label: query.labelSelector,
+    field: query.fieldSelector,
+    [query.sort?.descending ? 'desc' : 'asc']: query.sort && [query.sort.column],
+    wide: query.isWide,
+    hide: query.hidden,
+    with: query.merged,
+    row: query.row > 0 && String(query.row),
+  })
 }
 
 export function parseListQuery(params: URLSearchParams): ListQuery {

@@ -1,6 +1,14 @@
-import type { LogFilter, LogLevelName, LogOptions, LogSearch, LogTarget } from '#shared/ipc/index.ts'
+import {
+  type LogFilter,
+  type LogLevelName,
+  type LogOptions,
+  type LogSearch,
+  type LogTarget,
+  logLevels,
+} from '#shared/ipc/index.ts'
 import { parseResource } from '#shared/kube/index.ts'
 import { decodeUrlPart } from '#shared/text/index.ts'
+import { toQueryString } from './queryString.ts'
 
 /** The filter as stored in the URL. Hidden sources are omitted because they apply to only one session. */
 export type LogFilterParams = Omit<LogFilter, 'hidden'>
@@ -60,41 +68,31 @@ export function logTargetKey(target: LogTarget): string {
 }
 
 export function formatLogParams({ target, options, filter, looks }: LogParams): string {
-  const params = new URLSearchParams(targetParams(target))
-  for (const container of options.containers ?? []) params.append('container', container)
-  if (options.isAll) params.set('all', '1')
-  if (!options.follow) params.set('follow', '0')
-  if (options.tail !== defaultTailLines)
-    params.set('tail', options.tail === null ? 'all' : String(options.tail))
-  if (options.sinceSeconds !== null) params.set('since', String(options.sinceSeconds))
-  if (options.previous) params.set('previous', '1')
-  if (filter.text !== '') params.set('q', filter.text)
-  if (filter.isPattern) params.set('pattern', '1')
-  if (filter.isCaseSensitive) params.set('case', '1')
-  if (filter.isInverted) params.set('invert', '1')
-  for (const level of filter.levels) params.append('level', level)
-  for (const { key, how, value } of filter.fields)
-    params.append('field', [how, encodePart(key), encodePart(value)].join(':'))
-  if (filter.around > 0) params.set('around', String(filter.around))
-  for (const [name, value] of displayParams(looks)) params.append(name, value)
-  return `?${params}`
-}
-
-function displayParams({
-  time,
-  isWrapped,
-  columns,
-  search,
-}: LogDisplayOptions): readonly (readonly [string, string])[] {
-  const entries: (readonly [string, string])[] = []
-  if (time !== defaultLogDisplay.time) entries.push(['time', time])
-  if (isWrapped) entries.push(['wrap', '1'])
-  for (const column of columns) entries.push(['column', column.toWellFormed()])
-  if (search.text === '') return entries
-  entries.push(['find', search.text.toWellFormed()])
-  if (search.isPattern) entries.push(['findPattern', '1'])
-  if (search.isCaseSensitive) entries.push(['findCase', '1'])
-  return entries
+  const { search } = looks
+  const query = toQueryString({
+    container: options.containers,
+    all: options.isAll,
+    follow: !options.follow && '0',
+    tail: options.tail !== defaultTailLines && String(options.tail ?? 'all'),
+    since: options.sinceSeconds?.toString(),
+    previous: options.previous,
+    q: filter.text,
+    pattern: filter.isPattern,
+    case: filter.isCaseSensitive,
+    invert: filter.isInverted,
+    level: filter.levels,
+    field: filter.fields.map(({ key, how, value }) => [how, encodePart(key), encodePart(value)].join(':')),
+    around: filter.around > 0 && String(filter.around),
+    time: looks.time !== defaultLogDisplay.time && looks.time,
+    wrap: looks.isWrapped,
+    column: looks.columns,
+    ...(search.text && {
+      find: search.text,
+      findPattern: search.isPattern,
+      findCase: search.isCaseSensitive,
+    }),
+  })
+  return `?${logTargetKey(target)}${query.replace('?', '&')}`
 }
 
 function parseDisplay(params: URLSearchParams): LogDisplayOptions {
@@ -170,18 +168,8 @@ function encodePart(text: string): string {
   return encodeURIComponent(text.toWellFormed())
 }
 
-const levels: Readonly<Record<LogLevelName | 'none', true>> = {
-  trace: true,
-  debug: true,
-  info: true,
-  warn: true,
-  error: true,
-  fatal: true,
-  none: true,
-}
-
 function isLevel(text: string): text is LogLevelName | 'none' {
-  return Object.hasOwn(levels, text)
+  return [...logLevels, 'none'].includes(text)
 }
 
 function parseCount(text: string | null, max: number): number | null {

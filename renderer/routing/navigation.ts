@@ -1,8 +1,7 @@
-import { useSyncExternalStore } from 'react'
+import { create } from 'zustand'
 import { type Address, formatAddress, parseAddress } from './address.ts'
 
-const listeners = new Set<() => void>()
-let current: Address = { view: 'contexts' }
+const store = create<Address>()(() => ({ view: 'contexts' }))
 
 /** Starts tracking the page's URL. Called once at startup. */
 export function startNavigation(): void {
@@ -12,17 +11,12 @@ export function startNavigation(): void {
 }
 
 export function useAddress(): Address {
-  return useSyncExternalStore(subscribe, () => current)
+  return store()
 }
 
 /** Returns the current address, for use outside React components. */
 export function currentAddress(): Address {
-  return current
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener)
-  return () => listeners.delete(listener)
+  return store.getState()
 }
 
 /**
@@ -33,7 +27,7 @@ export function navigate(url: string, options: { readonly replace?: boolean } = 
   const next = parseAddress(url)
   if (next === null) return
   const text = formatAddress(next)
-  if (text === formatAddress(current) && location.hash !== '') return
+  if (text === formatAddress(currentAddress()) && location.hash !== '') return
   if (options.replace) history.replaceState({ depth: getHistoryDepth() }, '', text)
   else history.pushState({ depth: getHistoryDepth() + 1 }, '', text)
   setCurrent(next)
@@ -60,7 +54,5 @@ function syncFromLocation(): void {
 }
 
 function setCurrent(next: Address): void {
-  if (formatAddress(next) === formatAddress(current)) return
-  current = next
-  for (const listener of [...listeners]) listener()
+  if (formatAddress(next) !== formatAddress(currentAddress())) store.setState(next, true)
 }

@@ -10,8 +10,9 @@ import { formatCompareParams, parseCompareParams } from './compareParams.ts'
 import { formatExplorerParams, parseExplorerParams } from './explorerParams.ts'
 import { formatListQuery, parseListQuery } from './listQuery.ts'
 import { formatLogParams, logTargetKey, parseLogParams } from './logParams.ts'
+import { readTexts, toQueryString } from './queryString.ts'
 import { contextRoute, encode, type Route } from './route.ts'
-import { coverageParams, formatViolation, parseViolation, policyParams, webhookParams } from './selections.ts'
+import { formatViolation, parseViolation, policyParams, webhookParams } from './selections.ts'
 
 export const defaultObjectTab = 'summary'
 export const defaultDiagnosticsTab = 'log'
@@ -60,13 +61,20 @@ const pipeline: Route<{
 }
 
 /** Parses and formats string parameters. Missing parameters are empty. */
-function textParams<Field extends string>(fields: readonly Field[]) {
-  type Params = { readonly place: Readonly<Record<Field, string>> }
+function textParams<Field extends string>(...fields: readonly Field[]) {
   return {
-    parse: (query: URLSearchParams) =>
-      ({ place: Object.fromEntries(fields.map(field => [field, query.get(field) ?? ''])) }) as Params,
-    format: ({ place: params }: Params) =>
-      toQueryString(Object.fromEntries(fields.map(field => [field, params[field] || null]))),
+    parse: (query: URLSearchParams) => readTexts(query, ...fields),
+    format: (params: Record<Field, string>) =>
+      toQueryString(Object.fromEntries(fields.map(field => [field, params[field]]))),
+  }
+}
+
+/** String parameters in the address's `place` field. */
+function placeParams<Field extends string>(fields: readonly Field[]) {
+  const { parse, format } = textParams(...fields)
+  return {
+    parse: (query: URLSearchParams) => ({ place: parse(query) }),
+    format: ({ place }: { readonly place: Record<Field, string> }) => format(place),
   }
 }
 
@@ -97,28 +105,22 @@ export const routes = {
   /** `namespace` is null for the context's default, and empty for all namespaces. `group` is a map group's ID. */
   map: contextRoute('map', {
     parse: query => ({ namespace: query.get('namespace'), group: query.get('group') ?? '' }),
-    format: ({ namespace, group }) => toQueryString({ namespace, group: group || null }),
+    format: ({ namespace, group }) => toQueryString({ namespace: namespace !== null && [namespace], group }),
   }),
   /** The list of releases if `name` is empty. */
   helm: contextRoute('helm', {
-    parse: query => ({
-      namespace: query.get('namespace') ?? '',
-      name: query.get('name') ?? '',
-      tab: query.get('tab') ?? '',
-    }),
-    format: ({ namespace, name, tab }) =>
-      toQueryString({ namespace: namespace || null, name: name || null, tab: tab || null }),
+    ...textParams('namespace', 'name', 'tab'),
     key: ({ namespace, name }) => (name === '' ? '' : `${namespace}/${name}`),
   }),
   events: contextRoute('events'),
   usage: contextRoute('usage'),
   policies: contextRoute('policies', policyParams),
-  coverage: contextRoute('coverage', coverageParams),
+  coverage: contextRoute('coverage', textParams('namespace')),
   webhooks: contextRoute('webhooks', webhookParams),
   /** `other` and `cluster` are the subject and the context to compare with. `schema` is a FlowSchema's UID. */
-  access: contextRoute('access', textParams(accessFields)),
+  access: contextRoute('access', placeParams(accessFields)),
   /** `cell` is two namespaces, as `FROM/TO`. `focus` is the workload or policy whose peers are shown. */
-  network: contextRoute('network', textParams(networkFields)),
+  network: contextRoute('network', placeParams(networkFields)),
   /** The Clusters view. */
   fleet: contextRoute('fleet'),
   drafts: contextRoute('drafts'),
@@ -127,17 +129,14 @@ export const routes = {
   /** The Trace view. */
   whatif: contextRoute('whatif', admissionParams),
   pipeline,
-  findings: contextRoute('findings', {
-    parse: query => ({ finding: query.get('finding') ?? '' }),
-    format: ({ finding }) => (finding === '' ? '' : `?${new URLSearchParams({ finding })}`),
-  }),
+  findings: contextRoute('findings', textParams('finding')),
   audit: contextRoute('audit', {
     parse: query => ({ audit: parseAuditParams(query) }),
     format: ({ audit }) => formatAuditParams(audit),
   }),
   /** The Playground view. */
   scratchpad: contextRoute('scratchpad', {
-    parse: parsePlaygroundParams,
+    parse: query => ({ scratch: parsePlaygroundParams(query), question: parseAdmissionQuery(query) }),
     format: ({ scratch, question }) => formatPlaygroundParams(scratch, question),
   }),
   explorer: contextRoute('explorer', {
@@ -197,12 +196,4 @@ function parseResource([group, version, resource]: readonly string[]): Resource 
 
 function resourcePath({ group, version, resource }: Resource): string {
   return `/${[group || 'core', version, resource].map(encode).join('/')}`
-}
-
-/** A query string without the null values. */
-function toQueryString(values: Readonly<Record<string, string | null>>): string {
-  const query = new URLSearchParams(
-    Object.entries(values).flatMap(([key, value]) => (value === null ? [] : [[key, value]])),
-  )
-  return query.size === 0 ? '' : `?${query}`
 }

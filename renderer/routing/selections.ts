@@ -1,11 +1,6 @@
 /** Query parameters that select a policy, binding, rule or webhook, or carry a Pod Security violation. */
 import type { PodSecurityViolation, PolicySelection, WebhookSelection } from '#shared/ipc/index.ts'
-
-/** A query string without the empty values. */
-function toQueryString(entries: readonly (readonly [string, string])[]): string {
-  const query = new URLSearchParams(entries.filter(([, value]) => value !== '').map(entry => [...entry]))
-  return query.size === 0 ? '' : `?${query}`
-}
+import { toQueryString } from './queryString.ts'
 
 export const policyParams = {
   parse(query: URLSearchParams): { readonly selection?: PolicySelection | undefined } {
@@ -13,13 +8,11 @@ export const policyParams = {
     return policy + binding === '' ? {} : { selection: { policy, binding, rules: query.getAll('rule') } }
   },
   format: ({ selection }: { readonly selection?: PolicySelection | undefined }): string =>
-    selection === undefined
-      ? ''
-      : toQueryString([
-          ['policy', selection.policy],
-          ['binding', selection.binding],
-          ...selection.rules.map(rule => ['rule', rule] as const),
-        ]),
+    toQueryString({
+      policy: selection?.policy,
+      binding: selection?.binding,
+      rule: selection?.rules.filter(Boolean),
+    }),
 }
 
 export const webhookParams = {
@@ -28,12 +21,7 @@ export const webhookParams = {
     return webhook ? { selection: { webhook, configuration: query.get('configuration') ?? '' } } : {}
   },
   format: ({ selection }: { readonly selection?: WebhookSelection | undefined }): string =>
-    selection === undefined
-      ? ''
-      : toQueryString([
-          ['webhook', selection.webhook],
-          ['configuration', selection.configuration],
-        ]),
+    toQueryString({ webhook: selection?.webhook, configuration: selection?.configuration }),
 }
 
 export function parseViolation(query: URLSearchParams): {
@@ -44,17 +32,5 @@ export function parseViolation(query: URLSearchParams): {
 }
 
 export function formatViolation(violation: PodSecurityViolation | undefined): string {
-  if (violation === undefined) return ''
-  return toQueryString([
-    ['level', violation.level],
-    ...violation.checks.map(check => ['check', check] as const),
-  ])
-}
-
-export const coverageParams = {
-  parse: (query: URLSearchParams): { readonly namespace: string } => ({
-    namespace: query.get('namespace') ?? '',
-  }),
-  format: ({ namespace }: { readonly namespace: string }): string =>
-    toQueryString([['namespace', namespace]]),
+  return toQueryString({ level: violation?.level, check: violation?.checks.filter(Boolean) })
 }

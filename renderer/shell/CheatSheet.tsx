@@ -1,4 +1,4 @@
-import { Button, Dialog, KeyHint, Section } from '#renderer/components/ui/index.ts'
+import { Button, KeyHint, MessageDialog, Section } from '#renderer/components/ui/index.ts'
 import { getBoundKeys } from '#renderer/platform/keys/keymap.ts'
 import { type Shortcut, shortcutGroups } from '#renderer/platform/keys/shortcuts.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
@@ -12,12 +12,11 @@ export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
     navigate(addressOf.settings('shortcuts'))
   }
   return (
-    <Dialog
+    <MessageDialog
       title="Keyboard shortcuts"
       isWide
       onClose={onClose}
       actions={<Button onPress={openSettings}>Customize</Button>}
-      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
     >
       <div className={styles.columns}>
         {shortcutGroups.map(({ title, shortcuts }) => (
@@ -30,7 +29,7 @@ export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
           </Section>
         ))}
       </div>
-    </Dialog>
+    </MessageDialog>
   )
 }
 

@@ -11,7 +11,7 @@ import {
   Shapes,
 } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
-import { Button, FilterField, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
+import { FilterField, Icon, IconButton, StatusIcon } from '#renderer/components/ui/index.ts'
 import {
   groupKinds,
   type KindGroup,
@@ -31,8 +31,7 @@ import {
 import { type Address, getDefaultListUrl } from '#renderer/routing/index.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import { kindInfo, type NavGroup, navGroups } from '#shared/kinds/index.ts'
-import type { ContextId, ResourceInfo } from '#shared/kube/index.ts'
-import { pluralOf } from '#shared/kube/index.ts'
+import { type ContextId, pluralOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { togglePin } from './actions.ts'
 import styles from './ClusterNav.module.css'
@@ -217,14 +216,12 @@ function KindItem({ kind, icon, context, address, discovery }: KindItemProps) {
       badge={hasCount && <Count value={stats.total} />}
     >
       {isCurrent && (
-        <Button
-          variant="quiet"
+        <IconButton
+          icon="pin"
           label={isPinned ? `Unpin ${title}` : `Pin ${title}`}
           isPressed={isPinned}
           onPress={() => togglePin(key)}
-        >
-          <Icon name="pin" />
-        </Button>
+        />
       )}
     </NavItem>
   )

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { Button, ContextName, Icon, SearchSelect } from '#renderer/components/ui/index.ts'
+import { ContextName, DropdownButton, SearchSelect } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useContextList } from '#renderer/platform/live/index.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { useRail } from './rail.ts'
 import styles from './TopBar.module.css'
 import { getContextUrl } from './tabStore.ts'
@@ -40,13 +40,12 @@ export function ContextSwitcher({ context, onOpen }: ContextSwitcherProps): Reac
         else onOpen(entry)
       }}
       trigger={
-        <Button variant="quiet">
-          <span className={styles.title} title={visibleText(current?.name ?? context)}>
+        <DropdownButton variant="quiet">
+          <span className={styles.title} title={current?.name ?? context}>
             <strong className="ellipsis card-title primary-text">{current?.shortName ?? context}</strong>
             <span className={styles.subtitle}>{current?.subtitle}</span>
           </span>
-          <Icon name="chevronDown" />
-        </Button>
+        </DropdownButton>
       }
     />
   )

@@ -3,7 +3,7 @@ import {
   announceError,
   ConfirmDialog,
   DefinitionList,
-  Dialog,
+  MessageDialog,
   Select,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
@@ -68,10 +68,10 @@ export function LinkDialog({ outcome, onOpen, onClose }: LinkDialogProps) {
 
 function getLinkDetails(entry: ContextEntry, destination: string) {
   return [
-    { term: 'Context', description: <strong>{visibleText(entry.name)}</strong> },
-    { term: 'API server', description: <code>{visibleText(entry.server || 'none')}</code> },
-    { term: 'Source', description: <code>{visibleText(entry.source)}</code> },
-    { term: 'Destination', description: visibleText(destination) },
+    { term: 'Context', description: <strong>{entry.name}</strong> },
+    { term: 'API server', description: <code>{entry.server || 'none'}</code> },
+    { term: 'Source', description: <code>{entry.source}</code> },
+    { term: 'Destination', description: destination },
     ...(entry.isReadOnly ? [{ term: 'Mode', description: 'read-only' }] : []),
   ]
 }
@@ -108,22 +108,17 @@ export function BrokenLinkDialog({
   readonly onClose: () => void
 }) {
   return (
-    <Dialog
-      title="Cannot open link"
-      onClose={onClose}
-      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
-    >
+    <MessageDialog title="Cannot open link" onClose={onClose}>
       <p>
         {name === null ? (
           'This version of Gatehouse does not have the linked view.'
         ) : (
           <>
-            Context <strong>{visibleText(name)}</strong> was not found. Add its kubeconfig, then open the link
-            again.
+            Context <strong>{name}</strong> was not found. Add its kubeconfig, then open the link again.
           </>
         )}
       </p>
-    </Dialog>
+    </MessageDialog>
   )
 }
 
@@ -154,7 +149,7 @@ export function AddFilesDialog({
         <ul className={styles.paths}>
           {paths.map(path => (
             <li key={path}>
-              <code>{visibleText(path)}</code>
+              <code>{path}</code>
             </li>
           ))}
         </ul>
@@ -165,7 +160,7 @@ export function AddFilesDialog({
         </p>
         {error !== null && (
           <p role="alert" className={styles.error}>
-            {visibleText(error)}
+            {error}
           </p>
         )}
       </div>
@@ -181,12 +176,8 @@ export function OpenFailedDialog({
   readonly onClose: () => void
 }) {
   return (
-    <Dialog
-      title="Could not open the file"
-      onClose={onClose}
-      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
-    >
-      <p>{visibleText(message)}</p>
-    </Dialog>
+    <MessageDialog title="Could not open the file" onClose={onClose}>
+      <p>{message}</p>
+    </MessageDialog>
   )
 }

@@ -1,9 +1,10 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { closeOperation, useOperationDialog } from '#renderer/components/panels/operationDialog.ts'
+import { lazyNamed } from '#renderer/components/ui/index.ts'
 
-const OperationDialog = lazy(async () => ({
-  default: (await import('#renderer/features/operations/index.ts')).OperationDialog,
-}))
+const OperationDialog = lazyNamed(
+  async () => (await import('#renderer/features/operations/OperationDialog.tsx')).OperationDialog,
+)
 
 /** Shows the dialog for the requested operation. */
 export function OperationDialogs() {

@@ -1,9 +1,8 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { closeReview, useReview } from '#renderer/components/panels/review.ts'
+import { lazyNamed } from '#renderer/components/ui/index.ts'
 
-const PlanReview = lazy(async () => ({
-  default: (await import('#renderer/features/writes/index.ts')).PlanReview,
-}))
+const PlanReview = lazyNamed(async () => (await import('#renderer/features/writes/index.ts')).PlanReview)
 
 /** Shows the plan that is awaiting review in a modal dialog. */
 export function ReviewDialog() {

@@ -1,5 +1,12 @@
 import { type DragEvent, type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react'
-import { announce, Button, Icon, Menu, type MenuEntry, PopupMenu } from '#renderer/components/ui/index.ts'
+import {
+  announce,
+  DropdownButton,
+  Icon,
+  Menu,
+  type MenuEntry,
+  PopupMenu,
+} from '#renderer/components/ui/index.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './TabBar.module.css'
@@ -125,8 +132,8 @@ function Tab({ context, address, index, count, isActive, isPreview, title: { tit
         onKeyDown={onKeyDown}
         onDragStart={event => event.dataTransfer.setData(dragType, String(index))}
       >
-        <span className={styles.title}>{visibleText(title)}</span>
-        {detail !== '' && <span className={styles.detail}>{visibleText(detail)}</span>}
+        <span className={styles.title}>{title}</span>
+        {detail !== '' && <span className={styles.detail}>{detail}</span>}
       </a>
       <button type="button" className={styles.close} aria-label={`Close ${title}`} onClick={close}>
         <Icon name="close" />
@@ -209,10 +216,9 @@ function AllTabs({ context, addresses, active, getTitle }: AllTabsProps) {
       <Menu
         label="All tabs"
         trigger={
-          <Button variant="quiet" label={`All tabs: ${addresses.length}`}>
+          <DropdownButton variant="quiet" label={`All tabs: ${addresses.length}`}>
             <span className="caption-text tabular">{addresses.length}</span>
-            <Icon name="chevronDown" />
-          </Button>
+          </DropdownButton>
         }
         entries={[
           ...entries,

@@ -1,6 +1,6 @@
 import { memo, useState } from 'react'
 import { requestClose } from '#renderer/components/panels/closeRequest.ts'
-import { Button, Chip, Icon, KeyHint, keyLabel, Menu, type Tone } from '#renderer/components/ui/index.ts'
+import { Chip, Icon, IconButton, KeyHint, keyLabel, Menu, type Tone } from '#renderer/components/ui/index.ts'
 import { ContextOptionsDialog } from '#renderer/features/contexts/index.ts'
 import { useContextEntry, useEngineConnection, useSession } from '#renderer/platform/live/index.ts'
 import { addressOf, goBack, navigate } from '#renderer/routing/index.ts'
@@ -21,12 +21,8 @@ export const TopBar = memo(function TopBar({ context, onOpen, onSearch }: TopBar
   return (
     <header className={styles.bar}>
       <div className="shrinking-row gap-1">
-        <Button variant="quiet" label="Back" onPress={goBack}>
-          <Icon name="back" />
-        </Button>
-        <Button variant="quiet" label="Forward" onPress={() => history.forward()}>
-          <Icon name="forward" />
-        </Button>
+        <IconButton icon="back" label="Back" onPress={goBack} />
+        <IconButton icon="forward" label="Forward" onPress={() => history.forward()} />
         {context === null ? (
           <strong className={styles.product}>Gatehouse</strong>
         ) : (
@@ -60,11 +56,7 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
       <ContextSwitcher context={context} onOpen={onOpen} />
       <Menu
         label={`Actions for context ${name}`}
-        trigger={
-          <Button variant="quiet" label="Context menu">
-            <Icon name="more" />
-          </Button>
-        }
+        trigger={<IconButton icon="more" label="Context menu" />}
         entries={[
           { id: 'retry', label: 'Reconnect', run: () => callContextMethod('contexts.retry', context) },
           {

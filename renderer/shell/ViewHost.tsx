@@ -1,5 +1,5 @@
 import { memo, Suspense, type SyntheticEvent, useMemo, useRef } from 'react'
-import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
 import { ConnectionBanner, ConnectionView } from '#renderer/features/contexts/index.ts'
 import { AdmissionSlot } from '#renderer/features/resources/index.ts'
 import {
@@ -12,7 +12,7 @@ import { type Address, addressOf, getTabIdentity, navigate } from '#renderer/rou
 import type { ContextId } from '#shared/kube/index.ts'
 import { closeContext } from './actions.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { Loading, lazyView } from './lazyView.tsx'
+import { lazyView } from './lazyView.tsx'
 import { closeAllTabs, keepTabOpen, useOpenIdentities } from './tabStore.ts'
 import { useRestoreFocus } from './useRestoreFocus.ts'
 import styles from './ViewHost.module.css'

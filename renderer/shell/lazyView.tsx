@@ -1,5 +1,5 @@
 import { type FunctionComponent, type ReactNode, useEffect, useState } from 'react'
-import { EmptyState, useDelay } from '#renderer/components/ui/index.ts'
+import { Loading } from '#renderer/components/ui/index.ts'
 
 /**
  * Loads a component's code when it is first rendered. `React.lazy` is not used, because React holds back the
@@ -29,8 +29,4 @@ export function lazyView<Props extends object>(
     }, [isMissing])
     return Loaded === undefined ? <Loading /> : <Loaded {...props} />
   }
-}
-
-export function Loading(): ReactNode {
-  return useDelay(200) ? <EmptyState title="Loading…" /> : null
 }

@@ -1,5 +1,5 @@
 import { ResourceListView } from '#renderer/features/resources/index.ts'
-import { useDiscovery, useIsViewActive, useSessions } from '#renderer/platform/live/index.ts'
+import { useDiscovery, useIsViewActive, useReadyContexts } from '#renderer/platform/live/index.ts'
 import type { Address } from '#renderer/routing/index.ts'
 import type { ContextId, ObjectRef, Resource, ResourceInfo } from '#shared/kube/index.ts'
 import { lazyView } from './lazyView.tsx'
@@ -9,7 +9,7 @@ const AdmissionTab = lazyView(
   async () => (await import('#renderer/features/admission/index.ts')).AdmissionTab,
 )
 const ObjectView = lazyView(
-  async () => (await import('#renderer/features/resources/object/index.ts')).ObjectView,
+  async () => (await import('#renderer/features/resources/object/ObjectView.tsx')).ObjectView,
 )
 
 export function ObjectPage({ context, ref, tab, violation }: Extract<Address, { readonly view: 'object' }>) {
@@ -37,10 +37,8 @@ export function ListPage({ context, resource, query }: Extract<Address, { readon
 
 /** Looks up the resource in the first connected context, since the primary one may be disconnected. */
 function useResourceInfo(contexts: readonly ContextId[], resource: Resource): ResourceInfo | null {
-  const sessions = useSessions()
-  const readyContext = contexts.find(context =>
-    sessions?.some(session => session.context === context && session.phase === 'ready'),
-  )
+  const ready = useReadyContexts()
+  const readyContext = contexts.find(context => ready.includes(context))
   const discovery = useDiscovery(readyContext ?? contexts[0] ?? null)
   const versions = discovery?.resources.filter(
     info => info.group === resource.group && info.resource === resource.resource,

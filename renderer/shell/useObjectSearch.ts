@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { currentContexts, useContextLabels, useStream } from '#renderer/platform/live/index.ts'
+import { findContextEntry, useContextLabels, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { SearchHit, SearchResults } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -49,7 +49,7 @@ function objectItem(hit: SearchHit, hits: readonly SearchHit[], contextName: str
     detail: joinParts(kind, isAmbiguous ? group : '', namespace),
     aliases: [],
     object: { match, contextName },
-    tooltip: currentContexts().find(({ id }) => id === context)?.name,
+    tooltip: findContextEntry(context)?.name,
     run: () =>
       navigate(
         resource === null

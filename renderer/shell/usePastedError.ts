@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
-import { useContextLabels, useSessions, useStream } from '#renderer/platform/live/index.ts'
+import { useContextLabels, useReadyContexts, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { looksLikeError, maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
@@ -24,9 +24,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   const denials = useMemo(() => findDenials(text), [text])
   const problems = useProblems(context ?? '')
   const labelOf = useContextLabels()
-  const readyContexts = (useSessions() ?? [])
-    .filter(({ phase }) => phase === 'ready')
-    .map(entry => entry.context)
+  const readyContexts = useReadyContexts()
   const toParams = (contexts: ContextId[]) =>
     denials.length > 0 && contexts.length > 0 ? { contexts, text, namespace: '' } : null
   const currentStream = useStream('admission.causes', toParams(context === null ? [] : [context]))

@@ -39,7 +39,9 @@ registerView('overview', {
   title: 'Overview',
   nav: overview,
   keywords: ['dashboard', 'health', 'summary', 'problems'],
-  component: lazyView(async () => (await import('#renderer/features/overview/index.ts')).OverviewView),
+  component: lazyView(
+    async () => (await import('#renderer/features/overview/OverviewView.tsx')).OverviewView,
+  ),
 })
 registerView('events', {
   title: 'Events',
@@ -59,14 +61,14 @@ registerView('map', {
   nav: { group: 'top', title: 'Map', icon: Network },
   keywords: ['graph', 'topology', 'applications', 'tree'],
   tabTitle: ({ namespace }) => ({ detail: namespace ?? '' }),
-  component: lazyView(async () => (await import('#renderer/features/resources/map/index.ts')).MapView),
+  component: lazyView(async () => (await import('#renderer/features/resources/map/MapView.tsx')).MapView),
 })
 registerView('helm', {
   title: 'Helm releases',
   nav: { group: 'Resources', title: 'Helm releases', icon: Package },
   keywords: ['chart', 'upgrade'],
   tabTitle: ({ name }) => (name === '' ? {} : { title: name, detail: 'Helm release' }),
-  component: lazyView(async () => (await import('#renderer/features/helm/index.ts')).HelmView),
+  component: lazyView(async () => (await import('#renderer/features/helm/HelmView.tsx')).HelmView),
 })
 
 const policies: NavEntry = { group: 'Policy', title: 'Policies', icon: ScrollText }
@@ -132,13 +134,13 @@ registerView('access', {
   title: 'Access',
   nav: { group: 'Policy', title: 'Access', icon: KeyRound },
   keywords: ['rbac', 'who can', 'can-i', 'permissions', 'escalation', 'flow control'],
-  component: lazyView(async () => (await import('#renderer/features/access/index.ts')).AccessView),
+  component: lazyView(async () => (await import('#renderer/features/access/AccessView.tsx')).AccessView),
 })
 registerView('network', {
   title: 'Network',
   nav: { group: 'Policy', title: 'Network', icon: Waypoints },
   keywords: ['reachability', 'connections', 'can reach', 'firewall'],
-  component: lazyView(async () => (await import('#renderer/features/network/index.ts')).NetworkView),
+  component: lazyView(async () => (await import('#renderer/features/network/NetworkView.tsx')).NetworkView),
 })
 
 registerView('explorer', {
@@ -146,10 +148,14 @@ registerView('explorer', {
   nav: { group: 'Tools', title: 'API explorer', icon: Braces },
   keywords: ['operations', 'openapi', 'curl', 'request'],
   tabTitle: ({ place }) => ({ detail: explorerDetail(place) }),
-  component: lazyView(async () => (await import('#renderer/features/explorer/index.ts')).ExplorerView),
+  component: lazyView(
+    async () => (await import('#renderer/features/explorer/ExplorerView.tsx')).ExplorerView,
+  ),
 })
 
-const CompareView = lazyView(async () => (await import('#renderer/features/compare/index.ts')).CompareView)
+const CompareView = lazyView(
+  async () => (await import('#renderer/features/compare/CompareView.tsx')).CompareView,
+)
 registerView('compare', {
   title: 'Compare',
   nav: { group: 'Tools', title: 'Compare', icon: GitCompare },
@@ -211,12 +217,16 @@ registerView('edit', {
 })
 
 registerView('contexts', { title: 'Contexts', component: ContextsView })
-const SettingsView = lazyView(async () => (await import('#renderer/features/settings/index.ts')).SettingsView)
+const SettingsView = lazyView(
+  async () => (await import('#renderer/features/settings/SettingsView.tsx')).SettingsView,
+)
 registerView('settings', {
   title: 'Settings',
   component: ({ section }) => <SettingsView section={section} onOpenDialog={showAddDialog} />,
 })
 registerView('diagnostics', {
   title: 'Diagnostics',
-  component: lazyView(async () => (await import('#renderer/features/diagnostics/index.ts')).DiagnosticsView),
+  component: lazyView(
+    async () => (await import('#renderer/features/diagnostics/DiagnosticsView.tsx')).DiagnosticsView,
+  ),
 })

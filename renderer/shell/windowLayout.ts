@@ -24,7 +24,6 @@ const guard = new LayoutGuard(onRead => {
         const index = windowIndex.getState()
         if (index !== null) for (const listener of repairListeners) listener(layoutOf(settings, index))
       },
-      end: () => undefined,
     },
   )
   return () => stream.close()

@@ -202,7 +202,7 @@ function pointerHandlers({ onSelect, onOpen, onToggle, onMenu }: GraphProps) {
       // The first click of a double click may have moved another item under the pointer.
       if (event.detail > 1) return
       const id = select(event)
-      if (id !== null && closest(event, '[data-toggle]') !== null) onToggle(id)
+      if (id !== null && closest(event, '[data-toggle]') !== null) onToggle?.(id)
     },
     onDoubleClick: (event: MouseEvent) => {
       const id = closest(event, '.react-flow__node-item [aria-current=true]')?.dataset.item
@@ -212,7 +212,7 @@ function pointerHandlers({ onSelect, onOpen, onToggle, onMenu }: GraphProps) {
       event.preventDefault()
       // The menu key also sends this event, to the canvas itself.
       const id = event.target === event.currentTarget ? null : select(event)
-      if (id !== null) onMenu(id, { x: event.clientX, y: event.clientY })
+      if (id !== null) onMenu?.(id, { x: event.clientX, y: event.clientY })
     },
   }
 }

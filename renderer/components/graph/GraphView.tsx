@@ -26,16 +26,16 @@ interface GraphViewProps extends GraphProps {
   /** A new value starts a new layout and resets the viewport. Change it when the user asks for other data. */
   readonly resetKey: string
   /** Positions are kept only after loading has finished. */
-  readonly isLoading: boolean
+  readonly isLoading?: boolean
   /** The name of exported files, without an extension. */
   readonly fileName: string
   /** The view's own controls, at the start of the toolbar. */
-  readonly toolbar: ReactNode
-  readonly banners: ReactNode
+  readonly toolbar?: ReactNode
+  readonly banners?: ReactNode
   /** Shown while there are no groups. */
-  readonly placeholder: ReactNode
+  readonly placeholder?: ReactNode
   /** The pane below the graph, or null. */
-  readonly details: ReactNode
+  readonly details?: ReactNode
   /** Receives the keys that the graph and the outline do not use. */
   readonly onKeyDown?: (event: KeyboardEvent) => void
   /** For a small graph inside a page: an Outline button beside the canvas replaces the toolbar. */
@@ -45,7 +45,7 @@ interface GraphViewProps extends GraphProps {
 
 /** A toolbar, a graph or its outline, and a details pane. */
 export function GraphView(props: GraphViewProps): ReactNode {
-  const { label, groups, selected, onSelect, onOpen, onToggle, onMenu, isLoading } = props
+  const { label, groups, selected, onSelect, onOpen, onToggle, onMenu, isLoading = false } = props
   const shared = { label, groups, selected, onSelect, onOpen, onToggle, onMenu }
   const [isOutline, setIsOutline] = useState(false)
   const [paintedKey, setPaintedKey] = useState<string | null>(null)

@@ -70,9 +70,9 @@ export interface GraphProps {
   readonly onSelect: (id: string | null) => void
   readonly onOpen: (id: string) => void
   /** Expand or collapse. */
-  readonly onToggle: (id: string) => void
+  readonly onToggle?: ((id: string) => void) | undefined
   /** `position` is in window coordinates. */
-  readonly onMenu: (id: string, position: Point) => void
+  readonly onMenu?: ((id: string, position: Point) => void) | undefined
 }
 
 const joinLabels = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(', ')

@@ -57,12 +57,12 @@ export function actOnSelection(event: KeyboardEvent, props: GraphProps): boolean
   const command = commandOf(event)
   if (selected === null) return false
   if (command === 'Enter') props.onOpen(selected)
-  else if (command === ' ') props.onToggle(selected)
+  else if (command === ' ') props.onToggle?.(selected)
   else if (command === 'Escape') props.onSelect(null)
   else if (command === 'menu' || command === 'ContextMenu' || (command === 'F10' && event.shiftKey)) {
     const active = document.getElementById(event.currentTarget.getAttribute('aria-activedescendant') ?? '')
     const { left, bottom } = (active ?? event.currentTarget).getBoundingClientRect()
-    props.onMenu(selected, { x: left + 16, y: bottom })
+    props.onMenu?.(selected, { x: left + 16, y: bottom })
   } else return false
   return true
 }

@@ -46,3 +46,11 @@ const dateFormat = new Intl.DateTimeFormat(undefined, {
   second: '2-digit',
   timeZoneName: 'shortOffset',
 })
+
+export function TimeAgo({ since }: { readonly since: number }) {
+  return (
+    <>
+      <Age since={since} /> ago
+    </>
+  )
+}

@@ -78,3 +78,8 @@ export function ConfirmDialog({
     />
   )
 }
+
+/** A dialog that only informs. Close has the focus. */
+export function MessageDialog(props: Omit<DialogProps, 'primary'>) {
+  return <Dialog {...props} primary={{ text: 'Close', autoFocus: true, onPress: props.onClose }} />
+}

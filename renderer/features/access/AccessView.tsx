@@ -6,7 +6,7 @@ import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { type AccessParams, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AccessQuery, AccessResult } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Access.module.css'
 import { Check } from './Check.tsx'
 import { FlowControl } from './FlowControl.tsx'
@@ -38,6 +38,7 @@ function toQuery({ tab, verb, resource, name, namespace, subject }: AccessParams
   }
 }
 
+/** Who can do what, the permissions of a subject, escalation paths, and flow control. */
 export function AccessView({
   context,
   place,
@@ -77,9 +78,7 @@ export function AccessView({
             <SourceBanners context={context} sources={isFromReview ? [] : sources} error={error} />
           )}
           {malformed.length > 0 && (
-            <Banner tone="unknown">
-              Results are incomplete. {visibleText(malformed.slice(0, 3).join(' '))}
-            </Banner>
+            <Banner tone="unknown">Results are incomplete. {malformed.slice(0, 3).join(' ')}</Banner>
           )}
           {result === null ? (
             <Pending subject="permissions" loadingTitle="Loading…" error={error} />

@@ -5,13 +5,13 @@ import {
   Button,
   CodeBlock,
   copyText,
+  ScrollRegion,
   StatusIcon,
   type Tone,
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import type { AccessCheckResult } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import type { NearGrant } from '#shared/rbac/permissions.ts'
 import { requestText } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
@@ -73,18 +73,15 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
     )
   }
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region needs the keyboard focus
-    <section className={styles.page} aria-label="Answer" tabIndex={0}>
+    <ScrollRegion className={styles.page} aria-label="Answer">
       <h2 className={styles.verdict} aria-live="polite">
         <StatusIcon tone={tone} />
-        {visibleText(`${title}: ${requestText(request)}`)}
+        {`${title}: ${requestText(request)}`}
       </h2>
       <p className="hint-text">
-        {visibleText(
-          `As ${identity.username || 'any member'}, with groups ${identity.groups.join(', ')}. ${note}`,
-        )}
+        {`As ${identity.username || 'any member'}, with groups ${identity.groups.join(', ')}. ${note}`}
       </p>
-      {result.note !== '' && <p className="hint-text">{visibleText(result.note)}</p>}
+      {result.note !== '' && <p className="hint-text">{result.note}</p>}
       {tone === 'bad' && identity.username !== '' && identity.groups.join() === 'system:authenticated' && (
         <p>
           The user may belong to other groups, which Gatehouse cannot see. A binding to one of them could
@@ -107,9 +104,7 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
           <ul className={styles.list}>
             {nearest.map(nearGrant => (
               <li key={JSON.stringify(nearGrant)}>
-                {visibleText(
-                  `${differenceLabels[nearGrant.differs]}: ${ruleVerbs(nearGrant.rule)} on ${ruleTargets(nearGrant.rule)}`,
-                )}
+                {`${differenceLabels[nearGrant.differs]}: ${ruleVerbs(nearGrant.rule)} on ${ruleTargets(nearGrant.rule)}`}
                 <div className="hint-text">
                   <GrantLinks context={context} grant={nearGrant} />
                 </div>
@@ -129,6 +124,6 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
           <CodeBlock label="Role and binding">{draft}</CodeBlock>
         </>
       )}
-    </section>
+    </ScrollRegion>
   )
 }

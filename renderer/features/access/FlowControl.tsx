@@ -3,7 +3,6 @@ import { type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { EmptyState } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { FlowResult } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './Access.module.css'
 import { column, type TabProps } from './parts.tsx'
 
@@ -44,15 +43,13 @@ export function FlowControl({
     <>
       <div className={styles.summary}>
         <h2 className={styles.verdict} aria-live="polite">
-          {visibleText(
-            typeof match === 'string'
-              ? match
-              : matched === undefined
-                ? 'No FlowSchema matches'
-                : `Matches ${matched.name} (rules[${match?.rule}]), priority level ${matched.priorityLevel}`,
-          )}
+          {typeof match === 'string'
+            ? match
+            : matched === undefined
+              ? 'No FlowSchema matches'
+              : `Matches ${matched.name} (rules[${match?.rule}]), priority level ${matched.priorityLevel}`}
         </h2>
-        {throttled && <span>{visibleText(`The throttled requests matched ${throttled.name}.`)}</span>}
+        {throttled && <span>{`The throttled requests matched ${throttled.name}.`}</span>}
       </div>
       <LocalTable
         label="FlowSchemas"

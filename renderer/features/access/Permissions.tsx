@@ -5,7 +5,6 @@ import { Banner, Button, Checkbox, EmptyState } from '#renderer/components/ui/in
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import type { AccessQuery, PermissionsResult } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { parseSubject, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
 import { GrantLinks, type TabProps } from './parts.tsx'
@@ -61,9 +60,7 @@ export function Permissions(props: TabProps<PermissionsResult> & { readonly quer
         <Banner tone="unknown">The permissions to compare with could not be read completely.</Banner>
       )}
       {other.note !== '' && (
-        <Banner tone="unknown">
-          {visibleText(params.cluster === '' ? other.note : `${clusterName}: ${other.note}`)}
-        </Banner>
+        <Banner tone="unknown">{params.cluster === '' ? other.note : `${clusterName}: ${other.note}`}</Banner>
       )}
       <PermissionMatrix {...props} result={result} other={other} labels={labels} />
     </>
@@ -142,7 +139,7 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
   const grant = row && findAllowingRules(result, row, verb).find(rule => rule.grant !== null)?.grant
   return (
     <>
-      {result.note !== '' && <Banner tone="unknown">{visibleText(result.note)}</Banner>}
+      {result.note !== '' && <Banner tone="unknown">{result.note}</Banner>}
       <div className={styles.summary}>
         <FilterText label="Filter resources" value={filter} onChange={setFilter} />
         {other !== null && (
@@ -151,9 +148,7 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
           </Checkbox>
         )}
         <span className="hint-text">
-          {visibleText(
-            `${result.identity.username || 'Any member'}, with groups ${result.identity.groups.join(', ')}`,
-          )}
+          {`${result.identity.username || 'Any member'}, with groups ${result.identity.groups.join(', ')}`}
         </span>
       </div>
       {row === undefined ? (
@@ -182,9 +177,7 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
           >
             <div>
               <span>
-                {visibleText(
-                  cellText(state, labels[state] ?? '', other !== null, requestText({ ...row.target, verb })),
-                )}
+                {cellText(state, labels[state] ?? '', other !== null, requestText({ ...row.target, verb }))}
               </span>{' '}
               {grant && <GrantLinks context={context} grant={grant} />}
             </div>

@@ -1,7 +1,12 @@
 import { type ReactNode, useMemo } from 'react'
 import { type SearchOption, SearchSelect, TextField } from '#renderer/components/ui/index.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
-import { useContextList, useDiscovery, useNamespaces, useSessions } from '#renderer/platform/live/index.ts'
+import {
+  useContextList,
+  useDiscovery,
+  useNamespaces,
+  useReadyContexts,
+} from '#renderer/platform/live/index.ts'
 import type { AccessQuery } from '#shared/ipc/index.ts'
 import { apiVerbs } from '#shared/rbac/scope.ts'
 import { parseSubject, type RbacSubject, resourceText, subjectId } from '#shared/rbac/subjects.ts'
@@ -127,11 +132,9 @@ function CompareFields({
   onChange,
   options,
 }: QueryBarProps & { readonly options: readonly SearchOption[] }): ReactNode {
-  const openSessions = (useSessions() ?? []).filter(
-    session => session.phase === 'ready' && session.context !== context,
-  )
+  const readyContexts = useReadyContexts()
   const clusters = (useContextList()?.contexts ?? [])
-    .filter(({ id }) => openSessions.some(session => session.context === id))
+    .filter(({ id }) => id !== context && readyContexts.includes(id))
     .map(({ id, label, name }) => ({ id, label, aliases: [name.toLowerCase()] }))
   return (
     <>

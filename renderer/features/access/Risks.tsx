@@ -3,7 +3,7 @@ import { Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { RisksResult } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import type { EscalationPath, EscalationStep } from '#shared/rbac/escalation.ts'
 import { rbacLabel, resourceText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -57,7 +57,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
             items={problems}
             render={({ ref, message }) => (
               <li key={rbacLabel(ref) + message}>
-                <RbacLink context={context} target={ref} />: {visibleText(message)}
+                <RbacLink context={context} target={ref} />: {message}
               </li>
             )}
           />
@@ -106,21 +106,19 @@ function PathItem({
   return (
     <li>
       <a href={addressOf.access(context, { tab: 'permissions', subject: subjectId(subject) })}>
-        {visibleText(rbacLabel(subject))}
+        {rbacLabel(subject)}
       </a>
       {steps.length > 0 && (
         <ol className={styles.steps}>
           {steps.map((step, index) => (
             <li key={subjectKey(step.from)}>
-              {visibleText(stepText(step, index === steps.length - 1))}
+              {stepText(step, index === steps.length - 1)}
               {[...Map.groupBy(step.permissions, ({ grant }) => rbacLabel(grant.binding))].map(
                 ([key, permissions]) => (
                   <div key={key} className="hint-text">
-                    {visibleText(
-                      permissions
-                        .map(({ request }) => `${request.verb} ${resourceText({ ...request, group: '' })}`)
-                        .join(', '),
-                    )}{' '}
+                    {permissions
+                      .map(({ request }) => `${request.verb} ${resourceText({ ...request, group: '' })}`)
+                      .join(', ')}{' '}
                     through{' '}
                     {permissions[0] && <RbacLink context={context} target={permissions[0].grant.binding} />}
                   </div>

@@ -23,7 +23,6 @@ const reviewLabels: Readonly<Record<AccessReview['state'], string>> = {
 }
 const icons = { User, Group: Users, ServiceAccount: Bot }
 const maxGrants = 12
-const noop = (): void => undefined
 
 function summarizeList(values: readonly string[]): string {
   const unique = [...new Set(values)]
@@ -91,15 +90,13 @@ export function WhoCan({
     <>
       {[...disagreements, ...warnings].map(text => (
         <Banner key={text} tone={warnings.includes(text) ? 'unknown' : 'warning'}>
-          {visibleText(text)}
+          {text}
         </Banner>
       ))}
       <div className={styles.summary}>
         <h2 className={styles.verdict} aria-live="polite">
           {isUncertain && <StatusIcon tone="unknown" />}
-          {visibleText(
-            `${isUncertain ? 'Incomplete: ' : ''}${pluralize(allowedCount, isUncertain ? 'known subject' : 'subject')} can ${action}`,
-          )}
+          {`${isUncertain ? 'Incomplete: ' : ''}${pluralize(allowedCount, isUncertain ? 'known subject' : 'subject')} can ${action}`}
         </h2>
         {defaultCount < subjects.length && (
           <Checkbox
@@ -162,17 +159,11 @@ function GrantGraph({ context, subject, onOpenSubject }: GrantGraphProps): React
       label={`Grants of ${rbacLabel(subject)}`}
       {...{ groups, selected }}
       resetKey={groups[0]?.nodes.map(({ id }) => id).join() + subjectKey(subject)}
-      isLoading={false}
       isCompact
       fileName="grants"
-      toolbar={null}
-      banners={null}
       placeholder={<EmptyState title="No grants" />}
-      details={null}
       onSelect={setSelected}
       onOpen={open}
-      onToggle={noop}
-      onMenu={noop}
     />
   )
 }

@@ -12,6 +12,7 @@ const tabs = [
   { id: 'manifests', title: 'Manifests' },
 ] as const
 
+/** Compares two objects, a kind in two contexts, or a folder of manifests with a cluster. */
 export function CompareView({ context, params }: Omit<CompareTabProps, 'onChange'>) {
   const onChange = (patch: Partial<CompareParams>) =>
     navigate(addressOf.compare(context, { ...params, ...patch }), { replace: true })

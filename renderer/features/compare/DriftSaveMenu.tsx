@@ -1,6 +1,13 @@
 import { useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { announceError, Button, copyText, Icon, Menu, SaveInFolder } from '#renderer/components/ui/index.ts'
+import {
+  announceError,
+  copyText,
+  DropdownButton,
+  Icon,
+  Menu,
+  SaveInFolder,
+} from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
 const formats = [
@@ -25,12 +32,7 @@ export function DriftSaveMenu({ id }: { readonly id: string }) {
     <>
       <Menu
         label="Save comparison"
-        trigger={
-          <Button>
-            Save
-            <Icon name="chevronDown" />
-          </Button>
-        }
+        trigger={<DropdownButton>Save</DropdownButton>}
         entries={[
           ...formats.map(format => ({ ...format, run: () => setSaving(format.id) })),
           { id: 'copy', label: 'Copy diff', icon: <Icon name="copy" />, run: () => void copy() },

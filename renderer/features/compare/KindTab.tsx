@@ -5,8 +5,8 @@ import {
   Button,
   EmptyState,
   FilterField,
+  Loading,
   MultiSelect,
-  useDelay,
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useDiscovery, useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
@@ -98,10 +98,9 @@ function Result({
     ignore: { ...ignoreOptions, paths: [...ignoreOptions.paths] },
   }
   const { value, error } = useStream('compare.kind', request)
-  const isSlow = useDelay(200)
   if (error !== null) return <EmptyState tone="bad" title="Comparison failed" detail={error.message} />
   if (value === null || value.phase === 'reading')
-    return isSlow ? <EmptyState title="Loading…" detail={formatProgress(value)} /> : null
+    return <Loading title="Loading…" detail={formatProgress(value)} />
   if (value.phase === 'failed')
     return <EmptyState tone="bad" title="Comparison failed" detail={value.error?.message ?? ''} />
   return <Differences comparison={value} before={before} after={after} resource={resource} />

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Button, ContextName, SearchSelect, Select } from '#renderer/components/ui/index.ts'
 import { YamlEditor } from '#renderer/components/yaml/index.ts'
-import { useContextList, useDiscovery, useSessions, useStream } from '#renderer/platform/live/index.ts'
+import { useDiscovery, useOpenEntries, useStream } from '#renderer/platform/live/index.ts'
 import type { ComparedObject } from '#renderer/routing/index.ts'
 import type { ContextId, Resource, ResourceInfo } from '#shared/kube/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
@@ -101,18 +101,12 @@ interface ContextPickerProps {
 
 /** Lists only open contexts, so that selecting one never starts a new connection. */
 export function ContextPicker({ label = 'Context', value, onChange }: ContextPickerProps) {
-  const entries = useContextList()?.contexts ?? []
-  const openIds = new Set(
-    (useSessions() ?? []).filter(({ phase }) => phase !== 'closed').map(({ context }) => context),
-  )
-  const options = entries
-    .filter(({ id }) => openIds.has(id))
-    .map(entry => ({
-      id: entry.id,
-      label: entry.label,
-      content: <ContextName entry={entry} />,
-      aliases: [entry.name.toLowerCase()],
-    }))
+  const options = useOpenEntries().map(entry => ({
+    id: entry.id,
+    label: entry.label,
+    content: <ContextName entry={entry} />,
+    aliases: [entry.name.toLowerCase()],
+  }))
   return (
     <SearchSelect
       label={label}

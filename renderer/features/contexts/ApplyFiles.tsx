@@ -1,5 +1,5 @@
-import { Button, Icon, Menu } from '#renderer/components/ui/index.ts'
-import { useContextList, useSessions } from '#renderer/platform/live/index.ts'
+import { Button, DropdownButton, Menu } from '#renderer/components/ui/index.ts'
+import { useOpenEntries } from '#renderer/platform/live/index.ts'
 
 export interface ApplyFilesProps {
   readonly isDisabled: boolean
@@ -8,7 +8,7 @@ export interface ApplyFilesProps {
 
 /** A button that applies files as manifests to an open context. Snapshots are excluded. */
 export function ApplyFiles({ isDisabled, onApply }: ApplyFilesProps) {
-  const contexts = useOpenContexts()
+  const contexts = useOpenEntries().filter(({ origin }) => origin !== 'snapshot')
   const [first, ...others] = contexts
   if (first === undefined) return null
   if (others.length === 0)
@@ -20,19 +20,8 @@ export function ApplyFiles({ isDisabled, onApply }: ApplyFilesProps) {
   return (
     <Menu
       label="Apply to"
-      trigger={
-        <Button isDisabled={isDisabled}>
-          Apply to… <Icon name="chevronDown" />
-        </Button>
-      }
+      trigger={<DropdownButton isDisabled={isDisabled}>Apply to…</DropdownButton>}
       entries={contexts.map(({ id, label }) => ({ id, label, run: () => onApply(id) }))}
     />
   )
-}
-
-function useOpenContexts() {
-  const list = useContextList()
-  const sessions = useSessions()
-  const openIds = new Set(sessions?.filter(({ phase }) => phase !== 'closed').map(({ context }) => context))
-  return list?.contexts.filter(({ id, origin }) => origin !== 'snapshot' && openIds.has(id)) ?? []
 }

@@ -1,4 +1,4 @@
-import { Age, Banner, Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
+import { Age, Banner, Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSnapshot, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
@@ -80,11 +80,8 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
 }
 
 function Connecting({ entry, session }: { readonly entry: ContextEntry; readonly session: SessionState }) {
-  // Most connections finish within 200 ms, so wait that long to avoid flicker.
-  const isSlow = useDelay(200)
-  if (!isSlow) return null
   return (
-    <EmptyState
+    <Loading
       title={`Connecting to ${entry.label}`}
       detail={
         <>

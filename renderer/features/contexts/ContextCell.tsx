@@ -2,7 +2,6 @@ import { CellContent, type DisplayColumn } from '#renderer/components/table/inde
 import { Chip, Icon } from '#renderer/components/ui/index.ts'
 import { useSession } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, Row } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './Contexts.module.css'
 import { shortPath, statusChips } from './rows.ts'
 
@@ -17,7 +16,7 @@ export function ContextCell({ entry, row, column }: ContextCellProps) {
   const cell = column.type === 'cell' ? row.cells[column.index] : null
   switch (column.name) {
     case 'File':
-      return <span title={entry.source}>{visibleText(shortPath(String(cell)))}</span>
+      return <span title={entry.source}>{shortPath(String(cell))}</span>
     case 'Read-only':
       return entry.isReadOnly ? <Lock /> : null
     case 'Status':

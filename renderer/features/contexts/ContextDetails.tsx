@@ -1,20 +1,20 @@
 import type { ReactNode } from 'react'
 import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import {
-  Age,
   Button,
   Checkbox,
   Chip,
-  copyText,
+  CopyButton,
   type Definition,
   DefinitionList,
+  DropdownButton,
   Icon,
   Menu,
   Section,
+  TimeAgo,
 } from '#renderer/components/ui/index.ts'
 import { useSnapshot } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './ContextDetails.module.css'
 import { ContextOptions } from './ContextOptions.tsx'
 import { assumeComplete, contextActions } from './contextActions.ts'
@@ -61,22 +61,17 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
         {isOpen && <Button onPress={() => requestClose(entry.id)}>Close</Button>}
         <Menu
           label={`Actions for ${entry.label}`}
-          trigger={
-            <Button>
-              More
-              <Icon name="chevronDown" />
-            </Button>
-          }
+          trigger={<DropdownButton>More</DropdownButton>}
           entries={contextActions({ entry, session, open: onOpen, configure: onConfigure })}
         />
       </div>
-      {entry.problem !== undefined && <p className={styles.problem}>{visibleText(entry.problem.message)}</p>}
+      {entry.problem !== undefined && <p className={styles.problem}>{entry.problem.message}</p>}
       <DefinitionList items={getDetails(entry)} />
       {entry.mergeNotes.length > 0 && (
         <Section title="Entries from other kubeconfig files">
           <ul className={styles.lines}>
             {entry.mergeNotes.map(line => (
-              <li key={line}>{visibleText(line)}</li>
+              <li key={line}>{line}</li>
             ))}
           </ul>
         </Section>
@@ -98,8 +93,8 @@ function getDetails(entry: ContextEntry): readonly Definition[] {
     entry.server === ''
       ? null
       : { term: 'API server', description: <CopyableValue text={entry.server} label="API server URL" /> },
-    isKubeconfig ? { term: 'Cluster', description: <code>{visibleText(entry.cluster)}</code> } : null,
-    isKubeconfig ? { term: 'User', description: <code>{visibleText(entry.user)}</code> } : null,
+    isKubeconfig ? { term: 'Cluster', description: <code>{entry.cluster}</code> } : null,
+    isKubeconfig ? { term: 'User', description: <code>{entry.user}</code> } : null,
     isKubeconfig ? { term: 'Authentication', description: signInText(entry) } : null,
     entry.namespace === '' ? null : { term: 'Namespace', description: <code>{entry.namespace}</code> },
     isKubeconfig ? { term: 'File', description: <CopyableValue text={entry.source} label="path" /> } : null,
@@ -108,14 +103,7 @@ function getDetails(entry: ContextEntry): readonly Definition[] {
       : null,
     {
       term: 'Last opened',
-      description:
-        entry.lastOpened === undefined ? (
-          'never'
-        ) : (
-          <>
-            <Age since={entry.lastOpened} /> ago
-          </>
-        ),
+      description: entry.lastOpened === undefined ? 'never' : <TimeAgo since={entry.lastOpened} />,
     },
   ]
   return items.filter(item => item !== null)
@@ -128,7 +116,7 @@ function SnapshotDetails({ entry, isOpen }: { readonly entry: ContextEntry; read
     <Section title="Source files">
       <ul className={styles.lines}>
         {snapshot.paths.map(path => (
-          <li key={path}>{visibleText(path)}</li>
+          <li key={path}>{path}</li>
         ))}
       </ul>
       <Checkbox
@@ -146,10 +134,8 @@ function SnapshotDetails({ entry, isOpen }: { readonly entry: ContextEntry; read
 function CopyableValue({ text, label }: { readonly text: string; readonly label: string }): ReactNode {
   return (
     <span className={styles.copyable}>
-      <code>{visibleText(text)}</code>
-      <Button variant="quiet" label={`Copy ${label}`} onPress={() => void copyText(text, label)}>
-        <Icon name="copy" />
-      </Button>
+      <code>{text}</code>
+      <CopyButton label={`Copy ${label}`} text={text} subject={label} />
     </span>
   )
 }

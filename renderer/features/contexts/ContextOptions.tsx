@@ -3,7 +3,7 @@ import { Button, Checkbox, Dialog, Icon, MultiSelect, TextField } from '#rendere
 import { useContextList, useSession, useSettings, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, getDefaultNamespaces } from '#renderer/routing/index.ts'
 import { type ContextEntry, getContextIds } from '#shared/ipc/index.ts'
-import { matchesContextName, ownValue, visibleText } from '#shared/kube/index.ts'
+import { matchesContextName, ownValue } from '#shared/kube/index.ts'
 import styles from './ContextOptions.module.css'
 import {
   revokeConsent,
@@ -29,9 +29,7 @@ export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
       {settings.consents.includes(entry.id) && (
         <div className={styles.option}>
           <span className={styles.label}>Confirmation</span>
-          <p className="note-text">
-            {visibleText(entry.consentPrompt ?? '')} You have already approved this context.
-          </p>
+          <p className="note-text">{entry.consentPrompt ?? ''} You have already approved this context.</p>
           <div>
             <Button onPress={() => revokeConsent(entry.id)}>Revoke confirmation</Button>
           </div>
@@ -131,7 +129,7 @@ function ReadOnlyOption({ entry, pattern }: ReadOnlyOptionProps) {
       )}
       {pattern !== undefined && (
         <p className="note-text">
-          The context name matches the read-only pattern <code>{visibleText(pattern)}</code>.{' '}
+          The context name matches the read-only pattern <code>{pattern}</code>.{' '}
           {isMarkedIndividually && 'The context is also marked read-only individually. '}{' '}
           <a href={addressOf.settings('contexts')}>Edit patterns</a>
         </p>

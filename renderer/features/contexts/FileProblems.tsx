@@ -1,4 +1,4 @@
-import { Banner, Button } from '#renderer/components/ui/index.ts'
+import { Banner, Button, ScrollGroup } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
 import styles from './Contexts.module.css'
@@ -10,9 +10,7 @@ export function FileProblems({ files }: { readonly files: readonly KubeconfigFil
     .filter(({ problem, from }) => problem !== undefined && !(from === 'default' && problem.kind === 'gone'))
   if (broken.length === 0) return null
   return (
-    // biome-ignore lint/a11y/useSemanticElements: this is a scrollable group, not a fieldset
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <div className={styles.problems} role="group" aria-label="Unreadable files" tabIndex={0}>
+    <ScrollGroup className={styles.problems} aria-label="Unreadable files">
       {broken.map(file => (
         <Banner
           key={file.path}
@@ -28,6 +26,6 @@ export function FileProblems({ files }: { readonly files: readonly KubeconfigFil
           <strong>{file.path}</strong> {file.problem?.message}
         </Banner>
       ))}
-    </div>
+    </ScrollGroup>
   )
 }

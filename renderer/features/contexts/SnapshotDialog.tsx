@@ -1,11 +1,17 @@
 import { type KeyboardEvent, useState } from 'react'
 import { openFilesToApply } from '#renderer/components/panels/review.ts'
-import { announce, Button, ConfirmDialog, Icon, PathField } from '#renderer/components/ui/index.ts'
+import {
+  announce,
+  Button,
+  ConfirmDialog,
+  Icon,
+  IconButton,
+  PathField,
+} from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { usePathCompletions, waitForContext } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { ApplyFiles } from './ApplyFiles.tsx'
 import styles from './Snapshot.module.css'
 
@@ -76,14 +82,12 @@ export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogP
           <ul className="column framed" aria-label="Paths to open">
             {paths.map(path => (
               <li key={path} className={styles.path}>
-                <code>{visibleText(path)}</code>
-                <Button
-                  variant="quiet"
+                <code>{path}</code>
+                <IconButton
+                  icon="close"
                   label={`Remove ${path}`}
                   onPress={() => setPaths(paths.filter(other => other !== path))}
-                >
-                  <Icon name="close" />
-                </Button>
+                />
               </li>
             ))}
           </ul>

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { create } from 'zustand'
 import { Banner, Button, copyText, Dialog, FilterField } from '#renderer/components/ui/index.ts'
 import type { Snapshot } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Snapshot.module.css'
 import {
   filterProblems,
@@ -78,8 +78,8 @@ function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
     <Dialog
       title={
         hasOnlyDuplicates(snapshot)
-          ? `Duplicate objects in ${visibleText(snapshot.name)}`
-          : `Read errors in ${visibleText(snapshot.name)}`
+          ? `Duplicate objects in ${snapshot.name}`
+          : `Read errors in ${snapshot.name}`
       }
       isWide
       onClose={onClose}
@@ -103,12 +103,12 @@ function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
         {visible.map((problem, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list is static and can contain duplicates
           <li key={index} className={styles.problem}>
-            <span className="secondary-text mono">{visibleText(formatProblemLocation(problem))}</span>
-            <span>{visibleText(problem.message)}</span>
+            <span className="secondary-text mono">{formatProblemLocation(problem)}</span>
+            <span>{problem.message}</span>
           </li>
         ))}
       </ul>
-      {notes.length > 0 && <p className="help-text">{visibleText(notes.join(' '))}</p>}
+      {notes.length > 0 && <p className="help-text">{notes.join(' ')}</p>}
     </Dialog>
   )
 }

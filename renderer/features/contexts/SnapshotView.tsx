@@ -1,4 +1,4 @@
-import { Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry, Snapshot, SnapshotPhase } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -71,14 +71,11 @@ interface LoadingProgressProps {
 }
 
 function LoadingProgress({ entry, status }: LoadingProgressProps) {
-  // Small snapshots load within 200 ms, so wait that long to avoid flicker.
-  const isSlow = useDelay(200)
-  if (!isSlow) return null
   const { files, objects, bytes, bytesTotal } = status
   const size =
     bytesTotal === null ? formatFileSize(bytes) : `${formatFileSize(bytes)} of ${formatFileSize(bytesTotal)}`
   return (
-    <EmptyState
+    <Loading
       title={`Loading ${entry.label}`}
       detail={
         <div className="spaced-column tabular">

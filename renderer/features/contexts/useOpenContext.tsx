@@ -4,7 +4,6 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './Contexts.module.css'
 
 export interface ContextOpener {
@@ -80,14 +79,13 @@ function ConsentDialog({ entry, onCancel, onConfirm }: ConsentProps) {
       primary={{ text: 'Allow and open', onPress: onConfirm }}
     >
       <p>
-        Context <strong>{visibleText(entry.name)}</strong> is defined in{' '}
-        <code>{visibleText(entry.source)}</code>. {usesOtherFiles && 'It uses entries from another file. '}{' '}
-        {visibleText(entry.consentPrompt ?? '')}
+        Context <strong>{entry.name}</strong> is defined in <code>{entry.source}</code>.{' '}
+        {usesOtherFiles && 'It uses entries from another file. '} {entry.consentPrompt ?? ''}
       </p>
       {usesOtherFiles && (
         <ul className={styles.lines}>
           {entry.mergeNotes.map(line => (
-            <li key={line}>{visibleText(line)}</li>
+            <li key={line}>{line}</li>
           ))}
         </ul>
       )}
@@ -112,10 +110,10 @@ function ProblemDialog({ entry, problem, onClose }: ProblemProps) {
       onClose={onClose}
       primary={{ text: 'Close', onPress: onClose }}
     >
-      <p>{visibleText(problem.message)}</p>
+      <p>{problem.message}</p>
       {problem.causes !== undefined && <CodeBlock label="Details">{problem.causes.join('\n')}</CodeBlock>}
       <p className="hint-text">
-        Fix the context in <code>{visibleText(entry.source)}</code>, then open it again. The file is reloaded
+        Fix the context in <code>{entry.source}</code>, then open it again. The file is reloaded
         automatically.
       </p>
     </Dialog>

@@ -5,13 +5,13 @@ import {
   copyText,
   EmptyState,
   FilterField,
+  ScrollRegion,
   Select,
   StatusIcon,
   type Tone,
 } from '#renderer/components/ui/index.ts'
 import { useCall, useContextLabels } from '#renderer/platform/live/index.ts'
 import type { LogLevel, LogLine } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './Diagnostics.module.css'
 import { filterLogLines, formatLogLine, type LogFilter, type LogState } from './logLines.ts'
 import { useLog } from './useLog.ts'
@@ -128,14 +128,7 @@ function LogList({ lines, isFollowing, omitted }: LogListProps) {
     if (list !== null) isAtEnd.current = list.scrollTop + list.clientHeight >= list.scrollHeight - 30
   }
   return (
-    <section
-      className={styles.log}
-      ref={container}
-      onScroll={onScroll}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
-      tabIndex={0}
-      aria-label="Log lines"
-    >
+    <ScrollRegion className={styles.log} ref={container} onScroll={onScroll} aria-label="Log lines">
       {omitted > 0 && (
         <p
           className={styles.omitted}
@@ -150,7 +143,7 @@ function LogList({ lines, isFollowing, omitted }: LogListProps) {
           />
         ))}
       </ol>
-    </section>
+    </ScrollRegion>
   )
 }
 
@@ -186,9 +179,9 @@ const Line = memo(function Line({
         {line.level}
       </span>
       <span className={styles.message}>
-        <strong>{visibleText(line.message)}</strong>
+        <strong>{line.message}</strong>
         {contextName !== '' && <span className={styles.context}>{contextName}</span>}
-        {line.fields !== '' && <span className={styles.fields}>{visibleText(line.fields)}</span>}
+        {line.fields !== '' && <span className={styles.fields}>{line.fields}</span>}
       </span>
     </li>
   )

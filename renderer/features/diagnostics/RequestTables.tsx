@@ -6,6 +6,7 @@ import {
   type DataColumn,
   DataTable,
   StatusIcon,
+  TimeAgo,
 } from '#renderer/components/ui/index.ts'
 import type { OperationSummary, RequestTiming } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
@@ -52,23 +53,16 @@ const streamColumns: readonly DataColumn<RequestTiming>[] = [
     title: 'Stream',
     isRowHeader: true,
     cell: ({ operation, path }) => (
-      <span title={visibleText(path)}>
-        {visibleText(operation)}
-        <span className={styles.path}>{visibleText(path)}</span>
+      <span title={path}>
+        {operation}
+        <span className={styles.path}>{path}</span>
       </span>
     ),
   },
   { title: 'Age', cell: row => <Age since={row.startedAt} /> },
   {
     title: 'Last event',
-    cell: ({ lastBytesAt }) =>
-      lastBytesAt === 0 ? (
-        'none yet'
-      ) : (
-        <>
-          <Age since={lastBytesAt} /> ago
-        </>
-      ),
+    cell: ({ lastBytesAt }) => (lastBytesAt === 0 ? 'none yet' : <TimeAgo since={lastBytesAt} />),
   },
   { title: 'Bytes', cell: row => formatBytes(row.bytes) },
   { title: 'Retries', cell: row => formatCount(row.retries) },
@@ -85,8 +79,8 @@ const requestColumns: readonly DataColumn<RequestTiming>[] = [
     isRowHeader: true,
     cell: ({ method, path, auditId }) => (
       <>
-        {method} <span className={styles.path}>{visibleText(path)}</span>
-        {auditId !== '' && <span className={styles.audit}>{visibleText(auditId)}</span>}
+        {method} <span className={styles.path}>{path}</span>
+        {auditId !== '' && <span className={styles.audit}>{auditId}</span>}
       </>
     ),
   },

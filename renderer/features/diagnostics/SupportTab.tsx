@@ -7,6 +7,7 @@ import {
   Checkbox,
   copyText,
   EmptyState,
+  ScrollRegion,
   TextField,
 } from '#renderer/components/ui/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
@@ -147,15 +148,10 @@ function Contents({ preview }: { readonly preview: BundlePreview }) {
           </li>
         ))}
       </ul>
-      <section
-        className={styles.preview}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
-        tabIndex={0}
-        aria-label={`Content of ${file?.name ?? 'the file'}`}
-      >
+      <ScrollRegion className={styles.preview} aria-label={`Content of ${file?.name ?? 'the file'}`}>
         {text.error !== null && <p role="alert">{text.error.message}</p>}
         {text.value !== null && <PreviewText text={text.value} />}
-      </section>
+      </ScrollRegion>
     </div>
   )
 }

@@ -2,7 +2,7 @@ import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Chip, DefinitionList, formatTimestamp } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { EventGroup } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Events.module.css'
 
 export interface EventDetailProps {
@@ -16,7 +16,7 @@ export function EventDetail({ context, group }: EventDetailProps) {
   return (
     <aside className="scroll-page surface gap-3" aria-label="Event details">
       <div className="wrapping-row">
-        <h2 className="mono-text card-title">{visibleText(reason)}</h2>
+        <h2 className="mono-text card-title">{reason}</h2>
         <Chip tone={type === 'Warning' ? 'warning' : type === 'Normal' ? undefined : 'unknown'}>{type}</Chip>
       </div>
       <p className={styles.message}>
@@ -25,24 +25,24 @@ export function EventDetail({ context, group }: EventDetailProps) {
       <DefinitionList
         items={[
           {
-            term: kind === '' ? 'Object' : visibleText(kind),
+            term: kind === '' ? 'Object' : kind,
             description:
               subject === null ? (
-                <span className="mono-text small">{visibleText(name)}</span>
+                <span className="mono-text small">{name}</span>
               ) : (
                 <a className="mono-text small" href={addressOf.object(context, subject, 'events')}>
-                  {visibleText(name)}
+                  {name}
                 </a>
               ),
           },
-          ...(namespace === '' ? [] : [{ term: 'Namespace', description: visibleText(namespace) }]),
+          ...(namespace === '' ? [] : [{ term: 'Namespace', description: namespace }]),
           { term: 'Last seen', description: <Timestamp time={last} /> },
           { term: 'First seen', description: <Timestamp time={first} /> },
           { term: 'Count', description: count.toLocaleString() },
           ...(events > 1
             ? [{ term: 'Events', description: `${events.toLocaleString()} similar events` }]
             : []),
-          ...(source === '' ? [] : [{ term: 'Reported by', description: visibleText(source) }]),
+          ...(source === '' ? [] : [{ term: 'Reported by', description: source }]),
         ]}
       />
     </aside>

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
-import { Banner, Chip, EmptyState, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
+import { Banner, Chip, EmptyState, Loading, SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
@@ -33,10 +33,9 @@ const wideLayoutWidth = 1150
 export function EventsView({ context }: { readonly context: ContextId }) {
   const [filter, setFilter] = useState<EventFilter>(noFilter)
   const { value, error } = useEventGroups(context, filter)
-  const showLoading = useDelay(200)
   if (value === null) {
     if (error !== null) return <EmptyState tone="bad" title="Could not load events" detail={error.message} />
-    return showLoading ? <EmptyState title="Loading events…" /> : null
+    return <Loading title="Loading events…" />
   }
   return (
     <>

@@ -1,5 +1,6 @@
-import { lazy, Suspense, useState } from 'react'
+import { useState } from 'react'
 import { announceError, Button, Section, Select } from '#renderer/components/ui/index.ts'
+import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { ApiOperation, ApiParameter } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -8,10 +9,6 @@ import styles from './Explorer.module.css'
 import { ParameterField } from './ParameterField.tsx'
 import { RequestText } from './RequestText.tsx'
 import type { DraftCall } from './useDraftCall.ts'
-
-const YamlEditor = lazy(async () => ({
-  default: (await import('#renderer/components/yaml/index.ts')).YamlEditor,
-}))
 
 interface CallFormProps {
   readonly context: ContextId
@@ -131,14 +128,12 @@ function Body({ context, operation, draft }: CallFormProps) {
         />
       </div>
       <div className={styles.editor}>
-        <Suspense fallback={null}>
-          <YamlEditor
-            label="Body"
-            text={draft.call.body}
-            onChange={text => draft.change({ body: text })}
-            placeholder={getPlaceholder(draft.call.contentType || (body.contentTypes[0] ?? ''))}
-          />
-        </Suspense>
+        <LazyYamlEditor
+          label="Body"
+          text={draft.call.body}
+          onChange={text => draft.change({ body: text })}
+          placeholder={getPlaceholder(draft.call.contentType || (body.contentTypes[0] ?? ''))}
+        />
       </div>
     </Section>
   )

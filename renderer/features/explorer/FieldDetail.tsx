@@ -1,13 +1,11 @@
 import type { ReactNode } from 'react'
 import {
-  Button,
   Chip,
   CodeBlock,
-  copyText,
+  CopyButton,
   type Definition,
   DefinitionList,
   EmptyState,
-  Icon,
 } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { FieldVersion, SchemaField } from '#shared/ipc/index.ts'
@@ -38,9 +36,7 @@ export function FieldDetail({
         <h2 className={styles.title}>
           <code>{title}</code>
         </h2>
-        <Button variant="quiet" label="Copy path" onPress={() => void copyText(title, 'the field path')}>
-          <Icon name="copy" />
-        </Button>
+        <CopyButton label="Copy path" text={title} subject="the field path" />
       </div>
       {field.documentation === '' ? (
         <p className="caption-text">No description available.</p>

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { EmptyState, FilterField, SplitPane } from '#renderer/components/ui/index.ts'
+import { EmptyState, ErrorState, FilterField, SplitPane } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { ApiCatalog, ApiOperationSummary } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -25,15 +25,7 @@ export interface OperationsTabProps {
 /** A tree of all operations, with the selected operation beside it. */
 export function OperationsTab({ context, operation, onNavigate }: OperationsTabProps) {
   const { value: catalog, error } = useStream('explorer.catalog', { context })
-  if (error !== null)
-    return (
-      <EmptyState
-        tone="bad"
-        title="Could not load API operations"
-        detail={error.message}
-        causes={error.causes}
-      />
-    )
+  if (error !== null) return <ErrorState title="Could not load API operations" error={error} />
   return (
     <SplitPane
       direction="columns"

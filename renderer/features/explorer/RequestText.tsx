@@ -3,8 +3,7 @@ import {
   Checkbox,
   Chip,
   CodeBlock,
-  copyText,
-  Icon,
+  CopyButton,
   KeyHint,
   Section,
 } from '#renderer/components/ui/index.ts'
@@ -143,13 +142,7 @@ function Line({
           <div className={styles.lineText}>
             <CodeBlock label={title}>{text}</CodeBlock>
           </div>
-          <Button
-            variant="quiet"
-            label={`Copy ${title}`}
-            onPress={() => void copyText(text, `the ${title} request`)}
-          >
-            <Icon name="copy" />
-          </Button>
+          <CopyButton label={`Copy ${title}`} text={text} subject={`the ${title} request`} />
         </>
       )}
     </div>

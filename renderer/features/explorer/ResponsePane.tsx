@@ -7,6 +7,7 @@ import {
   DataTable,
   DefinitionList,
   EmptyState,
+  ScrollRegion,
   Section,
   Tabs,
 } from '#renderer/components/ui/index.ts'
@@ -177,8 +178,7 @@ const maxRows = 500
 
 function ResponseTable({ table }: { readonly table: NonNullable<ReturnType<typeof parseTable>> }) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <section className={styles.tableContainer} aria-label="Response table" tabIndex={0}>
+    <ScrollRegion className={styles.tableContainer} aria-label="Response table">
       <DataTable
         className={styles.table}
         rows={table.rows.slice(0, maxRows)}
@@ -190,6 +190,6 @@ function ResponseTable({ table }: { readonly table: NonNullable<ReturnType<typeo
       {table.rows.length > maxRows && (
         <p className="caption-text">{`${table.rows.length - maxRows} more rows. See the YAML or JSON tab.`}</p>
       )}
-    </section>
+    </ScrollRegion>
   )
 }

@@ -1,4 +1,4 @@
-import { Chip, CodeBlock, EmptyState } from '#renderer/components/ui/index.ts'
+import { Chip, CodeBlock, ErrorState } from '#renderer/components/ui/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ApiCallResponse } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -6,7 +6,7 @@ import styles from './Explorer.module.css'
 
 /** Shows a connection error or an error response. */
 export function RequestError({ error }: { readonly error: AppErrorBody }) {
-  return <EmptyState tone="bad" title="Request failed" detail={error.message} causes={error.causes} />
+  return <ErrorState title="Request failed" error={error} />
 }
 
 /** Shows a response's status code and reason. */

@@ -1,5 +1,12 @@
 import { useMemo, useState } from 'react'
-import { EmptyState, FilterField, SearchSelect, Select, SplitPane } from '#renderer/components/ui/index.ts'
+import {
+  EmptyState,
+  ErrorState,
+  FilterField,
+  SearchSelect,
+  Select,
+  SplitPane,
+} from '#renderer/components/ui/index.ts'
 import { useCall, useDiscovery } from '#renderer/platform/live/index.ts'
 import type { ExplorerParams } from '#renderer/routing/index.ts'
 import type { SchemaField } from '#shared/ipc/index.ts'
@@ -89,15 +96,7 @@ function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewP
     'explorer.searchFields',
     search.trim() === '' ? null : { context, group, version, kind, text: search.trim().slice(0, 200) },
   )
-  if (tree.error !== null)
-    return (
-      <EmptyState
-        tone="warning"
-        title="No schema available"
-        detail={tree.error.message}
-        causes={tree.error.causes}
-      />
-    )
+  if (tree.error !== null) return <ErrorState tone="warning" title="No schema available" error={tree.error} />
   const isSearch = search.trim() !== ''
   const rows = isSearch ? searchRows(results.value ?? [], path) : tree.rows
   return (

@@ -8,6 +8,8 @@ import {
   ContextName,
   Dialog,
   EmptyState,
+  ErrorState,
+  FormError,
   Select,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
@@ -39,11 +41,10 @@ export function ForwardDialog({ context, objectRef, onClose }: ForwardDialogProp
         {error === null ? (
           <EmptyState title="Loading ports…" />
         ) : (
-          <EmptyState
+          <ErrorState
             tone={error.kind === 'invalid' ? 'unknown' : 'bad'}
             title="Cannot forward a port"
-            detail={visibleText(error.message)}
-            causes={error.causes}
+            error={error}
           />
         )}
       </Dialog>
@@ -120,14 +121,7 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
           credentials.
         </Banner>
       )}
-      {failure !== null && (
-        <div className="error-text break-anywhere" role="alert">
-          <p>{visibleText(failure.message)}</p>
-          {failure.causes?.map(cause => (
-            <p key={cause}>{visibleText(cause)}</p>
-          ))}
-        </div>
-      )}
+      {failure !== null && <FormError error={failure} />}
     </ConfirmDialog>
   )
 }
@@ -146,14 +140,14 @@ function TargetSummary({ context, namespace, choices }: TargetSummaryProps) {
     <p className={styles.targetSummary}>
       <ContextName entry={entry} />
       <span>
-        namespace {visibleText(namespace)}.{' '}
+        namespace {namespace}.{' '}
         {first === undefined ? (
           'No Pods yet. Connections wait for a ready Pod.'
         ) : (
           <>
             {' '}
             {first.isReady ? 'Target Pod:' : 'No Pod is ready. Connections wait for one, such as'}{' '}
-            <span className={styles.mono}>{visibleText(first.name)}</span>{' '}
+            <span className={styles.mono}>{first.name}</span>{' '}
             {others.length > 0 && ` (1 of ${others.length + 1}, with automatic failover)`}.{' '}
           </>
         )}

@@ -2,7 +2,6 @@ import { Age, Chip, ContextName, StatusIcon } from '#renderer/components/ui/inde
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Forward, ForwardedPort } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 import { ForwardActions } from './ForwardActions.tsx'
 import styles from './Forwards.module.css'
@@ -21,9 +20,9 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
     <tbody className={styles.rows}>
       <tr>
         <th scope="row" className={styles.target} title={`${kind} ${ref.namespace}/${ref.name}`}>
-          <a href={addressOf.object(context, ref)}>{visibleText(ref.name)}</a>{' '}
+          <a href={addressOf.object(context, ref)}>{ref.name}</a>{' '}
           <span className="secondary-text">
-            {visibleText(kind)} in {visibleText(ref.namespace)}
+            {kind} in {ref.namespace}
           </span>
         </th>
         <td>
@@ -38,7 +37,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
           <ContextName entry={entry} />
         </td>
         <td className={`${styles.pod} ${styles.mono}`} title={pod}>
-          {visibleText(pod)}
+          {pod}
           {podChanges > 0 && <span className="secondary-text">{pluralize(podChanges, 'failover')}</span>}
         </td>
         <td className="tabular">
@@ -76,7 +75,7 @@ function PortMapping({ address, port, isOpen }: PortMappingProps) {
           <span className="visually-hidden"> opens in the browser</span>
         </a>
       )}
-      <span className="secondary-text">→ {visibleText(formatRemotePort(port))}</span>
+      <span className="secondary-text">→ {formatRemotePort(port)}</span>
     </div>
   )
 }
@@ -90,17 +89,17 @@ function Notes({ forward }: ForwardRowsProps) {
         {reason !== undefined && (
           <p>
             <StatusIcon tone={phase === 'failed' ? 'bad' : phase === 'stopped' ? 'unknown' : 'warning'} />{' '}
-            {visibleText(reason.message)}
+            {reason.message}
           </p>
         )}
         {lastFailure !== undefined && (
           <p>
             <StatusIcon tone="warning" /> {pluralize(connections.failed, 'connection')} failed, most recently{' '}
-            <Age since={lastFailure.at} /> ago: {visibleText(lastFailure.error.message)}{' '}
+            <Age since={lastFailure.at} /> ago: {lastFailure.error.message}{' '}
             {lastFailure.error.causes?.map(cause => (
               <span key={cause} className={styles.cause}>
                 {' '}
-                {visibleText(cause)}{' '}
+                {cause}{' '}
               </span>
             ))}
           </p>

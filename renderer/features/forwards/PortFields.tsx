@@ -1,6 +1,5 @@
 import { Checkbox, TextField } from '#renderer/components/ui/index.ts'
 import type { ForwardChoices } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import type { Draft, DraftProblems, PortDraft } from './draft.ts'
 import styles from './Forwards.module.css'
 
@@ -49,8 +48,8 @@ export function PortFields({
               isDisabled={port.protocol !== 'TCP'}
               onChange={next => updatePort(index, { isSelected: next })}
             >
-              <span className={styles.mono}>{visibleText(name)}</span>{' '}
-              <span className="secondary-text">{visibleText(describePort(port))}</span>
+              <span className={styles.mono}>{name}</span>{' '}
+              <span className="secondary-text">{describePort(port)}</span>
             </Checkbox>
             {port.protocol === 'TCP' && (
               <TextField

@@ -1,13 +1,10 @@
-import { lazy, type ReactNode, Suspense, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { Button, Checkbox, CodeBlock, copyText, EmptyState } from '#renderer/components/ui/index.ts'
+import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { useCall } from '#renderer/platform/live/index.ts'
 import styles from './Helm.module.css'
 import type { RevisionProps } from './parts.tsx'
-
-const YamlEditor = lazy(async () => ({
-  default: (await import('#renderer/components/yaml/index.ts')).YamlEditor,
-}))
 
 const labels = { values: 'Values', manifest: 'Manifest', hooks: 'Hooks', notes: 'Notes' } as const
 
@@ -62,9 +59,5 @@ function Text({ label, text }: { readonly label: string; readonly text: string }
         <CodeBlock label={label}>{text}</CodeBlock>
       </div>
     )
-  return (
-    <Suspense>
-      <YamlEditor label={label} text={text} placeholder="" isReadOnly onChange={() => undefined} />
-    </Suspense>
-  )
+  return <LazyYamlEditor label={label} text={text} placeholder="" isReadOnly onChange={() => undefined} />
 }

@@ -5,7 +5,7 @@ import {
   Checkbox,
   ConfirmDialog,
   copyText,
-  Dialog,
+  MessageDialog,
   TextField,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
@@ -87,14 +87,13 @@ export function SaveDialog(props: SaveDialogProps) {
 function SavedDialog({ saved, onClose }: { readonly saved: SaveResult; readonly onClose: () => void }) {
   const { path, lines, bytes } = saved
   return (
-    <Dialog
+    <MessageDialog
       title="Saved"
       onClose={onClose}
       actions={<Button onPress={() => void copyText(path, 'the path')}>Copy path</Button>}
-      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
     >
       <p>{`Saved ${pluralize(lines, 'line')} (${formatBytes(bytes)}) to`}</p>
       <code>{path}</code>
-    </Dialog>
+    </MessageDialog>
   )
 }

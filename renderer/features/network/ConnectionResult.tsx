@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
 import { StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import {
   type Decision,
@@ -28,7 +28,7 @@ const verdicts: Readonly<Record<NetworkVerdict, { readonly title: string; readon
 const maxPaths = 20
 
 export function ConnectionResult({ context, result, isIncomplete }: ConnectionResultProps): ReactNode {
-  if (typeof result === 'string') return <p>{visibleText(result)}</p>
+  if (typeof result === 'string') return <p>{result}</p>
   const { verdict, paths } = result
   const { title, tone } = verdicts[verdict]
   const [singlePath] = paths.length === 1 ? paths : []
@@ -129,7 +129,7 @@ function DecisionLine({
       ))}
       <span className={styles.note}>
         {' '}
-        {visibleText([field, ruleName && `(${ruleName})`, doubt].filter(Boolean).join(' '))}
+        {[field, ruleName && `(${ruleName})`, doubt].filter(Boolean).join(' ')}
       </span>
     </div>
   )

@@ -10,7 +10,6 @@ import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Button, EmptyState } from '#renderer/components/ui/index.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import type { NetworkResult } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import type { Reach } from '#shared/network/connections.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { NetworkTabProps } from './QueryBar.tsx'
@@ -145,7 +144,7 @@ export function NetworkMatrix({
         }
       >
         <div>
-          <MarkLabel {...marks[reach]} /> {visibleText(`${source.title} → ${target.title}. ${detail}`)}
+          <MarkLabel {...marks[reach]} /> {`${source.title} → ${target.title}. ${detail}`}
         </div>
       </MatrixFooter>
     </div>

@@ -6,7 +6,7 @@ import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, type NetworkParams, navigate } from '#renderer/routing/index.ts'
 import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { ConnectionResult } from './ConnectionResult.tsx'
 import styles from './Network.module.css'
 import { NetworkMatrix } from './NetworkMatrix.tsx'
@@ -28,6 +28,7 @@ function toQuery({ from, to, port, tab, cell, focus }: NetworkParams): NetworkQu
   }
 }
 
+/** Whether one workload can reach another, the matrix of all connections, and allowed peers. */
 export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
   const query = toQuery(place)
   const {
@@ -63,9 +64,7 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
     <div className={viewStyles.view} aria-busy={!isCurrent}>
       <SourceBanners context={context} sources={sources} error={error} />
       {result.incomplete.length > 0 && (
-        <Banner tone="unknown">
-          Results are incomplete. {visibleText(result.incomplete.slice(0, 3).join(' '))}
-        </Banner>
+        <Banner tone="unknown">Results are incomplete. {result.incomplete.slice(0, 3).join(' ')}</Banner>
       )}
       <QueryBar {...{ context, params: place, result, onChange: change }} />
       {query.check && (

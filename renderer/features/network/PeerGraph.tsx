@@ -21,7 +21,6 @@ const icons: Readonly<Record<PeerGroup['type'], LucideIcon>> = {
   addresses: Globe,
 }
 const maxPeers = 40
-const noop = (): void => undefined
 
 /** The allowed sources on the left, the workload or policy in the middle, and the allowed destinations on the right. */
 export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps): ReactNode {
@@ -69,14 +68,10 @@ export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps
           placeholder="workload or policy"
         />
       }
-      banners={null}
       placeholder={<EmptyState title={placeholder} />}
-      details={null}
       selected={selected}
       onSelect={id => setSelection({ focus, id })}
       onOpen={explain}
-      onToggle={noop}
-      onMenu={noop}
     />
   )
 }

@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
 import { EmptyState, StatusIcon } from '#renderer/components/ui/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import type { NetworkProblem } from '#shared/network/checks.ts'
 import { refId } from '#shared/network/refs.ts'
 import styles from './Network.module.css'
@@ -31,7 +31,7 @@ export function Problems({ context, problems, isIncomplete }: ProblemsProps): Re
           <li key={`${refId(policy)} ${message}`}>
             <StatusIcon tone="warning" />
             <div>
-              {policy.kind} <RefLink context={context} target={policy} />: {visibleText(message)}
+              {policy.kind} <RefLink context={context} target={policy} />: {message}
               {workloads.length > 0 && (
                 <div className={styles.note}>
                   {workloads.slice(0, maxWorkloads).map((workload, index) => (

@@ -1,7 +1,7 @@
 import { EmptyState, TextField } from '#renderer/components/ui/index.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { podSpecOf } from '#shared/kinds/index.ts'
-import { listAt, textAt, textsAt, visibleText } from '#shared/kube/index.ts'
+import { listAt, textAt, textsAt } from '#shared/kube/index.ts'
 import { EnvironmentFields } from './EnvironmentFields.tsx'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
@@ -61,7 +61,7 @@ function ContainerFields({
   }
   return (
     <fieldset className={styles.form}>
-      <legend>{visibleText(isInit ? `${name} (init container)` : name)}</legend>
+      <legend>{isInit ? `${name} (init container)` : name}</legend>
       {operation.type === 'containers' && (
         <TextField
           label="Image"

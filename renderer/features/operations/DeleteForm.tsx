@@ -1,6 +1,5 @@
 import { Banner, Button, Consequences, Select } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
 import styles from './Operations.module.css'
@@ -61,7 +60,7 @@ function Dependents({ request, operation }: Pick<FormProps<'delete'>, 'request' 
   if (error !== null)
     return (
       <Banner tone="unknown" actions={<Button onPress={refetch}>Retry</Button>}>
-        Could not check dependents. {visibleText(error.message)}
+        Could not check dependents. {error.message}
       </Banner>
     )
   if (value === null)

@@ -30,7 +30,7 @@ export function EnvironmentFields({ container, changes, onChange, onProblem }: E
       <summary>{`Environment (${existingNames.length + added.length})`}</summary>
       <div className={styles.form}>
         {envSources.length > 0 && (
-          <p className="hint-text">{`Also imports all keys from ${visibleText(envSources.join(', '))}.`}</p>
+          <p className="hint-text">{`Also imports all keys from ${envSources.join(', ')}.`}</p>
         )}
         {[...new Set(existingNames), ...added].map(name => (
           <Variable
@@ -72,10 +72,10 @@ function Variable({ name, variable, newValue, onSet, onRemove, onRevert }: Varia
   return (
     <div className={styles.row}>
       {newValue === null ? (
-        <span className={`growing-cell mono ${styles.removed}`}>{visibleText(name)}</span>
+        <span className={`growing-cell mono ${styles.removed}`}>{name}</span>
       ) : isSource ? (
         <span className="growing-cell mono">
-          {visibleText(name)} <span className="hint-text">{visibleText(source)}</span>
+          {name} <span className="hint-text">{source}</span>
         </span>
       ) : original !== null && /[\r\n]/.test(original) ? (
         // A single-line input would drop the line breaks.

@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { announce, Button, copyText, TextField } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { decodeUtf8, formatHex } from '#shared/text/index.ts'
 import { FileButton } from './FileButton.tsx'
 import keyStyles from './Keys.module.css'
@@ -74,7 +73,7 @@ export function KeyPanel({
   if (line.state === 'removed')
     return (
       <fieldset className={styles.form}>
-        <legend>{visibleText(key)}</legend>
+        <legend>{key}</legend>
         <p className="hint-text">This key will be removed.</p>
         <div className={styles.row}>
           <Button label={`Revert ${key}`} onPress={revert}>
@@ -86,7 +85,7 @@ export function KeyPanel({
   const problem = name === key || name === '' ? null : validateName(name)
   return (
     <fieldset className={styles.form}>
-      <legend>{visibleText(key)}</legend>
+      <legend>{key}</legend>
       <div className={styles.row}>
         {!isRevealed && <Button onPress={() => void show()}>Reveal and edit</Button>}
         <FileButton label={`Load file for key ${key}`} onFile={onSet} onFailure={setFailure}>
@@ -105,7 +104,7 @@ export function KeyPanel({
       </div>
       {failure !== null && (
         <p className="error-text break-anywhere" role="alert">
-          {visibleText(failure)}
+          {failure}
         </p>
       )}
       {isRevealed && bytes !== null && <KeyText {...{ name: key, bytes, onSet }} />}
@@ -154,7 +153,7 @@ function KeyText({ name, bytes, onSet }: KeyTextProps) {
   const lineEndings = new Set(text.match(/\r\n|\r|\n/g))
   return (
     <label className={styles.form}>
-      {`Value of ${visibleText(name)}`}
+      {`Value of ${name}`}
       <textarea
         className={styles.text}
         value={normalizeLineEndings(text)}

@@ -1,5 +1,12 @@
 import { useState } from 'react'
-import { Button, EmptyState, FilterField, KeyList, TextField } from '#renderer/components/ui/index.ts'
+import {
+  Button,
+  EmptyState,
+  ErrorState,
+  FilterField,
+  KeyList,
+  TextField,
+} from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import { ownValue, visibleText } from '#shared/kube/index.ts'
 import { validateDataKey } from './draft.ts'
@@ -24,16 +31,7 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
   const [filter, setFilter] = useState('')
   const [selectedKey, setSelectedKey] = useState<string | null>(null)
   const [loadedValues] = useState(() => new Map<string, KeyBytes>())
-  if (error !== null)
-    return (
-      <EmptyState
-        tone="bad"
-        title="Could not load keys"
-        detail={visibleText(error.message)}
-        causes={error.causes}
-        actions={<Button onPress={refetch}>Retry</Button>}
-      />
-    )
+  if (error !== null) return <ErrorState title="Could not load keys" error={error} onRetry={refetch} />
   if (value === null || ref === undefined) return <EmptyState title="Loading…" />
   const { set } = operation
   const change = (next: KeyChanges) =>

@@ -8,12 +8,13 @@ import {
   ContextName,
   Dialog,
   EmptyState,
+  FormError,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
 import type { Operation } from '#shared/ipc/index.ts'
-import { type KubeObject, visibleText } from '#shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { describeMissingInput, formlessTypes, initialOperation } from './draft.ts'
 import { OperationForm } from './OperationForm.tsx'
 import styles from './Operations.module.css'
@@ -122,7 +123,7 @@ function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: 
         {denial !== null && <Banner tone="bad">{denial}</Banner>}
         {!isReadable && (
           <Banner tone="unknown">
-            Could not load {visibleText(request.targets[0]?.name ?? '')}. Its current values are not shown.
+            Could not load {request.targets[0]?.name ?? ''}. Its current values are not shown.
           </Banner>
         )}
         {!skipsForm && (
@@ -142,7 +143,7 @@ function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: 
           Preparing review…
         </p>
       )}
-      {failure !== null && <Failure failure={failure} />}
+      {failure !== null && <FormError error={failure} />}
     </Dialog>
   )
 }
@@ -228,20 +229,9 @@ function TargetSummary({
     <p className={styles.targetSummary}>
       <ContextName entry={entry} />
       <span>
-        {type === 'deleteCollection' ? 'All matching objects' : visibleText(names.join(', '))}
+        {type === 'deleteCollection' ? 'All matching objects' : names.join(', ')}
         {remaining > 0 && ` and ${remaining} more`}
       </span>
     </p>
-  )
-}
-
-function Failure({ failure }: { readonly failure: AppErrorBody }) {
-  return (
-    <div className="error-text break-anywhere" role="alert">
-      <p>{visibleText(failure.message)}</p>
-      {failure.causes?.map(cause => (
-        <p key={cause}>{visibleText(cause)}</p>
-      ))}
-    </div>
   )
 }

@@ -1,5 +1,5 @@
 import { Button } from '#renderer/components/ui/index.ts'
-import { textsAt, visibleText } from '#shared/kube/index.ts'
+import { textsAt } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
 import { emptyPair, PairFields, usePair, validatePair } from './PairFields.tsx'
@@ -44,7 +44,7 @@ export function PairsForm({
             return (
               <li key={key} className={styles.entry}>
                 <span className={`growing-cell mono ${value === null ? styles.removed : ''}`}>
-                  {visibleText(value === null ? key : `${key}=${value}`)}
+                  {value === null ? key : `${key}=${value}`}
                 </span>
                 {isChanged ? (
                   <Button variant="quiet" label={`Revert ${key}`} onPress={() => revert(key)}>

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
-import { Age, Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { Age, EmptyState, ErrorState } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import { compare, diffLines } from '#shared/diff/index.ts'
-import { at, isMapping, type KubeObject, visibleText } from '#shared/kube/index.ts'
+import { at, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
 
@@ -14,16 +14,7 @@ export function RevisionsForm({ request, object, operation, onChange }: FormProp
     'operations.revisions',
     ref === undefined ? null : { context: request.context, ref },
   )
-  if (error !== null)
-    return (
-      <EmptyState
-        tone="bad"
-        title="Could not load revisions"
-        detail={visibleText(error.message)}
-        causes={error.causes}
-        actions={<Button onPress={refetch}>Retry</Button>}
-      />
-    )
+  if (error !== null) return <ErrorState title="Could not load revisions" error={error} onRetry={refetch} />
   if (value === null) return <EmptyState title="Loading…" />
   const selectedNumber =
     operation.revision === 0 ? value.find(({ isCurrent }) => !isCurrent)?.revision : operation.revision
@@ -42,9 +33,9 @@ export function RevisionsForm({ request, object, operation, onChange }: FormProp
               onChange={() => onChange({ ...operation, revision })}
             />
             <span>{revision}</span>
-            <span className="growing-cell mono">{visibleText(images.join(', '))}</span>
+            <span className="growing-cell mono">{images.join(', ')}</span>
             <span className="hint-text">
-              {isCurrent ? 'current,' : visibleText(cause)} <Age since={at} />
+              {isCurrent ? 'current,' : cause} <Age since={at} />
             </span>
           </label>
         ))}

@@ -1,6 +1,6 @@
 import { Banner, Checkbox, DefinitionList, TextField } from '#renderer/components/ui/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
-import { listAt, numberAt, textAt, visibleText } from '#shared/kube/index.ts'
+import { listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
 
@@ -117,12 +117,12 @@ export function DecisionForm({
           items={[
             {
               term: 'Requested by',
-              description: visibleText(textAt(object, 'spec', 'username') || 'unknown'),
+              description: textAt(object, 'spec', 'username') || 'unknown',
             },
-            { term: 'Signer', description: visibleText(textAt(object, 'spec', 'signerName') || 'unknown') },
+            { term: 'Signer', description: textAt(object, 'spec', 'signerName') || 'unknown' },
             {
               term: 'Usages',
-              description: visibleText(listAt(object, 'spec', 'usages').join(', ') || 'none'),
+              description: listAt(object, 'spec', 'usages').join(', ') || 'none',
             },
           ]}
         />

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Button, Select } from '#renderer/components/ui/index.ts'
-import { listAt, textAt, visibleText } from '#shared/kube/index.ts'
+import { listAt, textAt } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
 import { emptyPair, PairFields, usePair, validatePair } from './PairFields.tsx'
@@ -48,7 +48,7 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
           return (
             <li key={`${key} ${effect}`} className={styles.entry}>
               <span className={`growing-cell mono ${isRemoved ? styles.removed : ''}`}>
-                {visibleText(`${key}=${textAt(taint, 'value')}:${effect}`)}
+                {`${key}=${textAt(taint, 'value')}:${effect}`}
               </span>
               <Button
                 variant="quiet"
@@ -64,9 +64,7 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
         })}
         {set.map(taint => (
           <li key={`set ${taint.key} ${taint.effect}`} className={styles.entry}>
-            <span className="growing-cell mono">
-              {visibleText(`${taint.key}=${taint.value}:${taint.effect}`)}
-            </span>
+            <span className="growing-cell mono">{`${taint.key}=${taint.value}:${taint.effect}`}</span>
             <Button
               variant="quiet"
               label={`Revert ${taint.key}`}

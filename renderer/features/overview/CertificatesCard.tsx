@@ -97,9 +97,9 @@ function renderName(context: ContextId, certificate: ClusterCertificate) {
   return (
     <>
       {ref === null ? (
-        visibleText(commonName(subject))
+        commonName(subject)
       ) : (
-        <AppLink to={addressOf.object(context, ref)}>{visibleText(qualifiedName)}</AppLink>
+        <AppLink to={addressOf.object(context, ref)}>{qualifiedName}</AppLink>
       )}
       <div className="secondary-text">{getCertificateLabel(certificate)}</div>
     </>

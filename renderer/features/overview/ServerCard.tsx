@@ -1,6 +1,5 @@
 import { Age, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ControlPlane, HealthReport } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './Overview.module.css'
 import { Card, formatNumber } from './parts.tsx'
 
@@ -47,7 +46,7 @@ function SnapshotCard({
           <>
             <dt>Kubelet version</dt>
             <dd>
-              <code>{visibleText(server.kubeletVersion)}</code>
+              <code>{server.kubeletVersion}</code>
             </dd>
           </>
         )}

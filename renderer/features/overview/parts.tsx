@@ -3,7 +3,7 @@ import { Age, Chip, StatusIcon, type Tone } from '#renderer/components/ui/index.
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { OverviewSource, Tally } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Overview.module.css'
 
 const numberFormat = new Intl.NumberFormat()
@@ -142,7 +142,7 @@ export function TallyTag({
     <>
       {tally.tone !== null && <StatusIcon tone={tally.tone} />}
       <strong className="strong tabular">{formatNumber(tally.count)}</strong>{' '}
-      <span className="ellipsis">{tally.state === '' ? 'no status' : visibleText(tally.state)}</span>
+      <span className="ellipsis">{tally.state === '' ? 'no status' : tally.state}</span>
     </>
   )
   if (to === null) return <span className={className}>{content}</span>

@@ -1,7 +1,6 @@
 import { Button, Checkbox, Chip, Section } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { listIgnoredPaths, withoutPath } from './ignoredPaths.ts'
 import { Note, SettingsList, SettingsRow } from './parts.tsx'
 import { save } from './save.ts'
@@ -44,8 +43,8 @@ export function CompareSection() {
                   </Button>
                 }
               >
-                <code>{visibleText(entry.path)}</code>
-                <Chip>{visibleText(kind)}</Chip>
+                <code>{entry.path}</code>
+                <Chip>{kind}</Chip>
               </SettingsRow>
             )
           })}

@@ -2,7 +2,7 @@ import { Button, Chip, Section } from '#renderer/components/ui/index.ts'
 import { useContextList, useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { type ContextEntry, getContextIds, type Settings, withReadOnly } from '#shared/ipc/index.ts'
-import { type ContextId, ownValue, visibleText } from '#shared/kube/index.ts'
+import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { Patterns } from './Patterns.tsx'
 import { Note, SettingsList, SettingsRow } from './parts.tsx'
 import { omitKeys, save } from './save.ts'
@@ -109,7 +109,7 @@ function ContextRow({ id, entry, settings }: ContextRowProps) {
     >
       <span className="context-dot" data-context-color={color ?? entry?.color ?? 11} />
       <span className="medium" title={entry?.source}>
-        {visibleText(name)}
+        {name}
       </span>
       {entry === undefined && <span className="help-text">context not found</span>}
       {Object.hasOwn(settings.contextAliases, id) && <Chip title={entry?.name ?? id}>alias</Chip>}

@@ -1,4 +1,4 @@
-// biome-ignore-all lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
+import { ScrollGroup } from '#renderer/components/ui/index.ts'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import styles from './EditorPreview.module.css'
 
@@ -29,13 +29,10 @@ export function EditorPreview({ editor }: { readonly editor: EditorSettings }) {
     editor.indentGuides ? styles.guides : '',
   ]
   return (
-    // biome-ignore lint/a11y/useSemanticElements: this is a scroll container, not a fieldset
-    <div
-      role="group"
+    <ScrollGroup
       className={classNames.join(' ')}
       style={{ fontSize: editor.fontSize }}
       aria-label="Editor preview"
-      tabIndex={0}
     >
       {visibleLines.map(line => (
         <div
@@ -46,6 +43,6 @@ export function EditorPreview({ editor }: { readonly editor: EditorSettings }) {
           {line}
         </div>
       ))}
-    </div>
+    </ScrollGroup>
   )
 }

@@ -1,8 +1,7 @@
-import { announceError, Button, Chip, copyText, Icon, Section } from '#renderer/components/ui/index.ts'
+import { announceError, Button, Chip, CopyButton, Icon, Section } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSettings } from '#renderer/platform/live/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { Note, SettingsList, SettingsRow } from './parts.tsx'
 
 export type KubeconfigDialogKind = 'path' | 'paste'
@@ -56,7 +55,7 @@ export function KubeconfigFiles({
                 </Button>
               }
             >
-              <code>{visibleText(path)}</code>
+              <code>{path}</code>
             </SettingsRow>
           ))}
         </SettingsList>
@@ -74,13 +73,7 @@ function FileRow({ file }: { readonly file: KubeconfigFile }) {
     <SettingsRow
       action={
         <>
-          <Button
-            variant="quiet"
-            label={`Copy ${file.path}`}
-            onPress={() => void copyText(file.path, 'path')}
-          >
-            <Icon name="copy" />
-          </Button>
+          <CopyButton label={`Copy ${file.path}`} text={file.path} subject="path" />
           {file.from === 'pasted' && (
             <Button label={`Delete ${file.path}`} onPress={() => remove(file.path)}>
               Delete
@@ -89,7 +82,7 @@ function FileRow({ file }: { readonly file: KubeconfigFile }) {
         </>
       }
     >
-      <code>{visibleText(file.path)}</code>
+      <code>{file.path}</code>
       <Chip>{sourceLabels[file.from]}</Chip>
       <FileState file={file} />
     </SettingsRow>
@@ -104,7 +97,7 @@ function FileState({ file }: { readonly file: KubeconfigFile }) {
   if (file.from === 'default' && problem.kind === 'gone') return <span className="help-text">not found</span>
   return (
     <span className="primary-text">
-      <Chip tone="bad">unreadable</Chip> {visibleText(problem.message)}
+      <Chip tone="bad">unreadable</Chip> {problem.message}
     </span>
   )
 }

@@ -1,7 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { Button, Section, TextField } from '#renderer/components/ui/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { Note, SettingsList, SettingsRow } from './parts.tsx'
 import { findMatchingNames, formatMatches } from './patternMatches.ts'
 import styles from './SettingsView.module.css'
@@ -48,8 +47,8 @@ export function Patterns({ title, children, labels, patterns, contexts, onChange
               </Button>
             }
           >
-            <code>{visibleText(item)}</code>
-            <span className="help-text">{visibleText(formatMatches(findMatchingNames(item, contexts)))}</span>
+            <code>{item}</code>
+            <span className="help-text">{formatMatches(findMatchingNames(item, contexts))}</span>
           </SettingsRow>
         ))}
       </SettingsList>
@@ -68,7 +67,7 @@ export function Patterns({ title, children, labels, patterns, contexts, onChange
         </Button>
       </div>
       <p className={styles.preview} role="status">
-        {pattern === '' ? '' : visibleText(preview)}
+        {pattern === '' ? '' : preview}
       </p>
     </Section>
   )

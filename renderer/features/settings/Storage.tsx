@@ -2,7 +2,6 @@ import { announce, announceError, Button, Section } from '#renderer/components/u
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSettings, useSnapshots } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { ImportExport } from './ImportExport.tsx'
 import { Note, SettingsList, SettingsRow } from './parts.tsx'
 import { StoredFiles } from './StoredFiles.tsx'
@@ -56,8 +55,8 @@ function Snapshots() {
               </Button>
             }
           >
-            <strong className="medium no-shrink">{visibleText(name)}</strong>
-            <code>{visibleText(paths.join(', '))}</code>
+            <strong className="medium no-shrink">{name}</strong>
+            <code>{paths.join(', ')}</code>
           </SettingsRow>
         ))}
       </SettingsList>

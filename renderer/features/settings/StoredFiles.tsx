@@ -1,8 +1,7 @@
 import { useState } from 'react'
-import { Button, ConfirmDialog, copyText, Icon, Section } from '#renderer/components/ui/index.ts'
+import { Button, ConfirmDialog, CopyButton, Section } from '#renderer/components/ui/index.ts'
 import { useCall, useContextList, useSettingsProblem, useStream } from '#renderer/platform/live/index.ts'
 import type { StorageCategory, StoredItem } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { SettingsList, SettingsRow } from './parts.tsx'
 import { clear } from './save.ts'
 import { formatStorageUsage, type StorageCounts } from './storageUsage.ts'
@@ -110,10 +109,8 @@ function StoredFileRow({ item, counts, onCleared }: StoredFileRowProps) {
       }
     >
       <strong className="medium no-shrink">{title}</strong>
-      <code>{visibleText(path)}</code>
-      <Button variant="quiet" label={`Copy path: ${title}`} onPress={() => void copyText(path, 'path')}>
-        <Icon name="copy" />
-      </Button>
+      <code>{path}</code>
+      <CopyButton label={`Copy path: ${title}`} text={path} subject="path" />
       <span className="help-text">{formatStorageUsage(item, counts)}</span>
       {isConfirming && confirmTitle !== null && (
         <ConfirmDialog

@@ -11,7 +11,7 @@ import {
 } from '#renderer/platform/live/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import { type DebugPlan, type DebugTarget, defaultSettings } from '#shared/ipc/index.ts'
-import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { DebugFields, type DebugOptions } from './DebugFields.tsx'
 import { DebugPlanView } from './DebugPlanView.tsx'
 import { LeftoverPods } from './LeftoverPods.tsx'
@@ -77,7 +77,7 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
   const canWrite = plan !== null && plan.problem === undefined
   return (
     <ConfirmDialog
-      title={visibleText(`Debug ${isNode ? 'node' : 'Pod'} ${objectRef.name}`)}
+      title={`Debug ${isNode ? 'node' : 'Pod'} ${objectRef.name}`}
       isWide
       onClose={onClose}
       actions={
@@ -97,7 +97,7 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
             </Button>
           ) : (
             <Button variant="primary" isDisabled={!canWrite} onPress={() => applyPlan(plan)}>
-              {`Create in ${visibleText(name)}`}
+              {`Create in ${name}`}
             </Button>
           )}
         </>

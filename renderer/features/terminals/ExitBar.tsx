@@ -3,7 +3,6 @@ import { openDebug } from '#renderer/components/panels/streams.ts'
 import { announceError, Button, StatusIcon } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { canReconnect, describeExit } from './exitStatus.ts'
 import styles from './Terminal.module.css'
 
@@ -24,13 +23,13 @@ export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
     <div className={`${styles.exitBar} ${styles[status.tone]}`} role="status">
       <StatusIcon tone={status.tone} />
       <div className="growing-cell">
-        <strong>{visibleText(status.title)}</strong> {visibleText(status.detail)}
+        <strong>{status.title}</strong> {status.detail}
         {(terminal.reason?.causes ?? []).map(cause => (
           <span key={cause} className="secondary-text block">
-            {visibleText(cause)}
+            {cause}
           </span>
         ))}
-        {terminal.leftover !== undefined && <span>{visibleText(terminal.leftover)} still exists.</span>}
+        {terminal.leftover !== undefined && <span>{terminal.leftover} still exists.</span>}
       </div>
       {terminal.leftover !== undefined && <DeletePodButton terminal={terminal} />}
       {hasNoShell && <Button onPress={() => openDebug(terminal.context, podRef)}>Debug container…</Button>}

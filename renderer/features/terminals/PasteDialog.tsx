@@ -1,7 +1,6 @@
 import { Button, CodeBlock, ConfirmDialog } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 import type { PasteWarning } from './paste.ts'
 import styles from './Terminal.module.css'
@@ -30,9 +29,7 @@ export function PasteDialog({ warning, terminal, onPaste, onClose }: PasteDialog
     >
       <div className="stack gap-3">
         <p>
-          {visibleText(
-            `The text will be sent to ${terminal.pod}/${terminal.container} in ${entry?.label ?? terminal.context}.`,
-          )}
+          {`The text will be sent to ${terminal.pod}/${terminal.container} in ${entry?.label ?? terminal.context}.`}
           {hasNewline && ' The shell may run each line immediately.'}
           {hiddenCount > 0 &&
             ` ${pluralize(hiddenCount, 'hidden or control character')} (marked in the preview) will be removed.`}

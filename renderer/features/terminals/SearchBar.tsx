@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useState } from 'react'
-import { Button, Icon, TextField } from '#renderer/components/ui/index.ts'
+import { IconButton, TextField } from '#renderer/components/ui/index.ts'
 import styles from './Terminal.module.css'
 
 export interface SearchBarProps {
@@ -32,15 +32,9 @@ export function SearchBar({ matches, onFind, onClose }: SearchBarProps) {
         onEscape={onClose}
       />
       <output className={styles.count}>{formatMatchCount(text, matches)}</output>
-      <Button variant="quiet" label="Previous match" onPress={() => onFind(text, true, false)}>
-        <Icon name="arrowUp" />
-      </Button>
-      <Button variant="quiet" label="Next match" onPress={() => onFind(text, false, false)}>
-        <Icon name="arrowDown" />
-      </Button>
-      <Button variant="quiet" label="Close search" onPress={onClose}>
-        <Icon name="close" />
-      </Button>
+      <IconButton icon="arrowUp" label="Previous match" onPress={() => onFind(text, true, false)} />
+      <IconButton icon="arrowDown" label="Next match" onPress={() => onFind(text, false, false)} />
+      <IconButton icon="close" label="Close search" onPress={onClose} />
     </search>
   )
 }

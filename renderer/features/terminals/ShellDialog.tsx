@@ -5,7 +5,7 @@ import {
   announceError,
   Chip,
   ConfirmDialog,
-  Dialog,
+  MessageDialog,
   Select,
   useDelay,
 } from '#renderer/components/ui/index.ts'
@@ -133,7 +133,7 @@ function ContainerPicker({
     >
       <div className="stack gap-3">
         <p className={styles.location} data-context-color={entry?.color ?? 0}>
-          {visibleText(`In ${entry?.label ?? context}, namespace ${namespace}.`)}
+          {`In ${entry?.label ?? context}, namespace ${namespace}.`}
         </p>
         {pods.length > 1 && (
           <Select
@@ -183,13 +183,9 @@ function ErrorDialog({
   readonly onClose: () => void
 }) {
   return (
-    <Dialog
-      title={visibleText(title)}
-      onClose={onClose}
-      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
-    >
-      <p>{visibleText(message)}</p>
-    </Dialog>
+    <MessageDialog title={title} onClose={onClose}>
+      <p>{message}</p>
+    </MessageDialog>
   )
 }
 
@@ -197,7 +193,7 @@ function LoadingDialog({ title, onClose }: { readonly title: string; readonly on
   const showLoading = useDelay(200)
   if (!showLoading) return null
   return (
-    <ConfirmDialog title={visibleText(title)} onClose={onClose}>
+    <ConfirmDialog title={title} onClose={onClose}>
       <p>Loading Pod…</p>
     </ConfirmDialog>
   )

@@ -1,8 +1,7 @@
-import { announceError, Button, Icon, KeyHint } from '#renderer/components/ui/index.ts'
+import { announceError, Button, Icon, IconButton, KeyHint } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './Terminal.module.css'
 
 export interface TerminalTitleProps {
@@ -29,7 +28,7 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
   return (
     <header className={styles.title} data-context-color={entry?.color ?? 0}>
       <span className={styles.context} title={entry?.name}>
-        {visibleText(entry?.label ?? terminal.context)}
+        {entry?.label ?? terminal.context}
         {entry?.isReadOnly === true && (
           <span className={styles.lock}>
             <Icon name="lock" /> read-only
@@ -37,14 +36,14 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
         )}
       </span>
       <span className="no-shrink">{kindLabels[kind]}</span>
-      <strong className={styles.target}>{visibleText(kind === 'node' ? node : `${namespace}/${pod}`)}</strong>
-      {kind !== 'node' && <span className="clipped mono shrinkable">{visibleText(container)}</span>}
+      <strong className={styles.target}>{kind === 'node' ? node : `${namespace}/${pod}`}</strong>
+      {kind !== 'node' && <span className="clipped mono shrinkable">{container}</span>}
       {command.length > 0 && (
-        <code className={styles.command} title={visibleText(command.join(' '))}>
-          {visibleText(command.join(' '))}
+        <code className={styles.command} title={command.join(' ')}>
+          {command.join(' ')}
         </code>
       )}
-      {phase === 'connecting' && <span role="status">{visibleText(terminal.progress ?? 'connecting…')}</span>}
+      {phase === 'connecting' && <span role="status">{terminal.progress ?? 'connecting…'}</span>}
       {phase === 'open' && kind !== 'shell' && !hasOutput && (
         <span role="status">If you don't see a prompt, press Enter.</span>
       )}
@@ -53,9 +52,7 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
         <KeyHint keys="Mod Shift ↑" /> to leave terminal
       </span>
       {isTty && <span className={styles.size}>{`${size.columns} × ${size.rows}`}</span>}
-      <Button variant="quiet" label="Find in terminal" onPress={onFind}>
-        <Icon name="search" />
-      </Button>
+      <IconButton icon="search" label="Find in terminal" onPress={onFind} />
       {!isTty && phase === 'open' && (
         <Button variant="quiet" onPress={() => void endInput()}>
           Close stdin
@@ -66,9 +63,7 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
           Reconnect
         </Button>
       )}
-      <Button variant="quiet" label="Close terminal" onPress={onClose}>
-        <Icon name="close" />
-      </Button>
+      <IconButton icon="close" label="Close terminal" onPress={onClose} />
     </header>
   )
 }

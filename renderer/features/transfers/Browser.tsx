@@ -1,7 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { Button, EmptyState, Icon, TextField, useDelay } from '#renderer/components/ui/index.ts'
+import { Button, ErrorState, Icon, Loading, TextField } from '#renderer/components/ui/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { FileList } from './FileList.tsx'
 import styles from './Transfers.module.css'
 import type { FolderBrowser } from './useFolder.ts'
@@ -29,7 +28,7 @@ export function Browser({ browser, onDebug }: BrowserProps) {
         ) : error !== null ? (
           <ListingError key={folder} error={error} onDebug={onDebug} />
         ) : (
-          <LoadingFolder key={folder} />
+          <Loading title="Loading folder…" key={folder} />
         )}
       </div>
     </div>
@@ -61,22 +60,17 @@ function PathBar({ browser }: { readonly browser: FolderBrowser }) {
   )
 }
 
-function LoadingFolder() {
-  return useDelay(200) ? <EmptyState title="Loading folder…" /> : null
-}
-
 /** Receives focus in place of the list, so that Backspace keeps working. */
 function ListingError({ error, onDebug }: { readonly error: AppErrorBody; readonly onDebug: () => void }) {
   const region = useRef<HTMLDivElement>(null)
   useEffect(() => region.current?.focus(), [])
   return (
     <div ref={region} className={styles.listingError} tabIndex={-1}>
-      <EmptyState
+      <ErrorState
         tone={error.kind === 'denied' ? 'warning' : 'bad'}
         title="Cannot list the folder"
-        detail={visibleText(error.message)}
-        causes={error.causes}
         actions={error.reason === 'NoShell' ? <Button onPress={onDebug}>Debug container…</Button> : undefined}
+        error={error}
       />
     </div>
   )

@@ -1,6 +1,5 @@
 import { Button, PathField, StatusIcon } from '#renderer/components/ui/index.ts'
 import { usePathCompletions } from '#renderer/platform/live/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './Transfers.module.css'
 import type { TransferStarter } from './useStartTransfer.ts'
 
@@ -47,7 +46,7 @@ export function CopyForm(props: CopyFormProps) {
       {isDownload && source === '' ? (
         <span className={styles.muted}>Select a file or folder in the list.</span>
       ) : (
-        <code className={styles.path}>{visibleText(isDownload ? source : folder)}</code>
+        <code className={styles.path}>{isDownload ? source : folder}</code>
       )}
     </div>
   )
@@ -75,7 +74,7 @@ function Failure({ failure, onOverwrite, onDebug }: FailureProps) {
     <div className={styles.failure} role="alert">
       <StatusIcon tone={alreadyExists ? 'warning' : 'bad'} />
       <div className="growing-cell">
-        <p>{visibleText(message)}</p>
+        <p>{message}</p>
         {alreadyExists && (
           <p className={styles.muted}>
             Overwriting replaces files with the same name. Other files in the folder are kept.
@@ -83,7 +82,7 @@ function Failure({ failure, onOverwrite, onDebug }: FailureProps) {
         )}
         {causes.map(cause => (
           <p key={cause} className={styles.mono}>
-            {visibleText(cause)}
+            {cause}
           </p>
         ))}
       </div>

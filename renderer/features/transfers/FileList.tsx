@@ -1,7 +1,6 @@
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
 import { EmptyState } from '#renderer/components/ui/index.ts'
 import type { ContainerFile } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 import { isFolder } from './paths.ts'
 import styles from './Transfers.module.css'
@@ -107,11 +106,11 @@ function Row({ id, file, isActive, onPress, onOpen }: RowProps) {
     >
       <span className={styles.name}>
         <span className={isOpenable ? 'strong' : undefined}>
-          {visibleText(escapeWhitespace(name))}
+          {escapeWhitespace(name)}
           {isOpenable && '/'}
         </span>
         {type === 'link' && target !== '' && (
-          <span className={styles.muted}> → {visibleText(escapeWhitespace(target))}</span>
+          <span className={styles.muted}> → {escapeWhitespace(target)}</span>
         )}
       </span>
       <span className="figure-text align-right">

@@ -6,8 +6,8 @@ import {
   ContextName,
   Dialog,
   EmptyState,
+  Loading,
   Select,
-  useDelay,
 } from '#renderer/components/ui/index.ts'
 import {
   getPodContainers,
@@ -62,16 +62,15 @@ function Placeholder({
   readonly errorText: string | null
   readonly isBlocked: boolean
 }) {
-  const showLoading = useDelay(200)
   if (errorText !== null)
     return (
       <EmptyState
         tone={isBlocked ? 'unknown' : 'bad'}
         title={isBlocked ? 'Files unavailable' : 'Cannot load the Pod'}
-        detail={visibleText(errorText)}
+        detail={errorText}
       />
     )
-  return showLoading ? <EmptyState title="Loading Pod…" /> : null
+  return <Loading title="Loading Pod…" />
 }
 
 /** Init containers have usually exited, so they are offered only while running. */
@@ -97,7 +96,7 @@ function PodFiles({ context, objectRef, container, containers, isDeleted, onClos
     <>
       <div className="row shrinkable small">
         <ContextName entry={entry} />
-        <span className={styles.muted}>namespace {visibleText(namespace)}</span>
+        <span className={styles.muted}>namespace {namespace}</span>
         <span className="spacer" />
         <Select
           label="Container"

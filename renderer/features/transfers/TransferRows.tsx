@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { Button, Chip, ContextName, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatRate, formatTransferred, getTransferStatus } from './format.ts'
 import { TransferActions } from './TransferActions.tsx'
@@ -27,10 +26,10 @@ export function TransferRows({ transfer }: TransferRowsProps) {
             {isDownload ? 'download' : 'upload'}
           </span>
           <span className={styles.path} title={source}>
-            {visibleText(source)}
+            {source}
           </span>
           <span className={styles.path} title={destination}>
-            → {visibleText(destination)}
+            → {destination}
           </span>
         </th>
         <td
@@ -67,9 +66,9 @@ function ContainerCell({ transfer }: TransferRowsProps) {
     <>
       <ContextName entry={entry} />
       <span className="figure-text block">
-        {visibleText(namespace)}/{visibleText(pod)}
+        {namespace}/{pod}
       </span>
-      <span className="figure-text block">{visibleText(container)}</span>
+      <span className="figure-text block">{container}</span>
     </>
   )
 }
@@ -99,11 +98,11 @@ function ErrorRow({ transfer }: TransferRowsProps) {
     <tr>
       <td colSpan={4}>
         <p>
-          <StatusIcon tone={phase === 'failed' ? 'bad' : 'unknown'} /> {visibleText(reason.message)}
+          <StatusIcon tone={phase === 'failed' ? 'bad' : 'unknown'} /> {reason.message}
         </p>
         {reason.causes?.map(cause => (
           <p key={cause} className={styles.mono}>
-            {visibleText(cause)}
+            {cause}
           </p>
         ))}
       </td>
@@ -121,8 +120,8 @@ function SkippedEntries({ transfer }: TransferRowsProps) {
           {skipped.map(({ path, reason }, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: paths may repeat, and the list is append-only
             <li key={index}>
-              <code>{visibleText(path === '' ? '(unnamed)' : path)}</code>
-              <span>{visibleText(reason)}</span>
+              <code>{path === '' ? '(unnamed)' : path}</code>
+              <span>{reason}</span>
             </li>
           ))}
         </ul>

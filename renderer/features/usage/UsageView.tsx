@@ -3,7 +3,7 @@ import { CapacityTotals } from '#renderer/components/charts/CapacityTotals.tsx'
 import { MetricsNote } from '#renderer/components/charts/MetricsNote.tsx'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { filterRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
-import { Banner, Chip, EmptyState, FilterField, Tabs, useDelay } from '#renderer/components/ui/index.ts'
+import { Banner, Chip, EmptyState, FilterField, Loading, Tabs } from '#renderer/components/ui/index.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
@@ -32,10 +32,9 @@ const resourcesByTab = {
 /** Live requests, limits and usage by node and namespace. */
 export function UsageView({ context }: { readonly context: ContextId }) {
   const { value, error } = useVisibleStream('usage.cluster', { context })
-  const showLoading = useDelay(200)
   if (value === null) {
     if (error !== null) return <EmptyState tone="bad" title="Could not load usage" detail={error.message} />
-    return showLoading ? <EmptyState title="Loading usage…" /> : null
+    return <Loading title="Loading usage…" />
   }
   return (
     <>

@@ -1,5 +1,4 @@
 import { Chip, Select, TextField } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { type MethodName, methodOptions } from './methods.ts'
 import type { DraftState } from './useDraft.ts'
 import type { Planner, Validation } from './usePlanner.ts'
@@ -16,7 +15,7 @@ export function EditHeader({ draftState, planner }: EditHeaderProps) {
   const { choices, updateChoices } = planner
   return (
     <div className={styles.bar}>
-      <h1 className="mono-text card-title">{visibleText(draft?.title ?? 'Draft')}</h1>
+      <h1 className="mono-text card-title">{draft?.title ?? 'Draft'}</h1>
       <SaveStatus draftState={draftState} />
       <span className="spacer" />
       <Select

@@ -1,5 +1,5 @@
 import { mergePatch, unifiedPatch } from '#renderer/components/diff/patch.ts'
-import { announce, Button, copyText, Icon, Menu } from '#renderer/components/ui/index.ts'
+import { announce, copyText, DropdownButton, Menu } from '#renderer/components/ui/index.ts'
 import type { DiffRow } from '#shared/diff/index.ts'
 
 export interface PatchMenuProps {
@@ -20,11 +20,7 @@ export function PatchMenu({ rows, file, getVersions }: PatchMenuProps) {
   return (
     <Menu
       label="Copy as patch"
-      trigger={
-        <Button variant="quiet">
-          Copy as patch <Icon name="chevronDown" />
-        </Button>
-      }
+      trigger={<DropdownButton variant="quiet">Copy as patch</DropdownButton>}
       entries={[
         {
           id: 'diff',

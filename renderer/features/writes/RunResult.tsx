@@ -3,7 +3,6 @@ import { announceError, Button, Chip } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Plan, Run, RunStep } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { formatProblem, stepPhaseLabels } from './format.ts'
 import { RunResponse } from './RunResponse.tsx'
 import styles from './Writes.module.css'
@@ -16,15 +15,11 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
     <li className={styles.result}>
       <Chip tone={tone}>{text}</Chip>
       <div className="growing-cell">
-        {ref === null ? (
-          visibleText(step.title)
-        ) : (
-          <a href={addressOf.object(run.context, ref)}>{visibleText(step.title)}</a>
-        )}
-        {step.note !== undefined && <p className="hint-text">{visibleText(step.note)}</p>}
-        {step.error !== undefined && <p className="error-text">{visibleText(formatProblem(step.error))}</p>}
+        {ref === null ? step.title : <a href={addressOf.object(run.context, ref)}>{step.title}</a>}
+        {step.note !== undefined && <p className="hint-text">{step.note}</p>}
+        {step.error !== undefined && <p className="error-text">{formatProblem(step.error)}</p>}
         {step.warnings.map(warning => (
-          <p key={warning} className="hint-text">{`Warning: ${visibleText(warning)}`}</p>
+          <p key={warning} className="hint-text">{`Warning: ${warning}`}</p>
         ))}
         <RunResponse run={run.id} step={step} />
       </div>

@@ -55,7 +55,7 @@ function RunDetail({
   return (
     <>
       <div className={styles.bar}>
-        <strong>{visibleText(run.title)}</strong>
+        <strong>{run.title}</strong>
         <ContextName entry={entry} />
         <span role="status" className="hint-text">
           {`${runPhaseLabels[run.phase]}: ${run.counts.done + run.counts.unchanged} of ${run.steps.length}`}

@@ -49,7 +49,7 @@ function StepTable({ steps, links, selection }: StepsProps) {
           <Button autoFocus onPress={() => setDetailIndex(null)}>
             All requests
           </Button>
-          <strong>{visibleText(detail.title)}</strong>
+          <strong>{detail.title}</strong>
         </p>
         <StepDetail
           step={detail}
@@ -135,7 +135,7 @@ function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps
                     isDisabled={!sendable.has(step.index)}
                     onChange={isSelected => toggle(step.index, isSelected)}
                   >
-                    {visibleText(step.title)}
+                    {step.title}
                   </Checkbox>
                 )}
               </span>

@@ -31,7 +31,7 @@ export interface StreamListener<Value> {
    */
   value(value: Value, isOutdated: boolean): void
   /** Called when the stream ends. `error` is undefined if it completed normally. */
-  end(error?: AppErrorBody): void
+  end?(error?: AppErrorBody): void
   /** Called when the stream reopens after a reconnect. The main process keeps no earlier stream state. */
   reopened?(): void
 }
@@ -265,7 +265,7 @@ export class EngineClient {
     const stream = this.#streams.get(id)
     this.#streams.delete(id)
     stream?.timer?.cancel()
-    stream?.listener.end(error)
+    stream?.listener.end?.(error)
   }
 
   /** Delivers all queued values in one batch, so that React renders once per frame. */

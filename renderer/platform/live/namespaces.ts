@@ -26,7 +26,7 @@ export function useNamespaces(contexts: readonly ContextId[]): KnownNamespaces {
         'resources.namespaces',
         { context },
         // Keep the last names if the stream ends. The session state already reports the error.
-        { value: value => setLists(previous => new Map(previous).set(context, value)), end: () => undefined },
+        { value: value => setLists(previous => new Map(previous).set(context, value)) },
       ),
     )
     return () => {

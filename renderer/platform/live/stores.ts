@@ -1,4 +1,4 @@
-import { create, type StoreApi, type UseBoundStore } from 'zustand'
+import { create } from 'zustand'
 import { type EngineConnection, engine } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type {
@@ -19,25 +19,29 @@ import type {
   ValueOf,
 } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import type { StreamState } from './stream.ts'
 
-type Store<Value> = UseBoundStore<StoreApi<StreamState<Value>>>
+const streamOpeners: (() => void)[] = []
 
-function createStreamStore<S extends StreamName>(): Store<ValueOf<Contract[S]>> {
-  return create<StreamState<ValueOf<Contract[S]>>>()(() => ({ value: null, error: null }))
+/** Creates a store for a stream without parameters. `startStores` opens the stream. */
+function createStreamStore<S extends StreamName>(name: S) {
+  const store = create<{ readonly value: ValueOf<Contract[S]> | null }>()(() => ({ value: null }))
+  streamOpeners.push(() =>
+    engine.openStream(name, {} as never, { value: value => store.setState({ value }) }),
+  )
+  return store
 }
 
-const contextList: Store<ContextList> = createStreamStore<'contexts.list'>()
-const sessions: Store<readonly SessionState[]> = createStreamStore<'contexts.sessions'>()
-const signIns: Store<readonly RunningSignIn[]> = createStreamStore<'signIns.running'>()
-const settings: Store<Settings> = createStreamStore<'settings.get'>()
-const settingsProblem: Store<AppErrorBody | null> = createStreamStore<'settings.problem'>()
-const connectionStats: Store<readonly ConnectionStats[]> = createStreamStore<'diagnostics.connectionStats'>()
-const snapshots: Store<readonly Snapshot[]> = createStreamStore<'snapshots.list'>()
-const terminals: Store<TerminalList> = createStreamStore<'terminals.list'>()
-const forwards: Store<ForwardList> = createStreamStore<'forwards.list'>()
-const transfers: Store<{ readonly transfers: readonly Transfer[] }> = createStreamStore<'transfers.list'>()
-const runs: Store<readonly RunSummary[]> = createStreamStore<'writes.runs'>()
+const contextList = createStreamStore('contexts.list')
+const sessions = createStreamStore('contexts.sessions')
+const signIns = createStreamStore('signIns.running')
+const settings = createStreamStore('settings.get')
+const settingsProblem = createStreamStore('settings.problem')
+const connectionStats = createStreamStore('diagnostics.connectionStats')
+const snapshots = createStreamStore('snapshots.list')
+const terminals = createStreamStore('terminals.list')
+const forwards = createStreamStore('forwards.list')
+const transfers = createStreamStore('transfers.list')
+const runs = createStreamStore('writes.runs')
 const connection = create<{ readonly value: EngineConnection }>()(() => ({ value: { status: 'connecting' } }))
 
 /** Opens the streams that stay open for the lifetime of the page. Call once at startup. */
@@ -45,37 +49,7 @@ export function startStores(): void {
   engine.connection.subscribe(value => connection.setState({ value }))
   engine.start()
   connection.setState({ value: engine.connection.get() })
-  connectStore('contexts.list', contextList)
-  connectStore('contexts.sessions', sessions)
-  connectStore('signIns.running', signIns)
-  connectStore('settings.get', settings)
-  connectStore('settings.problem', settingsProblem)
-  connectStore('diagnostics.connectionStats', connectionStats)
-  connectStore('snapshots.list', snapshots)
-  connectStore('terminals.list', terminals)
-  connectStore('forwards.list', forwards)
-  connectStore('transfers.list', transfers)
-  connectStore('writes.runs', runs)
-}
-
-function connectStore<
-  S extends
-    | 'contexts.list'
-    | 'contexts.sessions'
-    | 'signIns.running'
-    | 'settings.get'
-    | 'settings.problem'
-    | 'diagnostics.connectionStats'
-    | 'snapshots.list'
-    | 'terminals.list'
-    | 'forwards.list'
-    | 'transfers.list'
-    | 'writes.runs',
->(name: S, store: Store<ValueOf<Contract[S]>>): void {
-  engine.openStream(name, {} as never, {
-    value: value => store.setState({ value, error: null }),
-    end: error => store.setState({ error: error ?? null }),
-  })
+  for (const open of streamOpeners) open()
 }
 
 /** The error from reading or writing the settings file, or null. */
@@ -203,4 +177,19 @@ export async function changeSettings(change: Partial<Settings>): Promise<null> {
 
 export function useConnectionStats(context: ContextId): ConnectionStats | null {
   return connectionStats(state => state.value?.find(entry => entry.context === context) ?? null)
+}
+
+export function findContextEntry(context: ContextId): ContextEntry | null {
+  return currentContexts().find(({ id }) => id === context) ?? null
+}
+
+/** The contexts that are connected, in the order they were opened. */
+export function useReadyContexts(): ContextId[] {
+  return (useSessions() ?? []).filter(({ phase }) => phase === 'ready').map(({ context }) => context)
+}
+
+/** The entries of the contexts that are open, in the order of the context list. */
+export function useOpenEntries(): ContextEntry[] {
+  const open = (useSessions() ?? []).filter(({ phase }) => phase !== 'closed').map(({ context }) => context)
+  return useContextList()?.contexts.filter(({ id }) => open.includes(id)) ?? []
 }

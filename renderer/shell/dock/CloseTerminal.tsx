@@ -6,7 +6,6 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 
 export interface CloseTerminalProps {
   readonly terminal: Terminal
@@ -74,12 +73,10 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
       )}
       {isRunning && (
         <p>
-          {visibleText(
-            `${terminal.command[0] ?? 'A process'} is running in ${terminal.pod}/${terminal.container} in ${name}. Closing the terminal disconnects it and may stop the process.`,
-          )}
+          {`${terminal.command[0] ?? 'A process'} is running in ${terminal.pod}/${terminal.container} in ${name}. Closing the terminal disconnects it and may stop the process.`}
         </p>
       )}
-      {leftover !== undefined && <p>{visibleText(formatDebugPodWarning(leftover, terminal.node, name))}</p>}
+      {leftover !== undefined && <p>{formatDebugPodWarning(leftover, terminal.node, name)}</p>}
     </ConfirmDialog>
   )
 }

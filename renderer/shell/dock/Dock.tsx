@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
 import { changeDock, closeInDock, markRead, useDock } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
-import { Button, EmptyState, Icon } from '#renderer/components/ui/index.ts'
+import { EmptyState, IconButton } from '#renderer/components/ui/index.ts'
 import { useForwards, useTerminals, useTransfers } from '#renderer/platform/live/index.ts'
 import { CloseTerminal } from './CloseTerminal.tsx'
 import styles from './Dock.module.css'
@@ -100,17 +100,13 @@ function useDockTabs(): readonly DockTab[] {
 function Buttons({ isMaximized }: { readonly isMaximized: boolean }) {
   return (
     <div className={styles.buttons}>
-      <Button
-        variant="quiet"
+      <IconButton
+        icon={isMaximized ? 'chevronDown' : 'chevronUp'}
         label={isMaximized ? 'Restore dock' : 'Maximize dock'}
         isPressed={isMaximized}
         onPress={toggleDockMaximized}
-      >
-        <Icon name={isMaximized ? 'chevronDown' : 'chevronUp'} />
-      </Button>
-      <Button variant="quiet" label="Hide dock" onPress={hideDock}>
-        <Icon name="close" />
-      </Button>
+      />
+      <IconButton icon="close" label="Hide dock" onPress={hideDock} />
     </div>
   )
 }

@@ -1,10 +1,11 @@
-import { lazy, Suspense, useRef } from 'react'
+import { Suspense, useRef } from 'react'
 import { useDock } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
+import { lazyNamed } from '#renderer/components/ui/index.ts'
 import styles from './Dock.module.css'
 import { useDockSync } from './useDockSync.ts'
 
-const Dock = lazy(async () => ({ default: (await import('./Dock.tsx')).Dock }))
+const Dock = lazyNamed(async () => (await import('./Dock.tsx')).Dock)
 
 /** Mounts the dock on first open, and keeps it mounted while hidden to preserve its sessions. */
 export function DockContainer() {

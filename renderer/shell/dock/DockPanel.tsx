@@ -1,7 +1,7 @@
-import { lazy, memo, Suspense, useRef } from 'react'
+import { memo, Suspense, useRef } from 'react'
 import { useDock } from '#renderer/components/panels/dock.ts'
 import { type DockItem, dockKey } from '#renderer/components/panels/dockItems.ts'
-import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, Loading, lazyNamed } from '#renderer/components/ui/index.ts'
 import {
   useContextEntry,
   useSession,
@@ -11,25 +11,20 @@ import {
 import { useContextOpener } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { ErrorBoundary } from '../ErrorBoundary.tsx'
-import { Loading } from '../lazyView.tsx'
 import styles from './Dock.module.css'
 import { panelId, tabId } from './DockTabs.tsx'
 
-const ForwardsPanel = lazy(async () => ({
-  default: (await import('#renderer/features/forwards/index.ts')).ForwardsPanel,
-}))
-const LogsPanel = lazy(async () => ({
-  default: (await import('#renderer/features/logs/index.ts')).LogsPanel,
-}))
-const TransfersPanel = lazy(async () => ({
-  default: (await import('#renderer/features/transfers/index.ts')).TransfersPanel,
-}))
-const RunsPanel = lazy(async () => ({
-  default: (await import('#renderer/features/writes/index.ts')).RunsPanel,
-}))
-const TerminalPanel = lazy(async () => ({
-  default: (await import('#renderer/features/terminals/index.ts')).TerminalPanel,
-}))
+const ForwardsPanel = lazyNamed(
+  async () => (await import('#renderer/features/forwards/index.ts')).ForwardsPanel,
+)
+const LogsPanel = lazyNamed(async () => (await import('#renderer/features/logs/index.ts')).LogsPanel)
+const TransfersPanel = lazyNamed(
+  async () => (await import('#renderer/features/transfers/index.ts')).TransfersPanel,
+)
+const RunsPanel = lazyNamed(async () => (await import('#renderer/features/writes/index.ts')).RunsPanel)
+const TerminalPanel = lazyNamed(
+  async () => (await import('#renderer/features/terminals/index.ts')).TerminalPanel,
+)
 
 export interface DockPanelProps {
   readonly item: DockItem

@@ -1,7 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
 import { Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './Dock.module.css'
 import type { DockTitle } from './dockTitles.ts'
 
@@ -95,8 +94,8 @@ function Tab({ tab, isSelected, onSelect, onClose }: TabProps) {
         }}
       >
         <Icon name={tab.icon} />
-        <span className="clipped shrinkable">{visibleText(tab.title)}</span>
-        {tab.detail !== '' && <span className={styles.tabDetail}>{visibleText(tab.detail)}</span>}
+        <span className="clipped shrinkable">{tab.title}</span>
+        {tab.detail !== '' && <span className={styles.tabDetail}>{tab.detail}</span>}
         {name !== '' && (
           <span className={styles.tabContext} title={entry?.name}>
             {name}

@@ -1,22 +1,17 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import {
   closeStreamDialog,
   type StreamDialogRequest,
   useStreamDialog,
 } from '#renderer/components/panels/streams.ts'
+import { lazyNamed } from '#renderer/components/ui/index.ts'
 
-const FilesDialog = lazy(async () => ({
-  default: (await import('#renderer/features/transfers/index.ts')).FilesDialog,
-}))
-const ForwardDialog = lazy(async () => ({
-  default: (await import('#renderer/features/forwards/index.ts')).ForwardDialog,
-}))
-const ShellDialog = lazy(async () => ({
-  default: (await import('#renderer/features/terminals/index.ts')).ShellDialog,
-}))
-const DebugDialog = lazy(async () => ({
-  default: (await import('#renderer/features/terminals/index.ts')).DebugDialog,
-}))
+const FilesDialog = lazyNamed(async () => (await import('#renderer/features/transfers/index.ts')).FilesDialog)
+const ForwardDialog = lazyNamed(
+  async () => (await import('#renderer/features/forwards/index.ts')).ForwardDialog,
+)
+const ShellDialog = lazyNamed(async () => (await import('#renderer/features/terminals/index.ts')).ShellDialog)
+const DebugDialog = lazyNamed(async () => (await import('#renderer/features/terminals/index.ts')).DebugDialog)
 
 /** Shows the options dialog for a requested shell, debug session, port forward or file browser. */
 export function StreamDialogs() {

@@ -32,7 +32,7 @@ export function Outline(props: GraphProps): ReactNode {
   const onToggle = (target: string) => {
     if (rows.find(row => row.id === target)?.isFoldable)
       setFolded(folded.symmetricDifference(new Set([target])))
-    else props.onToggle(target)
+    else props.onToggle?.(target)
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
@@ -40,8 +40,8 @@ export function Outline(props: GraphProps): ReactNode {
     const isInward = command === 'ArrowRight' && row?.isExpanded === true
     const next = stepIndex(isInward ? 'ArrowDown' : command, active, rows.length)
     if (next !== null) onSelect(rows[next]?.id ?? null)
-    else if (command === 'ArrowRight' && row?.isExpanded === false) onToggle(row.id)
-    else if (command === 'ArrowLeft' && row?.isExpanded === true) onToggle(row.id)
+    else if (command === 'ArrowRight' && row?.isExpanded === false) onToggle?.(row.id)
+    else if (command === 'ArrowLeft' && row?.isExpanded === true) onToggle?.(row.id)
     else if (command === 'ArrowLeft' && row !== undefined) onSelect(row.parent ?? row.id)
     else if (!actOnSelection(event, { ...props, onToggle })) return
     event.preventDefault()
@@ -98,14 +98,14 @@ function Row({ row, top, height, activeId, actions }: RowProps): ReactNode {
       onClick={({ target }) => {
         actions.onSelect(id)
         const isChevron = target instanceof Element && target.closest('[data-toggle]') !== null
-        if (isChevron && isExpanded !== undefined) actions.onToggle(id)
+        if (isChevron && isExpanded !== undefined) actions.onToggle?.(id)
       }}
       onDoubleClick={({ target }) => {
         if (target instanceof Element && target.closest('[data-toggle]') === null) actions.onOpen(id)
       }}
       onContextMenu={({ clientX: x, clientY: y }) => {
         actions.onSelect(id)
-        actions.onMenu(id, { x, y })
+        actions.onMenu?.(id, { x, y })
       }}
     >
       <span className={styles.indent} style={{ width: (row.level - 1) * 18 }} />

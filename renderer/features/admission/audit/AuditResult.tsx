@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import type { AuditView, ViolationScope } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { engineGaps } from '#shared/policy/audit/export.ts'
 import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
 import { formatGaps } from '../gaps.ts'
@@ -68,9 +67,7 @@ function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
         </Banner>
       )}
       {gaps.length > 0 && (
-        <Banner tone="unknown">
-          The results are incomplete. Could not check: {visibleText(visibleGaps.join(' · '))}
-        </Banner>
+        <Banner tone="unknown">The results are incomplete. Could not check: {visibleGaps.join(' · ')}</Banner>
       )}
       {omitted.length > 0 && <Banner tone="unknown">{omitted.join(' ')}</Banner>}
     </>

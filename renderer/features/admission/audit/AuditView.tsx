@@ -1,5 +1,6 @@
-import { lazy, Suspense, useMemo } from 'react'
+import { useMemo } from 'react'
 import { Button, EmptyState, MultiSelect, SplitPane } from '#renderer/components/ui/index.ts'
+import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { type AuditParams, addressOf, navigate } from '#renderer/routing/index.ts'
@@ -9,10 +10,6 @@ import { AuditResult } from './AuditResult.tsx'
 import { isAuditRunning } from './auditSummary.ts'
 import { DraftTools } from './DraftTools.tsx'
 import { cancelAudit, startAudit, useAuditRun } from './runs.ts'
-
-const YamlEditor = lazy(async () => ({
-  default: (await import('#renderer/components/yaml/index.ts')).YamlEditor,
-}))
 
 export interface AuditViewProps {
   readonly context: ContextId
@@ -83,16 +80,14 @@ export function AuditView({ context, params }: AuditViewProps) {
           first={
             <section className="pane" aria-label="Draft">
               <DraftTools context={context} text={draft} onChange={text => updateParams({ draft: text })} />
-              <Suspense fallback={null}>
-                <YamlEditor
-                  label="Draft YAML"
-                  autoFocus
-                  text={draft}
-                  onChange={edit}
-                  placeholder={placeholder}
-                  problem={problem}
-                />
-              </Suspense>
+              <LazyYamlEditor
+                label="Draft YAML"
+                autoFocus
+                text={draft}
+                onChange={edit}
+                placeholder={placeholder}
+                problem={problem}
+              />
             </section>
           }
           second={result}

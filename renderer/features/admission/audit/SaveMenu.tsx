@@ -1,6 +1,13 @@
 import { useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { announceError, Button, copyText, Icon, Menu, SaveInFolder } from '#renderer/components/ui/index.ts'
+import {
+  announceError,
+  copyText,
+  DropdownButton,
+  Icon,
+  Menu,
+  SaveInFolder,
+} from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
 const formats = [
@@ -23,12 +30,7 @@ export function SaveMenu({ table, run }: SaveMenuProps) {
     <>
       <Menu
         label="Save results"
-        trigger={
-          <Button>
-            Save
-            <Icon name="chevronDown" />
-          </Button>
-        }
+        trigger={<DropdownButton>Save</DropdownButton>}
         entries={[
           ...formats
             .filter(({ id }) => id === 'csv' || run !== undefined)

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { ViolationLine, violationRef } from '#renderer/components/problems/ViolationLine.tsx'
 import { VirtualTable } from '#renderer/components/table/index.ts'
-import { useMinWidth } from '#renderer/components/ui/index.ts'
+import { ScrollRegion, useMinWidth } from '#renderer/components/ui/index.ts'
 import { useDiscovery, useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { Row, Violation, ViolationQuery, ViolationsView } from '#shared/ipc/index.ts'
@@ -68,10 +68,9 @@ export function ViolationTable({ context, view, query, isDraft, onChange }: Viol
         contextColor={noColor}
       />
       {active !== undefined && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a long message scrolls
-        <section className={styles.active} aria-label="Selected result" tabIndex={0}>
+        <ScrollRegion className={styles.active} aria-label="Selected result">
           <ViolationLine context={context} violation={active} />
-        </section>
+        </ScrollRegion>
       )}
     </>
   )

@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
-import { Button, EmptyState, Icon } from '#renderer/components/ui/index.ts'
+import { EmptyState, IconButton } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import { compare, diffLines, withoutServerFields } from '#shared/diff/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
-import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import styles from './Clusters.module.css'
 import type { ComparisonCell, ComparisonRow } from './matrix.ts'
 import { useObjects } from './useObjects.ts'
@@ -38,9 +38,7 @@ export function CellDetail({ row, context, getContextName, onClose }: CellDetail
         <SideLink cell={reference} getContextName={getContextName} />
         <SideLink cell={other} getContextName={getContextName} />
         <span className="spacer" />
-        <Button variant="quiet" label="Close comparison" onPress={onClose}>
-          <Icon name="close" />
-        </Button>
+        <IconButton icon="close" label="Close comparison" onPress={onClose} />
       </div>
       <Comparison reference={reference} other={other} getContextName={getContextName} />
     </section>
@@ -61,11 +59,7 @@ function SideLink({
   readonly getContextName: ComparisonProps['getContextName']
 }) {
   if (cell === undefined || cell.ref === null) return null
-  return (
-    <a href={addressOf.object(cell.context, cell.ref)}>
-      {`Open in ${visibleText(getContextName(cell.context))}`}
-    </a>
-  )
+  return <a href={addressOf.object(cell.context, cell.ref)}>{`Open in ${getContextName(cell.context)}`}</a>
 }
 
 function Comparison({ reference, other, getContextName }: ComparisonProps) {

@@ -4,8 +4,8 @@ import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { DataTable, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
-import { currentContexts } from '#renderer/platform/live/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { findContextEntry } from '#renderer/platform/live/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Clusters.module.css'
 import {
   type ComparedCluster,
@@ -78,8 +78,8 @@ export function ClustersGrid({ rows, members, getContextName, selected, onSelect
   const contextColumns = members.map(({ context }, index) => ({
     title: (
       <>
-        <span className="break-anywhere" title={currentContexts().find(({ id }) => id === context)?.name}>
-          {visibleText(getContextName(context))}
+        <span className="break-anywhere" title={findContextEntry(context)?.name}>
+          {getContextName(context)}
         </span>
         {index === 0 && members.length > 1 && <span className={styles.note}>reference</span>}
       </>
@@ -163,7 +163,7 @@ function Cell({ cell, isCursor, isSelected, onSelect }: CellProps) {
       {lines.map((line, index) => (
         <span key={line} className={styles.state}>
           {tone && index === 0 ? <StatusIcon tone={tone} /> : <span className={styles.indent} />}
-          <span>{visibleText(line)}</span>
+          <span>{line}</span>
         </span>
       ))}
     </td>

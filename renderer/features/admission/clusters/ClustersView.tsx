@@ -4,7 +4,7 @@ import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { CellDetail } from './CellDetail.tsx'
 import { ClusterBanners, NoRows } from './ClusterBanners.tsx'
@@ -55,7 +55,7 @@ export function ClustersView({ context }: { readonly context: ContextId }) {
       <ClusterBanners {...bannerProps} />
       {members.length === 1 && (
         <Banner tone="unknown">
-          {`Only ${visibleText(getContextName(context))} is connected. Open another context to compare policies and webhooks.`}
+          {`Only ${getContextName(context)} is connected. Open another context to compare policies and webhooks.`}
         </Banner>
       )}
       {visibleRows.length === 0 ? (

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { useIsViewActive, useSessions } from '#renderer/platform/live/index.ts'
+import { useIsViewActive, useReadyContexts } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PolicyInventory, WebhookInventory } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -25,9 +25,8 @@ export interface ClusterInventories {
 
 /** Watches the policies and webhooks of all open contexts. Closed contexts are not contacted. */
 export function useClusterInventories(base: ContextId): ClusterInventories {
-  const sessions = useSessions()
   const isActive = useIsViewActive()
-  const openContexts = (sessions ?? []).filter(({ phase }) => phase === 'ready').map(({ context }) => context)
+  const openContexts = useReadyContexts()
   const key = JSON.stringify([
     ...openContexts.filter(context => context === base),
     ...openContexts.filter(context => context !== base),

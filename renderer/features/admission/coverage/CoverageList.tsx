@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '#renderer/components/ui/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { canApply, coverageStates } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
 import styles from './Coverage.module.css'
@@ -36,11 +36,9 @@ export function CoverageList({ context, rows, namespace, limit = Infinity }: Cov
           <li key={row.id} className={styles.item}>
             <StateLabel state={state} />
             <div className="underlined-links growing-cell">
-              <a href={row.href}>{visibleText(row.name)}</a>{' '}
+              <a href={row.href}>{row.name}</a>{' '}
               <span className="note-text">
-                {visibleText(
-                  [row.engine, row.resources].filter(item => item !== '' && item !== row.name).join(' · '),
-                )}
+                {[row.engine, row.resources].filter(item => item !== '' && item !== row.name).join(' · ')}
               </span>
               <Reasons
                 policy={row.name}

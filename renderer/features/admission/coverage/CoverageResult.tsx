@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { type Mark, MarkLabel } from '#renderer/components/matrix/Matrix.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import type { Coverage } from '#shared/policy/catalog/coverage.ts'
 import type { CoverageState } from '#shared/policy/catalog/types.ts'
 
@@ -46,13 +46,11 @@ export function Reasons({ context, policy, results }: ReasonsProps): ReactNode {
     <div key={binding?.id ?? ''} className="underlined-links note-text">
       {binding && (results.length > 1 || binding.name !== policy) && (
         <>
-          {binding.ref ? <ObjectLink context={context} target={binding.ref} /> : visibleText(binding.name)}
+          {binding.ref ? <ObjectLink context={context} target={binding.ref} /> : binding.name}
           {results.length > 1 ? ` (${stateLabels[state]}): ` : ': '}
         </>
       )}
-      {visibleText(
-        [reason, ...(state === 'exempt' || state === 'inactive' ? [] : (binding?.limits ?? []))].join(' '),
-      )}
+      {[reason, ...(state === 'exempt' || state === 'inactive' ? [] : (binding?.limits ?? []))].join(' ')}
     </div>
   ))
 }

@@ -9,7 +9,7 @@ import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import view from '#renderer/components/view/View.module.css'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { coverageStates } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
 import { namespaceRef } from '../namespaceRef.ts'
@@ -71,9 +71,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
       ) : namespace !== '' ? (
         <div className={styles.page}>
           {namespaces !== null && selectedNamespace.labels === null && (
-            <p className="note-text">
-              {visibleText(`Namespace ${namespace} was not found, so its labels are unknown.`)}
-            </p>
+            <p className="note-text">{`Namespace ${namespace} was not found, so its labels are unknown.`}</p>
           )}
           <CoverageList key={namespace} context={context} rows={rows} namespace={selectedNamespace} />
         </div>
@@ -146,9 +144,9 @@ function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPanePr
       />
       <MatrixFooter isTall legend={legend}>
         <div>
-          <StateLabel state={state} /> <a href={row.href}>{visibleText(row.name)}</a> in{' '}
+          <StateLabel state={state} /> <a href={row.href}>{row.name}</a> in{' '}
           <ObjectLink context={context} target={namespaceRef(namespace.name)} />{' '}
-          <span className="note-text">{visibleText(row.resources && `· ${row.resources}`)}</span>
+          <span className="note-text">{row.resources && `· ${row.resources}`}</span>
         </div>
         <Reasons policy={row.name} context={context} results={results} />
       </MatrixFooter>

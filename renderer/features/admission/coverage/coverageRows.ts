@@ -1,5 +1,5 @@
 import type { WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { addressOf, formatAddress } from '#renderer/routing/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
 import type { WebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import { describeResources } from '#shared/admission/model/format.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -51,20 +51,13 @@ export function coverageRows(
       .map(({ key, name, policy, constraint }) =>
         createRow(
           { ...policy, id: key, name },
-          formatAddress({
-            view: 'policies',
-            context,
-            selection: { policy: policy.id, binding: constraint?.id ?? '', rules: [] },
-          }),
+          addressOf.policies(context, { policy: policy.id, binding: constraint?.id ?? '', rules: [] }),
         ),
       ),
     ...webhooks.map(entry => {
       const { name, phase, configuration } = entry.webhook
       const selection = { webhook: name, configuration: `${phase}/${configuration}` }
-      return createRow(
-        webhookAsPolicy(entry, statuses.get(entry.id)),
-        formatAddress({ view: 'webhooks', context, selection }),
-      )
+      return createRow(webhookAsPolicy(entry, statuses.get(entry.id)), addressOf.webhooks(context, selection))
     }),
   ]
 }

@@ -5,7 +5,6 @@ import {
   type TypeDiagnostic,
   type TypeWarning,
 } from '#shared/admission/model/typeChecking.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './CelExpression.module.css'
 
 export interface CelExpressionProps {
@@ -26,7 +25,7 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
           {markTokens(expression, issues).map(({ token, isMarked }, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: tokens have no stable ID
             <span key={index} className={`${styles[token.type] ?? ''} ${isMarked ? styles.marked : ''}`}>
-              {visibleText(token.text)}
+              {token.text}
             </span>
           ))}
         </pre>
@@ -35,7 +34,7 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
         <div key={`${issue.line}:${issue.column}:${issue.message}`} className={styles.warning}>
           <StatusIcon tone="warning" />
           <span className="body-text shrinkable">
-            {visibleText(issue.message)}
+            {issue.message}
             <span className="secondary-text">{formatLocation(issue)}</span>
           </span>
         </div>

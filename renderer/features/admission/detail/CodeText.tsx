@@ -10,7 +10,7 @@ export function CodeText({ children }: { readonly children: string }) {
     index % 2 === 1 ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: text segments have no stable ID
       <code key={index} className="mono-text mono-name">
-        {visibleText(part)}
+        {part}
       </code>
     ) : (
       visibleText(part)

@@ -1,6 +1,5 @@
 import { Chip, Panel, Section, StatusIcon } from '#renderer/components/ui/index.ts'
 import { type EntryFinding, toneOfFinding } from '#shared/admission/findings/types.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './ProblemList.module.css'
 
 /** The Problems card, worst first. Hidden when there are none. */
@@ -14,9 +13,9 @@ export function ProblemList({ problems }: { readonly problems: readonly EntryFin
             <Panel tone={toneOfFinding(problem)}>
               <p className={styles.title}>
                 <StatusIcon tone={toneOfFinding(problem)} />
-                {visibleText(problem.title)}
+                {problem.title}
               </p>
-              <p className={styles.detail}>{visibleText(problem.detail)}</p>
+              <p className={styles.detail}>{problem.detail}</p>
             </Panel>
           </li>
         ))}

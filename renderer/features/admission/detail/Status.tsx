@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 
 export interface StatusProps {
   readonly tone: Tone
@@ -16,8 +15,8 @@ export function statusCell({ tone, label }: StatusProps): string {
 
 export function Status({ tone, label }: StatusProps): ReactNode {
   return (
-    <span title={visibleText(label)}>
-      <StatusIcon tone={tone} /> {visibleText(label)}
+    <span title={label}>
+      <StatusIcon tone={tone} /> {label}
     </span>
   )
 }

@@ -1,7 +1,7 @@
 import { Age } from '#renderer/components/ui/index.ts'
 import type { MatchCondition } from '#shared/admission/model/conditions.ts'
 import type { Setting } from '#shared/admission/model/setting.ts'
-import { visibleText, type Writer } from '#shared/kube/index.ts'
+import type { Writer } from '#shared/kube/index.ts'
 import { CelExpression } from './CelExpression.tsx'
 
 /** Shows a setting's value and marks it if it is the server's default. */
@@ -28,7 +28,7 @@ export function Writers({ writers }: { readonly writers: readonly Writer[] }) {
       {writers.slice(0, 3).map((writer, index) => (
         <span key={writer.manager}>
           {index > 0 && ', '}
-          <span className="mono-text mono-name">{visibleText(writer.manager)}</span>
+          <span className="mono-text mono-name">{writer.manager}</span>
           {writer.at > 0 && (
             <span className="secondary-text">
               {' '}
@@ -47,7 +47,7 @@ export function MatchConditions({ conditions }: { readonly conditions: readonly 
       {conditions.map(condition => (
         <li key={condition.name} className="stack gap-1">
           <span className="hint-text">
-            Match condition <span className="mono-text mono-name">{visibleText(condition.name)}</span>
+            Match condition <span className="mono-text mono-name">{condition.name}</span>
           </span>
           <CelExpression label={`Match condition ${condition.name}`} expression={condition.expression} />
         </li>
@@ -66,7 +66,7 @@ export function NameList({
 }) {
   return (
     <span className="mono-text mono-name">
-      {visibleText(names.slice(0, limit).join(', '))}
+      {names.slice(0, limit).join(', ')}
       {names.length > limit && <span className="secondary-text"> and {names.length - limit} more</span>}
     </span>
   )

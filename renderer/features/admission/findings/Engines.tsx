@@ -1,7 +1,7 @@
-import { EmptyState, Panel } from '#renderer/components/ui/index.ts'
+import { EmptyState, Panel, ScrollRegion } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { Engine, EngineObject, EngineSource } from '#shared/admission/engines/types.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Findings.module.css'
 
@@ -36,19 +36,18 @@ export function Engines({ context, engines, isLoading, loadErrors }: EnginesProp
       />
     )
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <section className={styles.page} aria-label="Engines" tabIndex={0}>
+    <ScrollRegion className={styles.page} aria-label="Engines">
       <div className={styles.cards}>
         {engines.map(engine => (
           <Panel key={engine.id} title={engine.name}>
             <p className={styles.paragraph}>{engine.purpose}</p>
-            <p className={styles.caption}>Detected by {visibleText(engine.recognizedBy)}</p>
+            <p className={styles.caption}>Detected by {engine.recognizedBy}</p>
             <InstalledObjects context={context} objects={engine.objects} />
             <Sources context={context} sources={engine.sources} />
           </Panel>
         ))}
       </div>
-    </section>
+    </ScrollRegion>
   )
 }
 
@@ -68,11 +67,11 @@ function InstalledObjects({
       <ul className={styles.objects}>
         {objects.slice(0, maxVisibleObjects).map(({ kind, ref, generatedFrom }) => (
           <li key={`${kind} ${ref.namespace}/${ref.name}`} className="text-line small">
-            <span className="secondary-text">{visibleText(kind)}</span>
+            <span className="secondary-text">{kind}</span>
             <ObjectLink context={context} target={ref} />
             {generatedFrom !== undefined && (
               <>
-                <span className="secondary-text">generated from {visibleText(generatedFrom.kind)}</span>
+                <span className="secondary-text">generated from {generatedFrom.kind}</span>
                 <ObjectLink context={context} target={generatedFrom.ref} />
               </>
             )}
@@ -94,7 +93,7 @@ function Sources({
   return sources.map(({ group, kind, objects, count }) => (
     <div key={`${group} ${kind}`}>
       <div className={styles.caption}>
-        {visibleText(kind)} ({visibleText(group)}): {count ?? 'count unknown'}
+        {kind} ({group}): {count ?? 'count unknown'}
       </div>
       <ul className={styles.objects}>
         {objects.slice(0, maxVisibleObjects).map(({ ref }) => (

@@ -26,7 +26,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
     <article className={styles.detail} aria-label={`Finding: ${title}`} tabIndex={0}>
       <header className="baseline-row">
         <Chip tone={getSeverityTone(severity)}>{severityLabels[severity].toLowerCase()}</Chip>
-        <h2 className={styles.title}>{visibleText(title)}</h2>
+        <h2 className={styles.title}>{title}</h2>
       </header>
       {row.members.length > 1 && (
         <Select
@@ -99,9 +99,9 @@ function ObjectLine({
 }) {
   return (
     <li className="text-line small">
-      <span className="secondary-text">{visibleText(kind)}</span>
+      <span className="secondary-text">{kind}</span>
       <ObjectLink context={context} target={ref} />
-      {field !== undefined && <code className="secondary-text break-anywhere">{visibleText(field)}</code>}
+      {field !== undefined && <code className="secondary-text break-anywhere">{field}</code>}
       {policyKinds.has(kind) && (
         <a
           href={addressOf.playground(context, {

@@ -5,7 +5,6 @@ import { Chip, StatusIcon } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { Finding, FindingRow } from '#shared/admission/findings/types.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './Findings.module.css'
 import { getFindingSubject, getSeverityTone, severityDescriptions, severityLabels } from './findingsModel.ts'
 
@@ -76,7 +75,7 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
       {notes.length > 0 && (
         <ul className={styles.notes} aria-label="Not checked">
           {notes.map(note => (
-            <li key={note}>{visibleText(note)}</li>
+            <li key={note}>{note}</li>
           ))}
         </ul>
       )}
@@ -113,14 +112,14 @@ function Row({ finding, isSelected, onSelect }: RowProps) {
       onClick={() => onSelect(key)}
     >
       <span className={styles.rowTitle}>
-        {visibleText(title)} {members.length > 1 && <Chip>{`${members.length} findings`}</Chip>}
+        {title} {members.length > 1 && <Chip>{`${members.length} findings`}</Chip>}
       </span>
       <span className="mono-text caption-text">
         <BreakableName name={name} />
       </span>
       {members.length === 1 && (
         <span className={styles.rowKind}>
-          <span className="clipped shrinkable">{visibleText(first?.kind ?? '')}</span>
+          <span className="clipped shrinkable">{first?.kind ?? ''}</span>
           {others.length > 0 && <span>{` +${others.length}`}</span>}
         </span>
       )}

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
-import { Button, copyText } from '#renderer/components/ui/index.ts'
+import { Button, copyText, ScrollRegion } from '#renderer/components/ui/index.ts'
 import type { FixDiff } from '#shared/admission/findings/types.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './FixLines.module.css'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
 import { foldText, formatTextDiff, type TextLine, textDiff } from './textDiff.ts'
@@ -24,7 +24,7 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
     <div className="stack gap-2">
       <div className="wrapping-row">
         <span className={styles.name}>
-          {visibleText(name)}
+          {name}
           {isNew && ' · new object'}
         </span>
         <ReviewFixButton context={context} diff={diff} />
@@ -34,8 +34,7 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
         </Button>
         {isNew && <Button onPress={() => void copyText(after, 'the YAML')}>Copy YAML</Button>}
       </div>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
-      <section className={styles.lines} aria-label={`Changes to ${name}`} tabIndex={0}>
+      <ScrollRegion className={styles.lines} aria-label={`Changes to ${name}`}>
         <div className={styles.content}>
           {parts.map((part, index) =>
             part.type === 'fold' ? (
@@ -51,7 +50,7 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
             ),
           )}
         </div>
-      </section>
+      </ScrollRegion>
       <p className={styles.note}>
         The diff omits unchanged list items and shortens long values. The JSON patch is complete.
       </p>
@@ -70,7 +69,7 @@ function Lines({ lines }: { readonly lines: readonly TextLine[] }) {
         {signs[kind]}
       </span>
       <span className="visually-hidden">{screenReaderLabels[kind]}</span>
-      <span>{visibleText(text)}</span>
+      <span>{text}</span>
     </div>
   ))
 }

@@ -7,7 +7,6 @@ import {
   type KindSchema,
   type KnownFunction,
 } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { CelEditor, type CursorValue, noOverlay, type Overlay } from './editor.ts'
 import { formatEvaluationError, stripErrorPrefix } from './evaluationErrors.ts'
 import { formatLineHints, getLineHints, issueMarks, valueParts } from './hints.ts'
@@ -79,10 +78,10 @@ export function CelField(props: CelFieldProps) {
           </span>
         ) : (
           <>
-            <code>{visibleText(value.name)}</code>
+            <code>{value.name}</code>
             <span className="secondary-text">{value.isError ? 'fails:' : '='}</span>
             <code className={value.isError ? styles.cursorError : styles.cursorResult}>
-              {visibleText(value.isError ? formatCursorError(value, expressions, props.schema) : value.value)}
+              {value.isError ? formatCursorError(value, expressions, props.schema) : value.value}
             </code>
           </>
         )}

@@ -1,10 +1,11 @@
-import { lazy, type ReactNode, Suspense, useMemo } from 'react'
-import { SplitPane } from '#renderer/components/ui/index.ts'
+import { type ReactNode, Suspense, useMemo } from 'react'
+import { lazyNamed, SplitPane } from '#renderer/components/ui/index.ts'
+import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useCall, useContextEntry, useDiscovery, useSession } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
 import type { Discovery, KindSchema } from '#shared/ipc/index.ts'
-import { apiVersionOf, type ContextId, minorOf, visibleText } from '#shared/kube/index.ts'
+import { apiVersionOf, type ContextId, minorOf } from '#shared/kube/index.ts'
 import { RequestBar } from '../trace/RequestBar.tsx'
 import { findResourceInfo, type ResolvedRequest, resolveRequest } from '../trace/resolveRequest.ts'
 import { InputControls } from './InputControls.tsx'
@@ -13,10 +14,7 @@ import { Results } from './Results.tsx'
 import { useEvaluation } from './useEvaluation.ts'
 import { useStoredPolicy } from './useStoredPolicy.ts'
 
-const CelField = lazy(async () => ({ default: (await import('./CelField.tsx')).CelField }))
-const YamlEditor = lazy(async () => ({
-  default: (await import('#renderer/components/yaml/index.ts')).YamlEditor,
-}))
+const CelField = lazyNamed(async () => (await import('./CelField.tsx')).CelField)
 
 export interface PlaygroundProps {
   readonly context: ContextId
@@ -83,7 +81,7 @@ export function Playground(props: PlaygroundProps) {
           onInputChange={onInputChange}
           onQueryChange={onQueryChange}
         />
-        {stored.problem !== null && <span className={viewStyles.hint}>{visibleText(stored.problem)}</span>}
+        {stored.problem !== null && <span className={viewStyles.hint}>{stored.problem}</span>}
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>{`Kubernetes 1.${minor}`}</span>
         {props.children}
@@ -158,15 +156,13 @@ function ObjectEditor({
   const hasSyntaxError = result?.state === 'invalid' && result.part === 'request' && result.line !== undefined
   return (
     <section className="pane" aria-label="Object">
-      <Suspense fallback={null}>
-        <YamlEditor
-          label="Object YAML"
-          text={query.object.type === 'text' ? query.object.text : ''}
-          onChange={text => onQueryChange({ object: { type: 'text', text } })}
-          problem={hasSyntaxError ? { line: result.line ?? 1, message: result.error.message } : null}
-          placeholder={'Paste the YAML of a test object,\nor select “existing” in the Object menu.'}
-        />
-      </Suspense>
+      <LazyYamlEditor
+        label="Object YAML"
+        text={query.object.type === 'text' ? query.object.text : ''}
+        onChange={text => onQueryChange({ object: { type: 'text', text } })}
+        problem={hasSyntaxError ? { line: result.line ?? 1, message: result.error.message } : null}
+        placeholder={'Paste the YAML of a test object,\nor select “existing” in the Object menu.'}
+      />
     </section>
   )
 }

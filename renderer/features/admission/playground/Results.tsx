@@ -1,6 +1,12 @@
-import { Chip, EmptyState, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
+import {
+  Chip,
+  EmptyState,
+  ErrorState,
+  ScrollRegion,
+  StatusIcon,
+  type Tone,
+} from '#renderer/components/ui/index.ts'
 import type { EvaluatedExpression, KindSchema, PlaygroundResult } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
 import { CelExpression } from '../detail/CelExpression.tsx'
 import { CodeText } from '../detail/CodeText.tsx'
@@ -36,15 +42,13 @@ export function Results({
     return error === null ? (
       <EmptyState title="Evaluating…" />
     ) : (
-      <EmptyState tone="bad" title="Evaluation failed" detail={error.message} causes={error.causes} />
+      <ErrorState title="Evaluation failed" error={error} />
     )
   return (
-    <section
+    <ScrollRegion
       className={`${styles.results} ${isOutdated ? styles.outdated : ''}`}
       aria-label="Values"
       aria-busy={isOutdated}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-      tabIndex={0}
     >
       {missingInputHint !== '' && (
         <p className={styles.missing}>
@@ -58,7 +62,7 @@ export function Results({
         </p>
       )}
       <ResultBody result={result} schema={schema} />
-    </section>
+    </ScrollRegion>
   )
 }
 
@@ -72,7 +76,7 @@ function ResultBody({
         <StatusIcon tone="warning" />
         <span>
           {result.part === 'request' ? 'Invalid request: ' : 'Invalid input: '}
-          {visibleText(result.error.message)}
+          {result.error.message}
           {result.part === 'request' && result.error.kind === 'denied' && manualEntryHint}
           {result.line !== undefined &&
             ` Line ${result.line}${result.column === undefined ? '' : `, column ${result.column}`}.`}
@@ -123,7 +127,7 @@ function Expression({ expression, schema }: ExpressionProps) {
         <p key={`${offset} ${message}`} className={styles.problem}>
           <StatusIcon tone="bad" />
           <span>
-            {visibleText(describeIssue(message, source))}
+            {describeIssue(message, source)}
             {offset >= 0 && <span className="secondary-text">{` · line ${line}, column ${column}`}</span>}
           </span>
         </p>
@@ -170,14 +174,9 @@ function ResultText({ expression, schema }: ExpressionProps) {
   const { type, result, issues } = expression
   if (issues.length > 0) return null
   if (result.type === 'error')
-    return (
-      <p className={styles.problem}>
-        {visibleText(formatEvaluationError(result.message, expression, schema))}
-      </p>
-    )
-  if (result.type === 'unknown')
-    return <p className="help-text break-anywhere">{visibleText(result.reason)}</p>
+    return <p className={styles.problem}>{formatEvaluationError(result.message, expression, schema)}</p>
+  if (result.type === 'unknown') return <p className="help-text break-anywhere">{result.reason}</p>
   if (type === 'bool') return null
   const text = result.text.length > maxValueLength ? `${result.text.slice(0, maxValueLength)}…` : result.text
-  return <pre className={styles.value}>{visibleText(text)}</pre>
+  return <pre className={styles.value}>{text}</pre>
 }

@@ -19,7 +19,6 @@ interface BindingGraphProps {
 /** In pixels. A graph with more rows is panned. */
 const rowHeight = 78
 const maxRows = 4
-const noop = (): void => undefined
 
 export function BindingGraph({
   context,
@@ -46,15 +45,8 @@ export function BindingGraph({
         label="Binding graph"
         groups={groups}
         resetKey={policy.id}
-        isLoading={false}
         fileName={policy.name}
-        toolbar={null}
-        banners={null}
-        placeholder={null}
-        details={null}
         onOpen={open}
-        onToggle={noop}
-        onMenu={noop}
       />
     </div>
   )

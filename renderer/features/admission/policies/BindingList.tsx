@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Chip, type Definition, DefinitionList, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { ruleMatrix } from '#shared/admission/model/format.ts'
-import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import styles from '../detail/Detail.module.css'
@@ -34,11 +34,7 @@ export function BindingList({ context, bindings, namespaces, selected }: Binding
             aria-current={binding.id === selected || undefined}
           >
             <div className={styles.row}>
-              {binding.ref === null ? (
-                visibleText(binding.name)
-              ) : (
-                <ObjectLink context={context} target={binding.ref} />
-              )}
+              {binding.ref === null ? binding.name : <ObjectLink context={context} target={binding.ref} />}
               {binding.actions.map(action => (
                 <Chip key={action}>{action}</Chip>
               ))}
@@ -59,13 +55,13 @@ function bindingFacts(
   names: readonly string[] | null,
 ): Definition[] {
   const { namespaces, parameter, limits } = binding
-  const facts: Definition[] = [{ term: 'Scope', description: visibleText(scopeTitle(binding)) }]
+  const facts: Definition[] = [{ term: 'Scope', description: scopeTitle(binding) }]
   if (namespaces?.length)
     facts.push({
       term: 'Namespaces',
       description: names === null ? 'Unknown' : <Links context={context} refs={names.map(namespaceRef)} />,
     })
-  if (limits.length > 0) facts.push({ term: 'Limits', description: visibleText(limits.join(' ')) })
+  if (limits.length > 0) facts.push({ term: 'Limits', description: limits.join(' ') })
   if (parameter !== null)
     facts.push({
       term: 'Parameter',
@@ -73,14 +69,14 @@ function bindingFacts(
         parameter.refs.length > 0 ? (
           <Links context={context} refs={parameter.refs} />
         ) : (
-          visibleText(`${parameter.kind} ${parameter.name} (${parameter.state})`)
+          `${parameter.kind} ${parameter.name} (${parameter.state})`
         ),
     })
   return [...facts, ...toDefinitions(binding.facts)]
 }
 
 export function toDefinitions(facts: CatalogPolicy['facts']): Definition[] {
-  return facts.map(({ term, text }) => ({ term, description: visibleText(text) }))
+  return facts.map(({ term, text }) => ({ term, description: text }))
 }
 
 function Links({

@@ -7,7 +7,7 @@ import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, formatAddress, navigate } from '#renderer/routing/index.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
@@ -178,8 +178,7 @@ function HiddenPolicies({ context, namespace, count }: HiddenPoliciesProps): Rea
       : `${count} policies are hidden because they do not apply to namespace ${namespace}.`
   return (
     <p className={styles.notice}>
-      {visibleText(text)}{' '}
-      <a href={formatAddress({ view: 'coverage', context, namespace })}>See why in Coverage</a>
+      {text} <a href={formatAddress({ view: 'coverage', context, namespace })}>See why in Coverage</a>
     </p>
   )
 }

@@ -1,12 +1,12 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
-import { Banner, Button, DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import { Banner, Button, DefinitionList, ScrollRegion, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
 import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import detail from '../detail/Detail.module.css'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
@@ -64,11 +64,10 @@ export function PolicyDetail({
   return (
     <>
       <Header context={context} policy={policy} />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
-      <section ref={scroller} className={styles.scroller} aria-label="Policy details" tabIndex={0}>
+      <ScrollRegion ref={scroller} className={styles.scroller} aria-label="Policy details">
         {problems.map(({ key, title, detail, ...finding }) => (
           <Banner key={key} tone={toneOfFinding(finding)}>
-            {visibleText(`${title}. ${detail}`)}
+            {`${title}. ${detail}`}
           </Banner>
         ))}
         {policy.bindings.length > 0 && (
@@ -107,7 +106,7 @@ export function PolicyDetail({
             />
           </div>
         </div>
-      </section>
+      </ScrollRegion>
     </>
   )
 }
@@ -119,7 +118,7 @@ function RelatedObjects({ context, policy }: Pick<PolicyDetailProps, 'context' |
         {objects.map(({ ref, note }) => (
           <li key={`${ref.namespace}/${ref.name}`} className={detail.row}>
             <ObjectLink context={context} target={ref} />
-            <span className="note-text">{visibleText(note)}</span>
+            <span className="note-text">{note}</span>
           </li>
         ))}
       </ul>
@@ -144,9 +143,9 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
   return (
     <div className={styles.header}>
       <h2 className={styles.name}>
-        {ref === null ? visibleText(name) : <a href={addressOf.object(context, ref)}>{visibleText(name)}</a>}
+        {ref === null ? name : <a href={addressOf.object(context, ref)}>{name}</a>}
       </h2>
-      <span className="truncated hint-text grow">{visibleText(kind)}</span>
+      <span className="truncated hint-text grow">{kind}</span>
       {tools.includes('playground') && <Button onPress={openPlayground}>Open in Playground</Button>}
       {ref !== null && canEdit && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
     </div>

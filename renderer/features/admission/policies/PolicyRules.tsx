@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { Chip, CodeBlock, Section } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import type { CatalogCode, CatalogPolicy, CatalogRule } from '#shared/policy/catalog/types.ts'
 import { CelExpression } from '../detail/CelExpression.tsx'
 import styles from '../detail/Detail.module.css'
@@ -20,7 +19,7 @@ export function PolicyRules({ policy: { rules, check }, marked }: PolicyRulesPro
       {rules.map(rule => (
         <Rule key={rule.path} rule={rule} mark={marked.includes(rule.path) ? mark : undefined} />
       ))}
-      {check?.detail && <p className="note-text">{visibleText(check.detail)}</p>}
+      {check?.detail && <p className="note-text">{check.detail}</p>}
     </Section>
   )
 }
@@ -34,13 +33,13 @@ function Rule({ rule, mark }: { readonly rule: CatalogRule; readonly mark: strin
       data-marked-rule={mark}
     >
       <div className="note-text">
-        {visibleText(title)}
+        {title}
         {mark && <strong className="emphasis">{` · ${mark}`}</strong>}
       </div>
       {code !== null && <Code label={title} code={code} />}
       {message !== '' && (
         <div className="note-text">
-          Message: <strong className="emphasis">{visibleText(message)}</strong>
+          Message: <strong className="emphasis">{message}</strong>
         </div>
       )}
       {messageCode && (
@@ -51,7 +50,7 @@ function Rule({ rule, mark }: { readonly rule: CatalogRule; readonly mark: strin
           <Code label={`Message expression of ${title}`} code={messageCode} />
         </>
       )}
-      {note && <div className={styles.text}>{visibleText(note)}</div>}
+      {note && <div className={styles.text}>{note}</div>}
     </div>
   )
 }

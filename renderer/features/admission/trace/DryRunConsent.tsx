@@ -1,7 +1,7 @@
 import { ConfirmDialog, Icon } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useSession } from '#renderer/platform/live/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './DryRunConsent.module.css'
 import { dryRunSummary } from './dryRunSummary.ts'
 
@@ -27,14 +27,14 @@ export function DryRunConsent({ context, request, kind, hasPods, onConfirm, onCl
       <p className={styles.context}>
         <span className={styles.dot} data-context-color={entry?.color ?? 0} />
         <span className="strong break-anywhere" title={entry?.name}>
-          {visibleText(entry?.label ?? '')}
+          {entry?.label ?? ''}
         </span>
         <Icon name="lock" />
         <span className="hint-text">read-only</span>
       </p>
       <ul className={styles.lines}>
         {dryRunSummary(request, { kind, currentUser: userName }).map(line => (
-          <li key={line}>{visibleText(line)}</li>
+          <li key={line}>{line}</li>
         ))}
         {hasPods && (
           <li>If the workload is allowed, its Pod is also sent as a dry run, as the controller.</li>

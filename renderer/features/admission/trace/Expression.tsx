@@ -18,7 +18,7 @@ export function Expression({ expression, operands }: ExpressionProps) {
   return (
     <div className={styles.expression}>
       <p className="caption-text">
-        {visibleText(`${field}: ${resultText(result)}`)}
+        {`${field}: ${resultText(result)}`}
         {cost !== undefined && ` · cost ${cost.toLocaleString('en')}`}
       </p>
       <pre>

@@ -5,7 +5,6 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import { hangingIndent, LineTable } from '#renderer/components/diff/LineTable.tsx'
 import { Button } from '#renderer/components/ui/index.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import type { FieldMark } from './fields.ts'
 import styles from './ObjectLines.module.css'
 import { type DiffLine, foldLines, markedLines } from './objectDiff.ts'
@@ -98,10 +97,10 @@ function Line({ line: { kind, text }, variant, label }: LineProps) {
         <span className="visually-hidden">{variant === 'same' ? '' : variant}</span>
       </span>
       <span role="cell" className={styles.text} style={hangingIndent(text)}>
-        {visibleText(text)}
+        {text}
       </span>
-      <span role="cell" className={styles.label} title={visibleText(label)}>
-        {visibleText(label)}
+      <span role="cell" className={styles.label} title={label}>
+        {label}
       </span>
     </span>
   )

@@ -1,7 +1,7 @@
-import { lazy, Suspense, useMemo } from 'react'
-import { Button } from '#renderer/components/ui/index.ts'
+import { Suspense, useMemo } from 'react'
+import { Button, lazyNamed } from '#renderer/components/ui/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
-import { textAt, visibleText } from '#shared/kube/index.ts'
+import { textAt } from '#shared/kube/index.ts'
 import type { FieldMark } from './fields.ts'
 import type { Manifest } from './ManifestInput.tsx'
 import { ObjectLines } from './ObjectLines.tsx'
@@ -9,7 +9,7 @@ import styles from './ObjectPane.module.css'
 import { changingSteps, diffStep, diffTrace } from './objectDiff.ts'
 import { stepTitle } from './steps.ts'
 
-const ManifestInput = lazy(async () => ({ default: (await import('./ManifestInput.tsx')).ManifestInput }))
+const ManifestInput = lazyNamed(async () => (await import('./ManifestInput.tsx')).ManifestInput)
 
 interface ObjectPaneProps {
   /** Null while no object has been traced. */
@@ -41,7 +41,7 @@ export function ObjectPane(props: ObjectPaneProps) {
   return (
     <section className="pane" aria-label="Object">
       <div className={styles.header}>
-        <h3 className={styles.title}>{showsEditor ? 'Manifest' : visibleText(resultTitle)}</h3>
+        <h3 className={styles.title}>{showsEditor ? 'Manifest' : resultTitle}</h3>
         {manifest !== null && !(isEditing && trace === null) && (
           <Button onPress={() => onEdit(!isEditing)}>{isEditing ? 'Show result' : 'Edit manifest'}</Button>
         )}

@@ -3,7 +3,7 @@ import { Button, Chip } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { originType } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
-import { textAt, visibleText } from '#shared/kube/index.ts'
+import { textAt } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
 import { namespaceRef } from '../namespaceRef.ts'
 import type { AdmissionTabProps } from './AdmissionTab.tsx'
@@ -27,7 +27,7 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
   const [isExpanded, setIsExpanded] = useState(false)
   const failure = value?.state === 'invalid' ? value.error : error
   if (failure || value?.state !== 'traced')
-    return <p className="note-text">{visibleText(failure?.message ?? 'Loading policies…')}</p>
+    return <p className="note-text">{failure?.message ?? 'Loading policies…'}</p>
   const { steps, gaps } = workloadTrace?.pods ?? value.trace
   const workloadSteps = matchingSteps(workloadTrace?.steps ?? [])
   const workloadPolicies = [...workloadSteps.policies, ...workloadSteps.rules]
@@ -45,8 +45,8 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
         .toSorted((a, b) => severityOf(b) - severityOf(a))
         .slice(0, isExpanded ? undefined : maxCollapsedItems)
         .map(step => (
-          <span key={stepIdentity(step)} title={visibleText(step.reason)}>
-            <a href={getStepUrl(step, links)}>{visibleText(formatTitle(step, namespace?.object))}</a>{' '}
+          <span key={stepIdentity(step)} title={step.reason}>
+            <a href={getStepUrl(step, links)}>{formatTitle(step, namespace?.object)}</a>{' '}
             {severityOf(step) >= 0 && (
               <Chip tone={stateTones[stepState(step)] ?? undefined}>{outcomeLabel(step)}</Chip>
             )}
@@ -69,7 +69,7 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
           A denial comes first, so the policies behind later webhooks are not listed.
         </p>
       )}
-      {gaps[0] && <p className="note-text">{visibleText(`Incomplete: ${gaps[0].message}`)}</p>}
+      {gaps[0] && <p className="note-text">{`Incomplete: ${gaps[0].message}`}</p>}
     </div>
   )
 }

@@ -3,7 +3,7 @@ import { getStatusDisplay, useWebhookStatuses } from '#renderer/components/probl
 import { Chip, DefinitionList } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import { Expression } from './Expression.tsx'
 import styles from './StepDetail.module.css'
@@ -30,14 +30,14 @@ export function StepDetail({ compared: { step, predicted, differs }, links, chil
         operands={evidence.find(({ field }) => field === expression.field)?.operands}
       />
     ))
-  const outcomes = branches.map(({ when, then }) => ({ term: when, description: visibleText(then) }))
+  const outcomes = branches.map(({ when, then }) => ({ term: when, description: then }))
   return (
     <section className={styles.detail} aria-label="Selected step">
       {differs && (
         <p>
           {predicted === null
             ? 'This result was not predicted.'
-            : `Predicted: ${outcomeLabel(predicted)}. ${visibleText(predicted.reason)}`}
+            : `Predicted: ${outcomeLabel(predicted)}. ${predicted.reason}`}
         </p>
       )}
       {renderExpressions(failed.length > 0 ? failed : expressions)}
@@ -46,8 +46,8 @@ export function StepDetail({ compared: { step, predicted, differs }, links, chil
       {step.webhook !== undefined && <WebhookHealth context={links.context} step={step} />}
       {status !== undefined && (
         <details>
-          <summary>{visibleText(`Response: ${statusText(status)}`)}</summary>
-          {visibleText(status.message)}
+          <summary>{`Response: ${statusText(status)}`}</summary>
+          {status.message}
         </details>
       )}
       {failed.length > 0 && failed.length < expressions.length && (
@@ -76,8 +76,8 @@ function getStepDetails(step: TraceStep, links: StepLinks) {
       'Binding',
       origin === undefined && binding && (
         <>
-          <a href={getStepUrl(step, links)}>{visibleText(binding)}</a>
-          {actions.length > 0 && visibleText(` (${actions.join(', ')})`)}
+          <a href={getStepUrl(step, links)}>{binding}</a>
+          {actions.length > 0 && ` (${actions.join(', ')})`}
         </>
       ),
     ],
@@ -91,7 +91,7 @@ function getStepDetails(step: TraceStep, links: StepLinks) {
     ['Timeout', timeoutSeconds && `${timeoutSeconds} s`],
   ]
   return facts.flatMap(([term, value]) =>
-    value ? [{ term, description: typeof value === 'string' ? visibleText(value) : value }] : [],
+    value ? [{ term, description: typeof value === 'string' ? value : value }] : [],
   )
 }
 
@@ -107,7 +107,7 @@ function WebhookHealth({ context, step }: { readonly context: ContextId; readonl
   const { tone, label } = getStatusDisplay(health)
   return (
     <p className="wrapping-row">
-      <Chip tone={tone}>{label}</Chip> {visibleText(health.reason)}
+      <Chip tone={tone}>{label}</Chip> {health.reason}
     </p>
   )
 }

@@ -19,7 +19,7 @@ export function StepName({ step, links, tabIndex }: StepNameProps) {
     <>
       {!isOwnLink && `${title} `}
       <a href={href} tabIndex={tabIndex}>
-        {isOwnLink ? title : visibleText(step.name)}
+        {isOwnLink ? title : step.name}
       </a>
     </>
   )

@@ -1,6 +1,5 @@
 import { memo, type ReactNode } from 'react'
 import { Chip, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import styles from './StepList.module.css'
 import { StepName } from './StepName.tsx'
@@ -41,7 +40,7 @@ export const StepRow = memo(function StepRow({
           className={styles.toggle}
           data-row={index}
           tabIndex={isExpanded || isFirst ? 0 : -1}
-          aria-label={`${visibleText(stepTitle(step))}: ${outcomeLabel(step)}`}
+          aria-label={`${stepTitle(step)}: ${outcomeLabel(step)}`}
           aria-expanded={isExpanded}
           onClick={() => onSelect(isExpanded ? null : index)}
         >
@@ -53,7 +52,7 @@ export const StepRow = memo(function StepRow({
             <StepName step={step} links={links} tabIndex={isExpanded ? 0 : -1} />
           </strong>
           {step.round > 0 && ' (reinvoked)'}{' '}
-          {visibleText(oneLineReason(step).slice(0, isExpanded ? undefined : maxCollapsedLength))}
+          {oneLineReason(step).slice(0, isExpanded ? undefined : maxCollapsedLength)}
         </span>
         {differs && <Chip tone="warning">differs</Chip>}
       </div>

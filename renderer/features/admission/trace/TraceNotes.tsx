@@ -1,6 +1,5 @@
 import { requestLimitSeconds } from '#shared/admission/inventory/chains.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatGaps } from '../gaps.ts'
 import { Fold } from './Fold.tsx'
@@ -29,7 +28,7 @@ export function TraceNotes({ trace, differences }: TraceNotesProps) {
         <Fold key={noun} title={pluralize(lines.length, noun)}>
           <ul className={styles.notes}>
             {[...new Set(lines)].map(line => (
-              <li key={line}>{visibleText(line)}</li>
+              <li key={line}>{line}</li>
             ))}
           </ul>
         </Fold>

@@ -1,4 +1,4 @@
-import { EmptyState, useDelay } from '#renderer/components/ui/index.ts'
+import { EmptyState, ErrorState, Loading } from '#renderer/components/ui/index.ts'
 import type { TraceView } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import type { ResolvedRequest } from './resolveRequest.ts'
@@ -7,16 +7,7 @@ import type { RequestState } from './useRequest.ts'
 /** Shown instead of the steps while there is no trace: an error or the loading progress. */
 export function TraceProblem({ request: { resolved, state } }: { readonly request: RequestState }) {
   const { view, error } = state
-  const isSlow = useDelay(200)
-  if (error !== null)
-    return (
-      <EmptyState
-        tone="bad"
-        title="Could not trace the request"
-        detail={error.message}
-        causes={error.causes}
-      />
-    )
+  if (error !== null) return <ErrorState title="Could not trace the request" error={error} />
   if (view?.state === 'invalid')
     return (
       <EmptyState
@@ -27,7 +18,7 @@ export function TraceProblem({ request: { resolved, state } }: { readonly reques
       />
     )
   const progress = view?.state === 'reading' ? `: ${view.done} of ${view.total}` : '…'
-  return isSlow ? <EmptyState title={`Loading admission configuration${progress}`} /> : null
+  return <Loading title={`Loading admission configuration${progress}`} />
 }
 
 /** Formats a manifest error with its position. */

@@ -1,6 +1,6 @@
 import { useCallback, useMemo, useState } from 'react'
 import { Banner, Button, SplitPane } from '#renderer/components/ui/index.ts'
-import { type ContextId, formatPath, visibleText } from '#shared/kube/index.ts'
+import { type ContextId, formatPath } from '#shared/kube/index.ts'
 import type { FieldMark } from './fields.ts'
 import type { Manifest } from './ManifestInput.tsx'
 import { ObjectPane } from './ObjectPane.tsx'
@@ -156,7 +156,7 @@ function FieldList({
   if (marks.length === 0) return null
   return (
     <p className="wrapping-row">
-      <code>{visibleText([...new Set(marks.map(({ path }) => formatPath(path)))].join(', '))}</code>
+      <code>{[...new Set(marks.map(({ path }) => formatPath(path)))].join(', ')}</code>
       {onEdit !== undefined && <Button onPress={onEdit}>Edit field</Button>}
     </p>
   )

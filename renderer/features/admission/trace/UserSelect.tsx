@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { Button, Dialog, Icon, TextField } from '#renderer/components/ui/index.ts'
 import { useSession } from '#renderer/platform/live/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './UserSelect.module.css'
 
@@ -24,11 +24,8 @@ export function UserSelect({ context, user, onChange }: UserSelectProps) {
     <>
       <Button label={`As ${name}${groups}`} onPress={() => setIsOpen(true)}>
         As
-        <span
-          className={styles.name}
-          title={groups === '' ? undefined : visibleText(user?.groups.join(', ') ?? '')}
-        >
-          {visibleText(name)}
+        <span className={styles.name} title={groups === '' ? undefined : (user?.groups.join(', ') ?? '')}>
+          {name}
         </span>
         {groups !== '' && <span className="secondary-text">{`+${user?.groups.length}`}</span>}
         <Icon name="chevronDown" />

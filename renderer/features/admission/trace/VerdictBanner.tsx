@@ -2,7 +2,6 @@ import { Fragment } from 'react'
 import { StatusIcon } from '#renderer/components/ui/index.ts'
 import { causeOfStep, originType } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { formatGaps } from '../gaps.ts'
 import { StepName } from './StepName.tsx'
 import { isPolicyOrWebhook, oneLineReason } from './steps.ts'
@@ -41,10 +40,10 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
     <div className={styles.verdict} data-tone={isNeutral ? null : tone} role="status" aria-label="Verdict">
       <h2 className="row view-title">
         {!isNeutral && <StatusIcon tone={tone} />}
-        {visibleText(verdict.headline)}
+        {verdict.headline}
       </h2>
       {cause !== undefined && <Cause step={cause} links={links} />}
-      {cause === undefined && message !== undefined && <p className={styles.cause}>{visibleText(message)}</p>}
+      {cause === undefined && message !== undefined && <p className={styles.cause}>{message}</p>}
       {names.length > 0 && (
         <p className="note-text">
           {cause?.outcome === 'denied' ? 'The object may first be changed by ' : 'Depends on '}
@@ -57,10 +56,10 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
         <p className="note-text">{`Assumes that webhooks ${assumed} the request.`}</p>
       )}
       {result !== null && <p className="note-text">{formatDryRunResult(result, predicted?.trace.verdict)}</p>}
-      {error !== null && <p>Could not run the dry run: {visibleText(error.message)}</p>}
+      {error !== null && <p>Could not run the dry run: {error.message}</p>}
       {caveats.map(caveat => (
         <p key={caveat} className={styles.cause}>
-          {visibleText(caveat)}
+          {caveat}
         </p>
       ))}
     </div>
@@ -80,7 +79,7 @@ function Cause({ step: outer, links, isPodCause = false }: CauseProps) {
   return (
     <p className={styles.cause}>
       {isPodCause ? 'Pods are denied by ' : type}
-      <StepName step={step} links={links} />: {visibleText(oneLineReason(step))}
+      <StepName step={step} links={links} />: {oneLineReason(step)}
     </p>
   )
 }

@@ -1,7 +1,6 @@
 import type { KeyboardEvent } from 'react'
 import { StatusIcon } from '#renderer/components/ui/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './TraceResult.module.css'
 import { getRequestVerdict } from './verdict.ts'
 
@@ -31,7 +30,7 @@ export function WorkloadTabs({ kind, trace, pods, isPod, onSelect }: WorkloadTab
       tabIndex={isPodTab === isPod ? 0 : -1}
       onClick={() => onSelect(isPodTab)}
     >
-      {visibleText(title)}
+      {title}
       <StatusIcon tone={getRequestVerdict(tabTrace, title).tone} />
     </button>
   )

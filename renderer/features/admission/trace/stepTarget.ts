@@ -1,4 +1,4 @@
-import { addressOf, formatAddress } from '#renderer/routing/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
 import { originSelection } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
@@ -15,13 +15,12 @@ export interface StepLinks {
 /** Returns the URL of a step's policy and rule, webhook, role, quota, LimitRange or namespace. */
 export function getStepUrl(step: TraceStep, links: StepLinks): string | undefined {
   const { context } = links
-  if (step.origin !== undefined)
-    return formatAddress({ view: 'policies', context, selection: originSelection(step.origin) })
+  if (step.origin !== undefined) return addressOf.policies(context, originSelection(step.origin))
   const { phase, name, webhook, binding } = step
   const type = phase.startsWith('mutating') ? 'mutating' : 'validating'
   if (webhook !== undefined) {
     const selection = { webhook, configuration: name && `${type}/${name}` }
-    return formatAddress({ view: 'webhooks', context, selection })
+    return addressOf.webhooks(context, selection)
   }
   if (phase.endsWith('Policy') && name !== '') {
     const rule = /^spec\.(\w+\[\d+\])/.exec(step.field ?? '')?.[1]
@@ -30,7 +29,7 @@ export function getStepUrl(step: TraceStep, links: StepLinks): string | undefine
       binding: binding ? `${type}/${binding}` : '',
       rules: rule === undefined ? [] : [rule],
     }
-    return formatAddress({ view: 'policies', context, selection })
+    return addressOf.policies(context, selection)
   }
   const target = stepTarget(step, links)
   return target === null ? undefined : addressOf.object(context, target)

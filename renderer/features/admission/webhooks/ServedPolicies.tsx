@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { formatAddress } from '#renderer/routing/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
 
 const maxLinks = 20
@@ -23,15 +23,8 @@ export function ServedPolicies({
   return (
     <span className={styles.row}>
       {policies.slice(0, maxLinks).map(({ id, name }) => (
-        <a
-          key={id}
-          href={formatAddress({
-            view: 'policies',
-            context,
-            selection: { policy: id, binding: '', rules: [] },
-          })}
-        >
-          {visibleText(name)}
+        <a key={id} href={addressOf.policies(context, { policy: id, binding: '', rules: [] })}>
+          {name}
         </a>
       ))}
       {policies.length > maxLinks && `and ${policies.length - maxLinks} more`}

@@ -8,7 +8,7 @@ import { probeServersForFindings, useContextEntry, useFindings } from '#renderer
 import type { ServingCertificate, WebhookTest } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { errorMessage } from '#shared/errors/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
 import { ReadSecretsButton } from '../findings/ReadSecretsButton.tsx'
 
@@ -40,11 +40,11 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
     'Latest warning': health.events[0]?.message,
     'Metrics unavailable':
       origin === 'kubeconfig' && view.metrics.state === 'unreadable' && view.metrics.error.message,
-  }).flatMap(([term, text]) => (text ? [{ term, description: visibleText(text) }] : []))
+  }).flatMap(([term, text]) => (text ? [{ term, description: text }] : []))
   return (
     <Section title="Status">
       <p className={styles.text}>
-        <Chip tone={tone}>{label}</Chip> {visibleText(health.reason)}
+        <Chip tone={tone}>{label}</Chip> {health.reason}
         {health.observedAt > 0 && (
           <span className="note-text">
             {' '}
@@ -108,8 +108,8 @@ function TestButton({
             </>
           }
         >
-          Gatehouse sends up to four dry-run create, update or delete requests to{' '}
-          {visibleText(cluster?.name ?? '')}. A dry run stores nothing, but it calls the cluster’s webhooks.
+          Gatehouse sends up to four dry-run create, update or delete requests to {cluster?.name ?? ''}. A dry
+          run stores nothing, but it calls the cluster’s webhooks.
         </Dialog>
       )}
     </>

@@ -9,7 +9,6 @@ import { formatLatency, quantile } from '#shared/admission/health/metrics.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { ProblemChips } from '../detail/ProblemList.tsx'
 import styles from './WebhookTable.module.css'
 
@@ -133,7 +132,7 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
     >
       <td className={styles.number}>{webhook.phase === 'mutating' ? entry.position : ''}</td>
       <td className={styles.configuration} title={webhook.configuration}>
-        {visibleText(webhook.configuration)}
+        {webhook.configuration}
         <span className={styles.secondaryLine} title={webhook.name}>
           <BreakableName name={webhook.name} />
         </span>
@@ -141,9 +140,7 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
       <td className={styles.status} title={reason}>
         <Chip tone={tone}>{label}</Chip>
         <ProblemChips problems={entry.problems} max={maxProblems} />
-        {(tone === 'bad' || tone === 'warning') && (
-          <span className={styles.secondaryLine}>{visibleText(reason)}</span>
-        )}
+        {(tone === 'bad' || tone === 'warning') && <span className={styles.secondaryLine}>{reason}</span>}
       </td>
       <td
         title={
@@ -166,13 +163,13 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
       </td>
       <td>
         <span className={styles.primaryLine} title={entry.ruleSummary}>
-          {visibleText(entry.ruleSummary)}
+          {entry.ruleSummary}
         </span>
         <span
           className={`${styles.secondaryLine} ${hasDeadlock ? styles.danger : ''}`}
           title={entry.scopeSummary}
         >
-          {visibleText(entry.scopeSummary)}
+          {entry.scopeSummary}
         </span>
       </td>
       <td className={styles.failure}>

@@ -1,4 +1,4 @@
-import { Button, copyText, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
+import { Button, copyText, EmptyState, ScrollRegion, useDelay } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import { splitIntoChunks } from './chunks.ts'
 import styles from './LineDetail.module.css'
@@ -27,15 +27,14 @@ export function FullLine({ session, number }: FullLineProps) {
       <div>
         <Button onPress={() => void copyText(value, 'the whole line')}>Copy all</Button>
       </div>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
-      <section className={styles.fullLine} aria-label="Full line" tabIndex={0}>
+      <ScrollRegion className={styles.fullLine} aria-label="Full line">
         {splitIntoChunks(value).map((chunk, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: chunks are identified by position
           <pre key={index} className={styles.chunk}>
             {chunk}
           </pre>
         ))}
-      </section>
+      </ScrollRegion>
     </>
   )
 }

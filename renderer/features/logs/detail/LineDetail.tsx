@@ -4,7 +4,7 @@ import {
   Chip,
   copyText,
   EmptyState,
-  Icon,
+  IconButton,
   Menu,
   Section,
   useNow,
@@ -27,9 +27,7 @@ export function LineDetail(props: LogViewerProps) {
     <section className="pane surface" aria-label="Line details">
       <div className={styles.header}>
         <h2 className="item-title">Line details</h2>
-        <Button variant="quiet" label="Close details" onPress={actions.closeDetail}>
-          <Icon name="close" />
-        </Button>
+        <IconButton icon="close" label="Close details" onPress={actions.closeDetail} />
       </div>
       <div className="scroll-page">
         {entry === undefined ? (
@@ -126,11 +124,7 @@ function Fields({ fields, columns, actions }: FieldsProps) {
               <span className={styles.value}>{value}</span>
               <Menu
                 label={`Menu for ${key}`}
-                trigger={
-                  <Button variant="quiet" label={`Actions for ${key}`}>
-                    <Icon name="chevronDown" />
-                  </Button>
-                }
+                trigger={<IconButton icon="chevronDown" label={`Actions for ${key}`} />}
                 entries={[
                   {
                     id: 'copy',

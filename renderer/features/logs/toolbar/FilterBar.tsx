@@ -1,4 +1,4 @@
-import { Button, Icon, Menu, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
+import { Button, DropdownButton, Icon, Menu, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { type LogLevelName, logLevels } from '#shared/ipc/index.ts'
 import type { LogStats } from '../feed/LogFeed.ts'
 import styles from '../Logs.module.css'
@@ -104,12 +104,7 @@ function MoreMenu({ moveAction, cursor, isDetailOpen, actions }: LogViewerProps)
   return (
     <Menu
       label="More log actions"
-      trigger={
-        <Button>
-          More
-          <Icon name="chevronDown" />
-        </Button>
-      }
+      trigger={<DropdownButton>More</DropdownButton>}
       entries={[
         { id: 'save', label: 'Save…', run: actions.save },
         {

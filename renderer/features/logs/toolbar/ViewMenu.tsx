@@ -3,8 +3,8 @@ import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
 import {
   Button,
   Checkbox,
+  DropdownButton,
   getPortalProps,
-  Icon,
   KeyHint,
   Section,
   TextField,
@@ -26,10 +26,9 @@ export function ViewMenu(props: LogViewerProps) {
   const { looks } = props.params
   return (
     <DialogTrigger>
-      <Button isPressed={looks.columns.length > 0 || looks.isWrapped ? true : undefined}>
+      <DropdownButton isPressed={looks.columns.length > 0 || looks.isWrapped ? true : undefined}>
         View
-        <Icon name="chevronDown" />
-      </Button>
+      </DropdownButton>
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom end">
         <Dialog aria-label="Display options" className={styles.choices ?? ''}>
           <DisplayOptions {...props} />

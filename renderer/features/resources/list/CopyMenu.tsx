@@ -1,5 +1,5 @@
 import { formatProgress, type ViewParams } from '#renderer/components/table/index.ts'
-import { Button, copyText, Dialog, Icon, Menu } from '#renderer/components/ui/index.ts'
+import { Button, copyText, Dialog, Icon, IconButton, Menu } from '#renderer/components/ui/index.ts'
 import { maxYamlObjects, type Row } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { copyTable, describeCopyScope } from './copying.ts'
@@ -67,9 +67,7 @@ function Progress({ yaml }: { readonly yaml: YamlCopyController }) {
   return (
     <span className={styles.progress} role="status">
       {state === null ? 'Loading…' : `Loaded ${formatProgress(state.done, state.total)}`}
-      <Button variant="quiet" label="Cancel copy" onPress={yaml.reset}>
-        <Icon name="close" />
-      </Button>
+      <IconButton icon="close" label="Cancel copy" onPress={yaml.reset} />
     </span>
   )
 }
@@ -91,8 +89,8 @@ function Failures({ yaml, contextName }: Pick<CopyMenuProps, 'yaml' | 'contextNa
       <ul className={styles.failures}>
         {state.failures.map(({ context, ref, error }) => (
           <li key={`${context} ${ref.namespace} ${ref.name}`}>
-            <code>{visibleText(ref.namespace === '' ? ref.name : `${ref.namespace}/${ref.name}`)}</code>
-            {` in ${visibleText(contextName({ context } as Row))}: ${visibleText(error.message)}`}
+            <code>{ref.namespace === '' ? ref.name : `${ref.namespace}/${ref.name}`}</code>
+            {` in ${contextName({ context } as Row)}: ${error.message}`}
           </li>
         ))}
       </ul>

@@ -3,7 +3,7 @@ import { Age, Button, Chip, DefinitionList, useDelay } from '#renderer/component
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { Column, Row } from '#shared/ipc/index.ts'
 import { healthLabel, healthTone } from '#shared/kinds/index.ts'
-import { type ObjectRef, type ResourceInfo, visibleText } from '#shared/kube/index.ts'
+import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import { ContainerFailureList } from '../object/summary/ContainerFailureList.tsx'
 import { getContainerFailures } from '../object/summary/containerFailures.ts'
 import { usePermissions } from '../permissions.ts'
@@ -54,11 +54,11 @@ export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, r
       <div className="column gap-1">
         {contextDisplay !== null && (
           <p className={styles.inspectorContext} data-context-color={contextDisplay.colorOf(row)}>
-            {visibleText(contextDisplay.nameOf(row))}
+            {contextDisplay.nameOf(row)}
           </p>
         )}
         <p className="hint-text">{[kind?.kind, row.namespace].filter(Boolean).join(' · ')}</p>
-        <h2 className="mono-text card-title">{visibleText(row.name)}</h2>
+        <h2 className="mono-text card-title">{row.name}</h2>
         <div className={styles.chips}>
           {health !== undefined && healthLabel(health) !== '' ? (
             <Chip tone={healthTone(health.state) ?? undefined}>{healthLabel(health)}</Chip>

@@ -6,7 +6,15 @@ import {
   type Notice,
   type TableSnapshot,
 } from '#renderer/components/table/index.ts'
-import { Age, Banner, Button, EmptyState, useDelay, useNow } from '#renderer/components/ui/index.ts'
+import {
+  Age,
+  Banner,
+  Button,
+  EmptyState,
+  ErrorState,
+  useDelay,
+  useNow,
+} from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry, useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { addressOf, type ListQuery, navigate } from '#renderer/routing/index.ts'
@@ -93,14 +101,12 @@ export function ListEmptyState({
   const [notice] = query.merged.length > 0 ? [] : getNotices(snapshot.sources, plural, isNamespaced)
   if (snapshot.error !== null) {
     return (
-      <EmptyState
-        tone="bad"
+      <ErrorState
         title={`Could not load ${plural}`}
-        detail={snapshot.error.message}
-        causes={snapshot.error.causes}
         actions={
           <Button onPress={() => onChange({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
         }
+        error={snapshot.error}
       />
     )
   }

@@ -6,7 +6,14 @@ import {
   type TableSnapshot,
   type ViewParams,
 } from '#renderer/components/table/index.ts'
-import { Button, Chip, FilterField, Icon, Menu, MultiSelect } from '#renderer/components/ui/index.ts'
+import {
+  Button,
+  Chip,
+  DropdownButton,
+  FilterField,
+  Menu,
+  MultiSelect,
+} from '#renderer/components/ui/index.ts'
 import { useContextEntry, useNamespaces } from '#renderer/platform/live/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
@@ -124,11 +131,7 @@ function ListOperations({ context, operations, targetRows, snapshot, refOf }: Li
     <span onPointerEnter={check} onFocusCapture={check}>
       <Menu
         label="Actions"
-        trigger={
-          <Button>
-            Actions <Icon name="chevronDown" />
-          </Button>
-        }
+        trigger={<DropdownButton>Actions</DropdownButton>}
         entries={allowed.length > 0 ? allowed : [noPermissionEntry]}
       />
     </span>

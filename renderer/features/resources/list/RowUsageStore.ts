@@ -99,7 +99,6 @@ export class RowUsageStore implements RowMetrics {
     const params = { context, kind, namespaces: [...namespaces], rows: [] }
     const stream = engine.openStream('usage.rows', params, {
       value: value => this.#onValue(context, value),
-      end: () => undefined,
     })
     return { stream, metrics: null, rows: {}, requestKey: '' }
   }

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { TableSnapshot } from '#renderer/components/table/index.ts'
-import { announceError, Button, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
+import { announceError, Button, Icon, IconButton, StatusIcon } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { type ListQuery, useContextOpener } from '#renderer/routing/index.ts'
@@ -90,7 +90,7 @@ function InlineContexts({ statuses }: { readonly statuses: readonly ContextListS
       {statuses.slice(0, maxInlineContexts).map(status => (
         <span key={status.context} className={styles.inlineContext} title={status.detail}>
           <span className="context-dot" data-context-color={status.color} />
-          <span className="ellipsis primary-text">{visibleText(status.name)}</span>
+          <span className="ellipsis primary-text">{status.name}</span>
           <StatusLabel status={status} />
         </span>
       ))}
@@ -128,10 +128,10 @@ function ContextRow({ status, query, onChange }: ContextRowProps) {
   return (
     <li className={styles.context} data-context-color={status.color}>
       <span className="ellipsis primary-text" title={name}>
-        {visibleText(name)}
+        {name}
       </span>
       <StatusLabel status={status} />
-      <span className="secondary-text break-anywhere">{visibleText(status.detail)}</span>
+      <span className="secondary-text break-anywhere">{status.detail}</span>
       <span className="button-group">
         {action !== null && (
           <Button label={action === 'open' ? `Open ${name}` : `Retry ${name}`} onPress={runAction}>
@@ -139,13 +139,11 @@ function ContextRow({ status, query, onChange }: ContextRowProps) {
           </Button>
         )}
         {query.merged.includes(context) && (
-          <Button
-            variant="quiet"
+          <IconButton
+            icon="close"
             label={`Remove ${name}`}
             onPress={() => onChange({ merged: query.merged.filter(other => other !== context) })}
-          >
-            <Icon name="close" />
-          </Button>
+          />
         )}
       </span>
     </li>

@@ -1,7 +1,7 @@
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
 import type { TableSnapshot } from '#renderer/components/table/index.ts'
 import { announce } from '#renderer/components/ui/index.ts'
-import { currentContexts } from '#renderer/platform/live/index.ts'
+import { findContextEntry } from '#renderer/platform/live/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
 import type { Operation, Row } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
@@ -41,7 +41,7 @@ function getDeleteCollectionActions(
 ): readonly OperationAction[] {
   if (row === undefined || query.merged.length > 0 || kind?.verbs.includes('deletecollection') !== true)
     return []
-  const disabledReason = getWriteDisabledReason(currentContexts().find(({ id }) => id === context) ?? null)
+  const disabledReason = getWriteDisabledReason(findContextEntry(context))
   const target = refOf(row)
   const [firstNamespace, ...others] = query.namespaces
   const initial: Operation = {

@@ -1,5 +1,5 @@
 import { announce } from '#renderer/components/ui/index.ts'
-import { currentContexts } from '#renderer/platform/live/index.ts'
+import { findContextEntry } from '#renderer/platform/live/index.ts'
 import type { Column, Row } from '#shared/ipc/index.ts'
 import { resourceInfo } from '#shared/kinds/index.ts'
 import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
@@ -19,7 +19,7 @@ export function getRowOperations(
   const [first] = rows
   if (first === undefined || (selectedCount > 0 && rows.length !== selectedCount)) return []
   if (rows.some(({ context }) => context !== first.context)) return []
-  const entry = currentContexts().find(({ id }) => id === first.context) ?? null
+  const entry = findContextEntry(first.context)
   return operationActions(
     first.context,
     rows.map(refOf),

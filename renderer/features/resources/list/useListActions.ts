@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
 import type { TableSnapshot, ViewParams } from '#renderer/components/table/index.ts'
-import { currentContexts, useIsViewActive } from '#renderer/platform/live/index.ts'
-import type { ContextEntry, Row } from '#shared/ipc/index.ts'
+import { findContextEntry, useIsViewActive } from '#renderer/platform/live/index.ts'
+import type { Row } from '#shared/ipc/index.ts'
 import { type ObjectRef, visibleText } from '#shared/kube/index.ts'
 import type { OperationAction } from '../operationActions.ts'
 import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
@@ -101,7 +101,7 @@ function getStreamListActions(row: Row, refOf: (row: Row) => ObjectRef): readonl
 
 /** Returns the container actions, such as logs and shell, that are available for a row. */
 export function getRowStreamActions(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
-  return offeredActions(getAllStreamActions(row, refOf), findContextEntry(row))
+  return offeredActions(getAllStreamActions(row, refOf), findContextEntry(row.context))
 }
 
 /** Runs the edit or container action bound to a command. */
@@ -115,9 +115,5 @@ export function runRowKey(command: string, row: Row | undefined, refOf: (row: Ro
 }
 
 function getAllStreamActions(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
-  return streamActions(row.context, refOf(row), findContextEntry(row))
-}
-
-function findContextEntry({ context }: Row): ContextEntry | null {
-  return currentContexts().find(({ id }) => id === context) ?? null
+  return streamActions(row.context, refOf(row), findContextEntry(row.context))
 }

@@ -1,7 +1,14 @@
 import { memo, type ReactNode, useRef } from 'react'
 import type { GraphStatus, Point } from '#renderer/components/graph/model.ts'
 import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
-import { Button, Chip, Icon, type MenuEntry, useDelay } from '#renderer/components/ui/index.ts'
+import {
+  Button,
+  Chip,
+  DropdownButton,
+  IconButton,
+  type MenuEntry,
+  useDelay,
+} from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { Coverage, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
@@ -56,9 +63,7 @@ export function MapDetails({
             </Button>
           ))}
           {ref !== null && <ObjectButtons context={context} objectRef={ref} onMenu={onMenu} />}
-          <Button variant="quiet" label="Close details" onPress={() => onSelect(null)}>
-            <Icon name="close" />
-          </Button>
+          <IconButton icon="close" label="Close details" onPress={() => onSelect(null)} />
         </span>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be focusable */}
@@ -198,10 +203,9 @@ function ObjectButtons(
       ))}
       <Button onPress={open('yaml')}>YAML</Button>
       <Button onPress={open('admission')}>Trace</Button>
-      <Button ref={button} onPress={showMenu}>
+      <DropdownButton ref={button} onPress={showMenu}>
         Actions
-        <Icon name="chevronDown" />
-      </Button>
+      </DropdownButton>
     </>
   )
 }

@@ -2,7 +2,7 @@
 
 import { editObject } from '#renderer/components/panels/review.ts'
 import type { MenuEntry } from '#renderer/components/ui/index.ts'
-import { currentContexts } from '#renderer/platform/live/index.ts'
+import { findContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { streamActions } from '../streamActions.ts'
@@ -55,7 +55,7 @@ const tabCommands = new Set(['summary', 'yaml', 'tree', 'admission', 'history', 
 
 /** Runs an object shortcut, as on a list row. Returns true if the command was handled. */
 export function runObjectCommand(context: ContextId, ref: ObjectRef, command: string): boolean {
-  const entry = currentContexts().find(({ id }) => id === context) ?? null
+  const entry = findContextEntry(context)
   const stream = streamActions(context, ref, entry).find(({ action }) => action === command)
   if (tabCommands.has(command)) navigate(addressOf.object(context, ref, command))
   else if (command === 'edit') editObject(context, ref)

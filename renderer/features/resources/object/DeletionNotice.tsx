@@ -1,11 +1,11 @@
 import { useEffect, useRef } from 'react'
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
-import { Age, announce, Banner, Button, Consequences } from '#renderer/components/ui/index.ts'
+import { Age, announce, Banner, Button, Consequences, ScrollRegion } from '#renderer/components/ui/index.ts'
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
-import { type KubeObject, numberAt, visibleText } from '#shared/kube/index.ts'
+import { type KubeObject, numberAt } from '#shared/kube/index.ts'
 import { getWriteDisabledReason } from '../operationActions.ts'
 import styles from './Object.module.css'
 import { useSubject } from './subject.ts'
@@ -44,8 +44,8 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
         <strong>Terminating</strong> for <Age since={since} />.
         {error !== null && (
           <>
-            {finalizers.length > 0 && ` Waiting for finalizers: ${visibleText(finalizers.join(', '))}.`} Could
-            not check what blocks the deletion. {visibleText(error.message)}
+            {finalizers.length > 0 && ` Waiting for finalizers: ${finalizers.join(', ')}.`} Could not check
+            what blocks the deletion. {error.message}
           </>
         )}
         {error === null && value === null && ' Checking what blocks the deletion…'}
@@ -55,10 +55,9 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
             : ' Deletion is blocked by:')}
       </Banner>
       {reasons.length > 0 && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
-        <section className={styles.reasons} aria-label="Deletion blockers" tabIndex={0}>
+        <ScrollRegion className={styles.reasons} aria-label="Deletion blockers">
           <Consequences consequences={reasons} getUrl={other => addressOf.object(context, other)} />
-        </section>
+        </ScrollRegion>
       )}
     </>
   )

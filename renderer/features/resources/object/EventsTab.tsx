@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { Button } from '#renderer/components/ui/index.ts'
+import { Button, ScrollGroup } from '#renderer/components/ui/index.ts'
 import type { EventRecord, ObjectState } from '#shared/ipc/index.ts'
 import { EventsNote, NoEvents, NoUid } from './EventList.tsx'
 import styles from './Object.module.css'
@@ -22,9 +22,7 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
   const entries = useMemo(() => buildTimeline(object, revisions, events), [object, revisions, events])
   const visibleEntries = isEventsOnly ? entries.filter(({ type }) => type === 'event') : entries
   return (
-    // biome-ignore lint/a11y/useSemanticElements: this is a scrollable group, not a fieldset
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <div className={styles.scrollArea} role="group" aria-label="Events" tabIndex={0}>
+    <ScrollGroup className={styles.scrollArea} aria-label="Events">
       <div className="stack gap-5">
         <Timeline entries={entries} />
         {!hasUid && <NoUid />}
@@ -43,6 +41,6 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
           <p className="help-text">{`${value.omitted.toLocaleString()} older events are not shown.`}</p>
         )}
       </div>
-    </div>
+    </ScrollGroup>
   )
 }

@@ -1,7 +1,7 @@
 import { KeyRound } from 'lucide-react'
 import { copyLink } from '#renderer/components/panels/copyLink.ts'
 import { editObject } from '#renderer/components/panels/review.ts'
-import { Age, Button, Chip, copyText, Icon, Menu } from '#renderer/components/ui/index.ts'
+import { Age, Button, Chip, copyText, DropdownButton, Icon, Menu } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ObjectPhase, ObjectState } from '#shared/ipc/index.ts'
@@ -13,7 +13,6 @@ import {
   healthTone,
   mainOwner,
 } from '#shared/kinds/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import { OperationButtons } from '../OperationButtons.tsx'
 import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
 import { usePermissions } from '../permissions.ts'
@@ -38,7 +37,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
             ref.namespace === '' ? {} : { namespaces: [ref.namespace] },
           )}
         >
-          {visibleText(object.kind)}
+          {object.kind}
         </a>
         {ref.namespace !== '' && (
           <>
@@ -50,7 +49,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
         <ApplicationLink />
       </p>
       <div className="wrapping-row shrinkable">
-        <h1 className="mono-text view-title shrinkable">{visibleText(ref.name)}</h1>
+        <h1 className="mono-text view-title shrinkable">{ref.name}</h1>
         {healthLabel(health) !== '' && (
           <Chip tone={healthTone(health.state) ?? undefined}>{healthLabel(health)}</Chip>
         )}
@@ -79,7 +78,7 @@ function Owner() {
     <span className={styles.owner}>
       <span aria-hidden="true">·</span> owned by{' '}
       <ObjectLink kind={owner.kind} namespace={object.metadata.namespace ?? ''} name={owner.name}>
-        {visibleText(`${owner.kind.kind}/${owner.name}`)}
+        {`${owner.kind.kind}/${owner.name}`}
       </ObjectLink>
     </span>
   )
@@ -130,10 +129,9 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
         <Menu
           label="Containers"
           trigger={
-            <Button label="Container actions">
+            <DropdownButton label="Container actions">
               <Icon name={first === undefined ? 'lines' : 'terminal'} />
-              <Icon name="chevronDown" />
-            </Button>
+            </DropdownButton>
           }
           entries={menu}
         />

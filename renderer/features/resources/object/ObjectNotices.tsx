@@ -1,5 +1,5 @@
 import { ClockSkewNotice } from '#renderer/components/table/index.ts'
-import { Age, Banner, Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
+import { Age, Banner, Button, ErrorState, Loading } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
@@ -53,24 +53,20 @@ interface NoObjectProps {
 
 /** Shown instead of the page while the object is loading, forbidden or not found. */
 export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
-  const isSlow = useDelay(200)
   const { resource, namespace, name } = objectRef
   const failure = error ?? (state?.status.phase === 'failed' ? state.status.error : null)
   const listUrl = addressOf.list(context, resource, namespace === '' ? {} : { namespaces: [namespace] })
   const listButton = <Button onPress={() => navigate(listUrl)}>{`All ${resource.resource}`}</Button>
-  if (failure === null)
-    return isSlow ? <EmptyState title={`Loading ${name}…`} detail={describeLocation(objectRef)} /> : null
+  if (failure === null) return <Loading title={`Loading ${name}…`} detail={describeLocation(objectRef)} />
   const title = {
     denied: `No permission to get ${name}`,
     gone: `${name} not found`,
     notOpen: 'The context is not open',
   }[failure.kind as string]
   return (
-    <EmptyState
+    <ErrorState
       tone={failure.kind === 'gone' || failure.kind === 'notOpen' ? 'unknown' : 'bad'}
       title={title ?? `Could not load ${name}`}
-      detail={failure.message}
-      causes={failure.causes}
       actions={
         failure.kind === 'invalid' ? undefined : (
           <>
@@ -83,6 +79,7 @@ export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
           </>
         )
       }
+      error={failure}
     />
   )
 }

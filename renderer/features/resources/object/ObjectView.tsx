@@ -1,6 +1,6 @@
-import { type ComponentType, lazy, Suspense, useEffect, useRef } from 'react'
+import { type ComponentType, Suspense, useEffect, useRef } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
-import { EmptyState, Tabs, useDelay } from '#renderer/components/ui/index.ts'
+import { Loading, lazyNamed, Tabs } from '#renderer/components/ui/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
@@ -45,11 +45,9 @@ export interface AdmissionTabProps {
 }
 
 // These tabs need large libraries, so they are loaded on demand.
-const MapTab = lazy(async () => ({ default: (await import('./tree/MapTab.tsx')).MapTab }))
-const YamlTab = lazy(async () => ({ default: (await import('./yaml/YamlTab.tsx')).YamlTab }))
-const HistoryTab: ComponentType<{ readonly state: ObjectState }> = lazy(async () => ({
-  default: (await import('./history/HistoryTab.tsx')).HistoryTab,
-}))
+const MapTab = lazyNamed(async () => (await import('./tree/MapTab.tsx')).MapTab)
+const YamlTab = lazyNamed(async () => (await import('./yaml/YamlTab.tsx')).YamlTab)
+const HistoryTab = lazyNamed(async () => (await import('./history/HistoryTab.tsx')).HistoryTab)
 
 /** The live page of a single object. */
 export function ObjectView({
@@ -94,7 +92,7 @@ export function ObjectView({
           selected={tab}
           onSelect={select}
         >
-          <Suspense fallback={<LoadingFallback />}>
+          <Suspense fallback={<Loading />}>
             <TabContent tab={tab} state={value} Admission={admission} Logs={logs} />
           </Suspense>
         </Tabs>
@@ -109,10 +107,6 @@ function SummaryWithMap() {
       <SummaryTab />
     </ObjectMapContext>
   )
-}
-
-function LoadingFallback() {
-  return useDelay(200) ? <EmptyState title="Loading…" /> : null
 }
 
 interface TabContentProps {

@@ -7,6 +7,7 @@ import {
   DataTable,
   EmptyState,
   FilterField,
+  ScrollGroup,
   Section,
 } from '#renderer/components/ui/index.ts'
 import { type KubeObject, visibleText } from '#shared/kube/index.ts'
@@ -37,16 +38,14 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
         </div>
         <span className="hint-text">{managersText(entries)}</span>
       </div>
-      {/* biome-ignore lint/a11y/useSemanticElements: this is a scrollable group, not a fieldset */}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
-      <div className={styles.scrollArea} role="group" aria-label="Managers and their fields" tabIndex={0}>
+      <ScrollGroup className={styles.scrollArea} aria-label="Managers and their fields">
         <div className={fields.columns}>
           <SharedFields shared={shared.filter(field => matches(filter, field.path, ...field.managers))} />
           {entries.map(entry => (
             <Manager key={entry.key} entry={entry} filter={filter} />
           ))}
         </div>
-      </div>
+      </ScrollGroup>
     </div>
   )
 }

@@ -1,6 +1,5 @@
 import { Age, Banner, Section } from '#renderer/components/ui/index.ts'
 import type { Revision } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from './History.module.css'
 
 interface RevisionListProps {
@@ -34,10 +33,10 @@ export function RevisionList({ revisions, before, after, onSelect }: RevisionLis
                 onSelect={() => onSelect({ ...current, after: revision.id })}
               />
               <span className="stack">
-                <span className="mono-text small">{visibleText(revision.label)}</span>
+                <span className="mono-text small">{revision.label}</span>
                 <span className="caption-text break-anywhere">
                   <Age since={revision.at} /> ago
-                  {revision.managers.length > 0 && visibleText(` by ${revision.managers.join(', ')}`)}
+                  {revision.managers.length > 0 && ` by ${revision.managers.join(', ')}`}
                   {revision.isStatusOnly && ', status only'}
                 </span>
               </span>
@@ -66,9 +65,7 @@ function FlappingWarning({ revisions }: Pick<RevisionListProps, 'revisions'>) {
   const managers = [...new Set(changes.slice(0, 4).flatMap(revision => revision.managers))]
   return (
     <Banner tone="warning">
-      {visibleText(
-        `This object was repeatedly changed and reverted${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}.`,
-      )}
+      {`This object was repeatedly changed and reverted${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}.`}
     </Banner>
   )
 }

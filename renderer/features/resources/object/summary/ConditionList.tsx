@@ -1,6 +1,5 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Chip, Section } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import type { Condition } from './conditions.ts'
@@ -24,7 +23,7 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
                   {condition.status === '' ? condition.type : `${condition.type}: ${condition.status}`}
                 </Chip>
                 {condition.reason !== '' && condition.reason !== condition.type && (
-                  <span className={styles.mono}>{visibleText(condition.reason)}</span>
+                  <span className={styles.mono}>{condition.reason}</span>
                 )}
                 {condition.part !== '' && <span className="hint-text">{condition.part}</span>}
               </span>

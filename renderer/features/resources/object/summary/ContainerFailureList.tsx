@@ -1,5 +1,4 @@
 import { Age, Panel } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import type { ContainerFailure } from './containerFailures.ts'
 
 /** Shows a panel for each failing container. */
@@ -7,12 +6,12 @@ export function ContainerFailureList({ failures }: { readonly failures: readonly
   return failures.map(failure => (
     <Panel key={failure.container} tone="bad">
       <p>
-        <strong>{visibleText(`Container ${failure.container}: ${failure.state}`)}</strong>
+        <strong>{`Container ${failure.container}: ${failure.state}`}</strong>
       </p>
       {failure.lastExit !== null && (
         <p>
           {`Last exit code: ${failure.lastExit.code}`}
-          {failure.lastExit.reason !== '' && visibleText(` (${failure.lastExit.reason})`)}
+          {failure.lastExit.reason !== '' && ` (${failure.lastExit.reason})`}
           {failure.lastExit.at !== null && (
             <>
               , <Age since={failure.lastExit.at} /> ago
@@ -21,7 +20,7 @@ export function ContainerFailureList({ failures }: { readonly failures: readonly
         </p>
       )}
       {failure.restarts > 0 && <p>{`Restarts: ${failure.restarts.toLocaleString()}`}</p>}
-      {failure.message !== '' && <p className="mono-text">{visibleText(failure.message)}</p>}
+      {failure.message !== '' && <p className="mono-text">{failure.message}</p>}
     </Panel>
   ))
 }

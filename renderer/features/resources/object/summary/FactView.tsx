@@ -1,6 +1,13 @@
 import { type ReactNode, useState } from 'react'
-import { Age, Button, Chip, DataTable, DefinitionList, Section } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import {
+  Age,
+  Button,
+  Chip,
+  DataTable,
+  DefinitionList,
+  ScrollGroup,
+  Section,
+} from '#renderer/components/ui/index.ts'
 import styles from '../Object.module.css'
 import { ObjectLink } from '../ObjectLink.tsx'
 import { useSubject } from '../subject.ts'
@@ -37,9 +44,7 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
   const columns = [...table.columns.entries()].filter(([index]) => table.rows.some(row => row[index]?.length))
   const hidden = table.rows.length - limit
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a scrollable group, not a fieldset
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
-    <div className={styles.tableContainer} role="group" aria-label={table.title} tabIndex={0}>
+    <ScrollGroup className={styles.tableContainer} aria-label={table.title}>
       <DataTable
         className={styles.table}
         caption={table.title}
@@ -55,7 +60,7 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
           {`Show more (${hidden.toLocaleString()} hidden)`}
         </Button>
       )}
-    </div>
+    </ScrollGroup>
   )
 }
 
@@ -79,9 +84,9 @@ function Parts({ parts }: { readonly parts: readonly FactPart[] }) {
 function Part({ part }: { readonly part: FactPart }) {
   switch (part.type) {
     case 'text':
-      return <span>{visibleText(part.text)}</span>
+      return <span>{part.text}</span>
     case 'code':
-      return <span className={styles.mono}>{visibleText(part.text)}</span>
+      return <span className={styles.mono}>{part.text}</span>
     case 'chip':
       return <Chip tone={part.tone ?? undefined}>{part.text}</Chip>
     case 'time':

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { Button, copyText, Icon, Section } from '#renderer/components/ui/index.ts'
-import { isMapping, visibleText } from '#shared/kube/index.ts'
+import { Button, CopyButton, Section } from '#renderer/components/ui/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 
 interface LabelListProps {
@@ -35,10 +35,10 @@ function Label({ name, value }: { readonly name: string; readonly value: string 
   const displayValue = isLong && !isOpen ? `${value.slice(0, maxCollapsedLength)}…` : value
   return (
     <li className={styles.label}>
-      <span className="secondary-text break-anywhere">{visibleText(name)}</span>
+      <span className="secondary-text break-anywhere">{name}</span>
       {(isOpen || !isFolded) && (
         <span className={styles.labelValue} data-long={isLong || undefined}>
-          {displayValue === '' ? <i className="hint-text">empty</i> : visibleText(displayValue)}
+          {displayValue === '' ? <i className="hint-text">empty</i> : displayValue}
         </span>
       )}
       {isLong && (
@@ -46,9 +46,7 @@ function Label({ name, value }: { readonly name: string; readonly value: string 
           {isOpen ? 'Show less' : `Show all ${value.length.toLocaleString()} characters`}
         </Button>
       )}
-      <Button variant="quiet" label={`Copy ${name}`} onPress={() => void copyText(`${name}=${value}`, name)}>
-        <Icon name="copy" />
-      </Button>
+      <CopyButton label={`Copy ${name}`} text={`${name}=${value}`} subject={name} />
     </li>
   )
 }

@@ -79,7 +79,7 @@ function Legend() {
 function LaneRow({ lane, axis }: { readonly lane: Lane; readonly axis: Axis }) {
   return (
     <>
-      <span className={styles.name}>{visibleText(lane.name)}</span>
+      <span className={styles.name}>{lane.name}</span>
       <div className={styles.lane}>
         {lane.entries.map(entry => (
           <Marker key={entry.id} entry={entry} axis={axis} />

@@ -122,12 +122,12 @@ function Note({ note }: { readonly note: FieldNote | null }) {
   return (
     <section className={yamlStyles.note} aria-label="Field under the cursor">
       <p className="small-line wrap gap-3">
-        <span className={styles.mono}>{visibleText(note.path)}</span>
+        <span className={styles.mono}>{note.path}</span>
         {note.type !== '' && <span className="hint-text">{note.type}</span>}
         <span className="spacer" />
         {note.owners.map(owner => (
           <span key={`${owner.manager} ${owner.subresource} ${owner.operation}`} className="hint-text">
-            set by <strong>{visibleText(owner.manager)}</strong>
+            set by <strong>{owner.manager}</strong>
             {owner.subresource !== '' && ` (${owner.subresource})`}
             {owner.time !== null && (
               <>
@@ -138,7 +138,7 @@ function Note({ note }: { readonly note: FieldNote | null }) {
           </span>
         ))}
       </p>
-      {note.description !== '' && <p className={yamlStyles.description}>{visibleText(note.description)}</p>}
+      {note.description !== '' && <p className={yamlStyles.description}>{note.description}</p>}
     </section>
   )
 }

@@ -1,8 +1,7 @@
 import { formatUsage, type Unit } from '#renderer/components/charts/format.ts'
 import { UsageBar } from '#renderer/components/charts/UsageBar.tsx'
-import { Chip, type DataColumn, DataTable } from '#renderer/components/ui/index.ts'
+import { Chip, type DataColumn, DataTable, ScrollGroup } from '#renderer/components/ui/index.ts'
 import type { ComputeUsage, ContainerResourceUsage } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
 import objectStyles from '../../Object.module.css'
 import type { UsageSubject } from './subject.ts'
 import styles from './Usage.module.css'
@@ -27,16 +26,14 @@ export function ContainerUsageTable({ containers, total, subject }: ContainerUsa
     ...usageColumns('Memory', 'memory'),
   ]
   return (
-    // biome-ignore lint/a11y/useSemanticElements: this is a scroll container, not a fieldset
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
-    <div className={objectStyles.tableContainer} role="group" aria-label="Usage by container" tabIndex={0}>
+    <ScrollGroup className={objectStyles.tableContainer} aria-label="Usage by container">
       <DataTable
         className={`${objectStyles.table} ${styles.containers}`}
         caption="CPU and memory by container"
         columns={columns}
         rows={containers.length > 1 ? [...containers, total] : containers}
       />
-    </div>
+    </ScrollGroup>
   )
 }
 
@@ -56,8 +53,7 @@ function usageColumns(title: string, unit: Unit): DataColumn<UsageRow>[] {
 function renderName({ name, type }: ContainerResourceUsage) {
   return (
     <>
-      <span className={objectStyles.mono}>{visibleText(name)}</span>{' '}
-      {type !== 'container' && <Chip>{type}</Chip>}
+      <span className={objectStyles.mono}>{name}</span> {type !== 'container' && <Chip>{type}</Chip>}
     </>
   )
 }

@@ -58,11 +58,7 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
         </p>
       )
     case 'unreadable':
-      return (
-        <p className="help-text">
-          {`Could not search for Prometheus: ${visibleText(prometheus.error.message)}`}
-        </p>
-      )
+      return <p className="help-text">{`Could not search for Prometheus: ${prometheus.error.message}`}</p>
     case 'found':
       return <ConnectionBar prometheus={prometheus} />
   }
@@ -110,7 +106,7 @@ function ConnectPrompt({ services, onConnect }: ConnectPromptProps) {
   return (
     <Panel>
       <p className="help-text">
-        {`Prometheus (${formatService(service)}) may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${visibleText(name)}. Your choice is saved for this context.`}
+        {`Prometheus (${formatService(service)}) may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${name}. Your choice is saved for this context.`}
       </p>
       <div className="button-row">
         {services.length > 1 && (

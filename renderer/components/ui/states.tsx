@@ -1,0 +1,31 @@
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import { Button } from './Button.tsx'
+import { EmptyState, type EmptyStateProps } from './EmptyState.tsx'
+import { useDelay } from './useDelay.ts'
+
+interface ErrorStateProps extends Pick<EmptyStateProps, 'title' | 'tone' | 'actions'> {
+  readonly error: AppErrorBody
+  readonly onRetry?: () => void
+}
+
+export function ErrorState({ error, onRetry, ...props }: ErrorStateProps) {
+  const actions = onRetry && <Button onPress={onRetry}>Retry</Button>
+  return <EmptyState tone="bad" detail={error.message} causes={error.causes} actions={actions} {...props} />
+}
+
+/** Appears after a short delay, so that fast responses cause no flicker. */
+export function Loading({ title = 'Loading…', ...props }: Partial<EmptyStateProps>) {
+  return useDelay(200) ? <EmptyState title={title} {...props} /> : null
+}
+
+/** An error and its causes, below a form. */
+export function FormError({ error }: { readonly error: AppErrorBody }) {
+  return (
+    <div className="error-text break-anywhere" role="alert">
+      <p>{error.message}</p>
+      {error.causes?.map(cause => (
+        <p key={cause}>{cause}</p>
+      ))}
+    </div>
+  )
+}
