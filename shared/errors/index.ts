@@ -89,3 +89,8 @@ export function ignoreErrors(...kinds: readonly AppErrorKind[]): (error: unknown
     throw error
   }
 }
+
+/** Shorthand for an error without request details. */
+export function appError(kind: AppErrorKind, message: string, reason?: string): AppError {
+  return new AppError({ kind, ...(reason !== undefined && { reason }), message })
+}

@@ -62,3 +62,8 @@ export function hasCondition(object: unknown, type: string): boolean {
 }
 
 export const isPodReady = (pod: KubeObject): boolean => hasCondition(pod, 'Ready')
+
+/** The entry of `status.conditions` with this type, whatever its status. */
+export function findCondition(object: unknown, type: string): unknown {
+  return listAt(object, 'status', 'conditions').find(condition => at(condition, 'type') === type)
+}

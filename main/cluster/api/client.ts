@@ -19,6 +19,8 @@ import type { ApiClient, ListOptions, ObjectList } from './types.ts'
 
 const maxConcurrentReviews = 8
 
+const metadataAccept = 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json'
+
 /** Creates the API client for a session. Discovery starts as soon as the session is ready. */
 export function createApi(session: ClusterSession, { clock }: { readonly clock: Clock }): ApiClient {
   const discovery = new DiscoveryCache(session, clock)
@@ -69,10 +71,10 @@ function toKubeObject(value: unknown, context: string): KubeObject {
   })
 }
 
-async function listObjects(
+export async function listObjects(
   session: ClusterSession,
   resource: Resource,
-  options: ListOptions,
+  options: ListOptions & { readonly metadataOnly?: boolean; readonly purpose?: string },
 ): Promise<ObjectList> {
   const { namespace = '', signal } = options
   const response = await session.request({
@@ -85,11 +87,13 @@ async function listObjects(
       continue: options.continue || undefined,
       resourceVersion: options.resourceVersion,
     },
-    accept: 'application/json',
-    purpose: `list ${resource.resource} in ${namespace === '' ? 'all namespaces' : `namespace ${namespace}`}`,
+    accept: options.metadataOnly ? metadataAccept : 'application/json',
+    purpose:
+      options.purpose ??
+      `list ${resource.resource} in ${namespace === '' ? 'all namespaces' : `namespace ${namespace}`}`,
     ...(signal === undefined ? {} : { signal }),
   })
-  const list = fieldsOf(await response.json(parseExact))
+  const list = fieldsOf(await response.json(options.metadataOnly ? undefined : parseExact))
   const metadata = fieldsOf(list.metadata)
   const { remainingItemCount } = metadata
   return {

@@ -8,7 +8,7 @@ export { CrdSummaryWatch } from './crdSummaries.ts'
 export { FactStore, factStores } from './factStore.ts'
 export { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 export { getListSource, type ListedObjects } from './listedObjects.ts'
-export { LiveView, type LiveViewOptions } from './liveView.ts'
+export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveView.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
 export {
   combineStates,

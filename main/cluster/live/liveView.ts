@@ -1,10 +1,17 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { OpenState } from '#shared/ipc/index.ts'
 import { type KindQuery, KindWatch, type KindWatchOptions } from './kindWatch.ts'
 import { createSources, type Sources } from './sources.ts'
 import { WatchSet } from './watchSet.ts'
+
+/** What a feature needs to open views in any context. */
+export interface ViewDependencies {
+  readonly contexts: OpenContexts
+  readonly watches: Watches
+  readonly clock: Clock
+}
 
 export interface LiveViewOptions {
   readonly api: ApiClient

@@ -1,9 +1,6 @@
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import type { Sources } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
+import type { Sources, ViewDependencies } from '#main/cluster/live/index.ts'
 import { LiveJob } from '#main/platform/workers/liveJob.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
-import type { Clock } from '#shared/async/index.ts'
 import {
   type ContextId,
   getListError,
@@ -15,10 +12,7 @@ import {
 import { AccessModel } from '#shared/rbac/model.ts'
 import { rbacLabel } from '#shared/rbac/subjects.ts'
 
-export interface AccessDependencies {
-  readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'objects' | 'share'>
-  readonly clock: Clock
+export interface AccessDependencies extends ViewDependencies {
   /** Wraps `sources` to flag data that may be missing from a snapshot. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
   readonly fromSnapshot: (context: ContextId) => boolean

@@ -9,10 +9,10 @@ import {
 import {
   at,
   fieldsOf,
+  findCondition,
   isSet,
   itemsOf,
   type KubeObject,
-  listAt,
   parseApiVersion,
   textAt,
   toSourceNote,
@@ -49,9 +49,7 @@ export function readBackends(sources: Sources, decode: BundleDecoder): BackendIn
 }
 
 function getUnavailableReason(service: KubeObject): string | null {
-  const condition = listAt(service, 'status', 'conditions').find(
-    candidate => textAt(candidate, 'type') === 'Available',
-  )
+  const condition = findCondition(service, 'Available')
   return textAt(condition, 'status') === 'False'
     ? textAt(condition, 'message') || textAt(condition, 'reason')
     : null

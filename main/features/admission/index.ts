@@ -3,7 +3,7 @@
  * endpoints. Unreadable or unserved kinds are reported, never treated as empty.
  */
 
-import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
+import type { ApiClient } from '#main/cluster/api/index.ts'
 import {
   CrdSummaryWatch,
   combineStates,
@@ -12,10 +12,9 @@ import {
   type Sources,
   type StreamFactory,
   sharedState,
+  type ViewDependencies,
 } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import type { Clock } from '#shared/async/index.ts'
 import type { FailureReport, HandlersOf, OpenState, StalledRequest, StalledTrace } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
@@ -50,10 +49,7 @@ export { InvalidRequestError } from './trace/runTrace.ts'
 export { filterByScope, mergeResults, Reports, type ReportsState } from './violations/index.ts'
 export { createBundleDecoder, ObservedCalls, snapshotChecks }
 
-export interface AdmissionDependencies extends SnapshotChecks {
-  readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'objects' | 'share'>
-  readonly clock: Clock
+export interface AdmissionDependencies extends ViewDependencies, SnapshotChecks {
   readonly traces: Traces
   readonly releaseReader: (view: LiveView) => RevisionReader
   /** Opens a TCP connection to a Pod. Used to probe serving certificates after the user opts in. */
@@ -87,7 +83,7 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
   )
   const handlers: Admission['handlers'] = {
     ...traces.handlers,
-    ...auditHandlers({ ...deps, audits }),
+    ...auditHandlers(deps, audits),
     ...violationHandlers({ contexts, watches, clock, audits }),
     'admission.policies': ({ context }, notify) => view(context, notify, readPolicies),
     'admission.catalog': ({ context }, notify) => {

@@ -5,7 +5,7 @@
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { type DriftDependencies, DriftRun } from './drift.ts'
@@ -26,8 +26,7 @@ export function createCompare(deps: CompareDependencies): HandlersOf<'compare'> 
   const drifts = new Map<string, DriftRun>()
   const getDrift = (id: string): DriftRun => {
     const run = drifts.get(id)
-    if (run === undefined)
-      throw new AppError({ kind: 'gone', message: 'This comparison is no longer available. Run it again.' })
+    if (run === undefined) throw appError('gone', 'This comparison is no longer available. Run it again.')
     return run
   }
   return {

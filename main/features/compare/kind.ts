@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { compareObjects, listChanges, type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import type { HandlersOf, KindComparison, KindDifference } from '#shared/ipc/index.ts'
 import { type ContextId, formatPath, type KubeObject } from '#shared/kube/index.ts'
 import { ComparisonRun } from './run.ts'
@@ -72,7 +72,12 @@ export class KindRun extends ComparisonRun<KindComparison> {
         objects.set(keyOf(trimmed), trimmed)
         this.#bytes += JSON.stringify(trimmed).length
       }
-      if (objects.size > maxObjects || this.#bytes > maxBytes) throw limitExceededError()
+      if (objects.size > maxObjects || this.#bytes > maxBytes)
+        throw appError(
+          'invalid',
+          `The comparison exceeds the limit of ${maxObjects.toLocaleString('en')} objects or ${maxBytes / 1e6} MB. Select fewer namespaces.`,
+          'TooMany',
+        )
       this.publish({ read: { ...this.state.read, [side]: objects.size } })
       continueToken = page.continue
     } while (continueToken !== '')
@@ -124,12 +129,4 @@ export class KindRun extends ComparisonRun<KindComparison> {
 
 function keyOf({ metadata: { namespace = '', name } }: KubeObject): string {
   return `${namespace}|${name}`
-}
-
-function limitExceededError(): AppError {
-  return new AppError({
-    kind: 'invalid',
-    reason: 'TooMany',
-    message: `The comparison exceeds the limit of ${maxObjects.toLocaleString('en')} objects or ${maxBytes / 1e6} MB. Select fewer namespaces.`,
-  })
 }

@@ -1,9 +1,6 @@
 /** Live events for a context: a grouped, filterable list, and a timeline for a single object. */
 
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { LiveView } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
-import type { Clock } from '#shared/async/index.ts'
+import { LiveView, type ViewDependencies } from '#main/cluster/live/index.ts'
 import type { EventGroups, HandlersOf } from '#shared/ipc/index.ts'
 import { EventWatcher } from './eventWatcher.ts'
 import { filterGroups, groupEvents } from './groups.ts'
@@ -13,13 +10,7 @@ import type { EventSummary } from './record.ts'
 const debounceMs = 600
 const maxObjectEvents = 500
 
-interface EventsDependencies {
-  readonly contexts: OpenContexts
-  readonly watches: Watches
-  readonly clock: Clock
-}
-
-export function createEvents({ contexts, watches, clock }: EventsDependencies): HandlersOf<'events'> {
+export function createEvents({ contexts, watches, clock }: ViewDependencies): HandlersOf<'events'> {
   const createView = (context: string, notify: () => void) =>
     new LiveView({ api: contexts.get(context), watches, clock, notify, debounceMs, isLazy: true })
   return {

@@ -1,4 +1,4 @@
-import { AppError } from '#shared/errors/index.ts'
+import { type AppError, appError } from '#shared/errors/index.ts'
 import type {
   FieldVersion,
   KindSchema,
@@ -32,11 +32,11 @@ function fieldNotFoundError(schema: KindSchema, path: readonly string[]): AppErr
   const validDepth = path.findLastIndex((_step, index) => nodeAt(schema, path.slice(0, index)) !== null)
   const parent = nodeAt(schema, path.slice(0, Math.max(0, validDepth)))
   const names = parent === null ? [] : childrenOf(schema, parent).map(({ name }) => name)
-  return new AppError({
-    kind: 'gone',
-    reason: 'NoField',
-    message: `Field ${path.join('.')} not found. ${names.length === 0 ? `${path.slice(0, validDepth).join('.')} has no fields.` : `${validDepth === 0 ? 'Top-level fields' : `Fields of ${path.slice(0, validDepth).join('.')}`}: ${names.join(', ')}.`}`,
-  })
+  return appError(
+    'gone',
+    `Field ${path.join('.')} not found. ${names.length === 0 ? `${path.slice(0, validDepth).join('.')} has no fields.` : `${validDepth === 0 ? 'Top-level fields' : `Fields of ${path.slice(0, validDepth).join('.')}`}: ${names.join(', ')}.`}`,
+    'NoField',
+  )
 }
 
 /** Yields all fields breadth-first, without descending into recursive types. */

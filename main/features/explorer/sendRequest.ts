@@ -39,16 +39,14 @@ export async function sendRequest(
     const durationMs = performance.now() - start
     const { status, warnings = [], auditId = '' } = error.body
     return {
-      ...{
-        status,
-        warnings,
-        auditId,
-        headersMs: durationMs,
-        totalMs: durationMs,
-        bytes: 0,
-        isTruncated: false,
-        isMasked: false,
-      },
+      status,
+      warnings,
+      auditId,
+      headersMs: durationMs,
+      totalMs: durationMs,
+      bytes: 0,
+      isTruncated: false,
+      isMasked: false,
       ...{ headers: [], contentType: '', body: '', format: 'text', error: error.body },
     }
   }

@@ -4,16 +4,10 @@ import type { ContextId } from '#shared/kube/index.ts'
 
 /** @throws AppError if the context is a snapshot, the sample cluster or read-only */
 export function assertCanForward(entry: ContextEntry | null, context: ContextId): void {
-  if (entry === null) return
-  const reason = getBlockReason(entry)
-  if (reason === null) return
-  throw new AppError({
-    kind: 'invalid',
-    reason: entry.origin === 'kubeconfig' ? 'ProtectedContext' : 'NoCluster',
-    context,
-    resource: 'forward a port',
-    message: reason,
-  })
+  const message = entry && getBlockReason(entry)
+  if (message === null) return
+  const reason = entry?.origin === 'kubeconfig' ? 'ProtectedContext' : 'NoCluster'
+  throw new AppError({ kind: 'invalid', reason, context, resource: 'forward a port', message })
 }
 
 function getBlockReason({ origin, isReadOnly, writeBlock, name }: ContextEntry): string | null {

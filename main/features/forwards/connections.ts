@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { Clock } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, appError, isAppError } from '#shared/errors/index.ts'
 import type { Forward } from '#shared/ipc/index.ts'
 import type { Candidate } from './candidates.ts'
 import { pipeConnection } from './pipeConnection.ts'
@@ -160,9 +160,5 @@ export class Connections {
 }
 
 function noSuchPort({ namespace, name }: Candidate, requestedPort: string): AppError {
-  return new AppError({
-    kind: 'invalid',
-    reason: 'NoPort',
-    message: `Pod ${namespace}/${name} has no port named ${requestedPort}.`,
-  })
+  return appError('invalid', `Pod ${namespace}/${name} has no port named ${requestedPort}.`, 'NoPort')
 }

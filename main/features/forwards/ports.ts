@@ -1,4 +1,4 @@
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { ForwardedPort } from '#shared/ipc/index.ts'
 import { isPortNumber, podPorts, podSpecOf, resolveTargetPort } from '#shared/kinds/index.ts'
 import { listAt, numberAt, textAt } from '#shared/kube/index.ts'
@@ -61,8 +61,10 @@ export function resolveRequestedPort(target: Target, requested: string, podSpec:
   if (tcp !== undefined) return { ...tcp, asked: requested }
   const [nonTcp] = matches
   if (nonTcp !== undefined && (target.service !== null || !isPortNumber(requested)))
-    throw invalidPortError(
+    throw appError(
+      'invalid',
       `Port ${requested} of ${targetName(target)} uses ${nonTcp.protocol}. Port forwarding supports only TCP.`,
+      'NoPort',
     )
   // A container may listen on a port that it does not declare.
   if (target.service === null && isPortNumber(requested))
@@ -72,7 +74,11 @@ export function resolveRequestedPort(target: Target, requested: string, podSpec:
       remote: Number(requested),
       scheme: guessScheme({ name: '', number: Number(requested) }),
     }
-  throw invalidPortError(`${targetName(target)} has no port ${requested}. ${formatAvailablePorts(declared)}`)
+  throw appError(
+    'invalid',
+    `${targetName(target)} has no port ${requested}. ${formatAvailablePorts(declared)}`,
+    'NoPort',
+  )
 }
 
 const undeclared = { name: '', protocol: 'TCP', container: '' } as const
@@ -82,8 +88,4 @@ function formatAvailablePorts(declared: readonly DeclaredPort[]): string {
     name === '' || name === asked ? asked : `${asked} (${name})`,
   )
   return ports.length === 0 ? 'No ports are declared.' : `Available ports: ${ports.join(', ')}.`
-}
-
-function invalidPortError(message: string): AppError {
-  return new AppError({ kind: 'invalid', reason: 'NoPort', message })
 }

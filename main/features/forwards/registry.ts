@@ -4,7 +4,7 @@ import { orAborted } from '#main/cluster/session/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { type Clock, Observable, type Timer, type Unsubscribe } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, ignoreErrors, isAppError } from '#shared/errors/index.ts'
+import { type AppError, type AppErrorBody, appError, ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry, Forward, ForwardList } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { assertCanForward } from './assertCanForward.ts'
@@ -218,7 +218,7 @@ export class ForwardRegistry {
   #getSaved(id: string): SavedForward {
     const saved = this.#options.settings.value.get().forwards.find(item => item.id === id)
     if (saved !== undefined) return saved
-    throw new AppError({ kind: 'gone', message: 'This port forward was removed.' })
+    throw appError('gone', 'This port forward was removed.')
   }
 
   #save(forward: Forward): void {
@@ -273,7 +273,7 @@ const contextClosed: AppErrorBody = {
 }
 
 function notStartedError(): AppError {
-  return new AppError({ kind: 'cancelled', message: 'The port forward was not started.' })
+  return appError('cancelled', 'The port forward was not started.')
 }
 
 function readOnlyError(name: string): AppErrorBody {

@@ -3,22 +3,21 @@
  * notes and Secret data are masked unless `reveal` is set.
  */
 
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { type LiveView, type StreamFactory, sharedState } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
+import {
+  type LiveView,
+  type StreamFactory,
+  sharedState,
+  type ViewDependencies,
+} from '#main/cluster/live/index.ts'
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
-import type { Clock } from '#shared/async/index.ts'
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
 import type { Job, RunJob } from './jobs.ts'
 import { watchResources } from './resources.ts'
 import { createRevisionReader, type RevisionReader, watchFailures, watchRevisions } from './revisions.ts'
 import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 
-interface HelmOptions {
-  readonly contexts: OpenContexts
-  readonly watches: Watches
-  readonly clock: Clock
+interface HelmOptions extends ViewDependencies {
   readonly isSnapshot: (context: string) => boolean
   readonly takenAt: (context: string) => number | null
 }

@@ -1,6 +1,7 @@
 /** The YAML documents of a release's manifest or hooks. */
+
 import { printYaml } from '#shared/diff/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { type AppError, appError } from '#shared/errors/index.ts'
 import { at, fieldsOf, isMapping, type KubeObject, textAt } from '#shared/kube/index.ts'
 import { Budget } from '#shared/manifest/limits.ts'
 import { listItems } from '#shared/manifest/lists.ts'
@@ -27,7 +28,7 @@ function splitDocuments(manifest: string): readonly string[] {
 
 function tooLargeError(limit: string): AppError {
   const message = `Cannot read the release: its manifest exceeds the limit of ${limit}. Use helm get manifest instead.`
-  return new AppError({ kind: 'invalid', reason: 'TooMuch', message })
+  return appError('invalid', message, 'TooMuch')
 }
 
 /** Null for invalid YAML or a document without a kind. As in Helm, the last of two duplicate keys wins. */

@@ -1,5 +1,5 @@
 import { Slicer } from '#main/cluster/watch/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { exportLog, getClipboardText, getFullLine } from './exportLog.ts'
 import { type StoreLimits, storeLimits } from './lineStore.ts'
@@ -28,12 +28,12 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
   const find = (id: string): LogSession => {
     const session = sessions.get(id)
     if (session !== undefined) return session
-    throw new AppError({ kind: 'gone', message: 'This log session has closed. Open the logs again.' })
+    throw appError('gone', 'This log session has closed. Open the logs again.')
   }
   const handlers: HandlersOf<'logs'> = {
     'logs.follow': (params, notify) => {
       if (sessions.has(params.session))
-        throw new AppError({ kind: 'invalid', message: 'A log session with this ID is already open.' })
+        throw appError('invalid', 'A log session with this ID is already open.')
       const session = new LogSession(params, dependencies, notify)
       sessions.set(params.session, session)
       return {
@@ -49,10 +49,7 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
     'logs.line': async ({ session, number }) => {
       const line = getFullLine(find(session), number)
       if (line !== null) return line
-      throw new AppError({
-        kind: 'gone',
-        message: 'This line was dropped because the log buffer is full.',
-      })
+      throw appError('gone', 'This line was dropped because the log buffer is full.')
     },
     'logs.save': async ({ session: id, path, ...exportOptions }, signal) => {
       const session = find(id)

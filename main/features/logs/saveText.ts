@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { access, link, mkdir, open, readFile, rename, rm } from 'node:fs/promises'
 import path from 'node:path'
 import { resolveLocalPath } from '#main/platform/files/localPath.ts'
-import { AppError, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { type AppError, appError, isAppError, isCancelled } from '#shared/errors/index.ts'
 
 export interface SavedFile {
   readonly path: string
@@ -40,7 +40,7 @@ export async function saveText(
   } catch (error) {
     if (isAppError(error) || isCancelled(error)) throw error
     const reason = error instanceof Error ? error.message : String(error)
-    throw new AppError({ kind: 'badConfig', message: `Cannot save the log: ${reason}.` })
+    throw appError('badConfig', `Cannot save the log: ${reason}.`)
   } finally {
     await rm(tempFile, { force: true })
   }
@@ -77,10 +77,7 @@ async function moveWithoutOverwrite(tempFile: string, file: string): Promise<voi
 }
 
 function fileExistsError(file: string): AppError {
-  return new AppError({
-    kind: 'conflict',
-    message: `${file} already exists. Choose another name.`,
-  })
+  return appError('conflict', `${file} already exists. Choose another name.`)
 }
 
 /** Log content is untrusted, so allow only non-executable extensions. */
@@ -89,10 +86,10 @@ const safeExtension = /\.(?:log|txt|jsonl|ndjson)$/i
 function resolveSavePath(input: string, home: string): string {
   const file = resolveLocalPath(input, home)
   if (path.basename(file).startsWith('.') || /[/\\]$/.test(file))
-    throw new AppError({
-      kind: 'invalid',
-      message: `Cannot write to “${input}”. The path must end with a file name that does not start with a dot.`,
-    })
+    throw appError(
+      'invalid',
+      `Cannot write to “${input}”. The path must end with a file name that does not start with a dot.`,
+    )
   return safeExtension.test(file) ? file : `${file}.log`
 }
 

@@ -1,6 +1,6 @@
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import type { Slicer, Watches } from '#main/cluster/watch/index.ts'
-import type { Clock, Timer } from '#shared/async/index.ts'
+import type { ViewDependencies } from '#main/cluster/live/index.ts'
+import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, LogView, OpenState, ParamsOf, PodLogFrame } from '#shared/ipc/index.ts'
 import { LineKeys } from './keys.ts'
@@ -12,10 +12,7 @@ import { LinesView, levelCounts } from './view.ts'
 
 export type FollowParams = ParamsOf<Contract['logs.follow']>
 
-export interface SessionDependencies {
-  readonly contexts: OpenContexts
-  readonly watches: Watches
-  readonly clock: Clock
+export interface SessionDependencies extends ViewDependencies {
   readonly random: () => number
   readonly slicer: Slicer
   readonly limits: StoreLimits

@@ -1,9 +1,6 @@
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { LiveView, type Sources } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
+import { LiveView, type Sources, type ViewDependencies } from '#main/cluster/live/index.ts'
 import { LiveJob } from '#main/platform/workers/liveJob.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
-import type { Clock } from '#shared/async/index.ts'
 import type { NetworkQuery, OpenState } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual, type SourceNote } from '#shared/kube/index.ts'
 import type { PlannedChange } from './changes.ts'
@@ -17,10 +14,7 @@ export interface NetworkJob {
   readonly query: NetworkRequest
 }
 
-export interface NetworkOptions {
-  readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'objects' | 'share'>
-  readonly clock: Clock
+export interface NetworkOptions extends ViewDependencies {
   /** Wraps `sources` to flag data that may be missing from a snapshot. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
 }

@@ -1,8 +1,6 @@
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
+import type { ViewDependencies } from '#main/cluster/live/index.ts'
 import type { PlanRequest, Writes } from '#main/features/writes/types.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
-import type { Clock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, Operation } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, type Resource, refKey, resourceKey } from '#shared/kube/index.ts'
@@ -16,10 +14,7 @@ import { planOperation } from './operation.ts'
 import { listRevisions } from './revisions.ts'
 import { type OperationContext, readTarget, readTargets } from './targets.ts'
 
-export interface OperationsOptions {
-  readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'objects'>
-  readonly clock: Clock
+export interface OperationsOptions extends ViewDependencies {
   readonly writes: Pick<Writes, 'plan'>
 }
 

@@ -1,4 +1,4 @@
-import { resourcePath } from '#main/cluster/api/index.ts'
+import { listObjects } from '#main/cluster/api/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { type KindName, kinds } from '#shared/kinds/index.ts'
@@ -6,8 +6,6 @@ import {
   apiVersionOf,
   type KubeObject,
   listAt,
-  numberAt,
-  parseExact,
   type ResourceInfo,
   textAt,
   toRef,
@@ -35,7 +33,6 @@ export interface Listing {
 
 const pageSize = 500
 const defaultLimit = 5000
-const metadataAccept = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'
 
 /** Lists objects by group and kind. Returns an empty list if the kind is not served. */
 export async function listIfReadable(
@@ -55,72 +52,32 @@ export async function listKind(
   info: ResourceInfo,
   options: ListOptions = {},
 ): Promise<Listing> {
-  const { namespace = '', limit = defaultLimit } = options
+  const { limit = defaultLimit } = options
+  const request = { ...options, limit: Math.min(pageSize, limit), signal: ctx.signal }
+  const readPage = (overrides: ListOptions = {}) =>
+    listObjects(ctx.api.session, info, { ...request, ...overrides, continue: token })
   const found: Target[] = []
   let token = ''
   try {
+    let remaining: number | null
     do {
-      const { items, next, remaining } = await readPage(ctx, info, { ...options, namespace }, token)
-      found.push(...items.map(object => toTarget(info, object)))
-      token = next
-      if (token !== '' && found.length >= limit) {
-        // The API server omits remainingItemCount when a selector is used.
-        const remainingCount = remaining ?? (await countRemaining(ctx, info, options, token))
-        return { found, total: found.length + remainingCount, isComplete: false, unreadable: null }
-      }
-    } while (token !== '')
-    return { found, total: found.length, isComplete: true, unreadable: null }
+      const page = await readPage()
+      found.push(...page.items.map(object => toTarget(info, object)))
+      token = page.continue
+      remaining = token === '' ? 0 : page.remaining
+    } while (token !== '' && found.length < limit)
+    const isComplete = token === ''
+    let total = found.length + (remaining ?? 0)
+    // The API server omits remainingItemCount when a selector is used.
+    while (remaining === null && token !== '') {
+      const page = await readPage({ metadataOnly: true, limit: pageSize })
+      total += page.items.length
+      token = page.continue
+    }
+    return { found, total, isComplete, unreadable: null }
   } catch (error) {
     if (!isAppError(error) || ctx.signal.aborted) throw error
     return { found, total: found.length, isComplete: false, unreadable: error.body.message }
-  }
-}
-
-async function countRemaining(
-  ctx: OperationContext,
-  info: ResourceInfo,
-  options: ListOptions,
-  token: string,
-): Promise<number> {
-  const { items, next } = await readPage(
-    ctx,
-    info,
-    { ...options, metadataOnly: true, limit: pageSize },
-    token,
-  )
-  return items.length + (next === '' ? 0 : await countRemaining(ctx, info, options, next))
-}
-
-interface Page {
-  readonly items: readonly KubeObject[]
-  readonly next: string
-  readonly remaining: number | null
-}
-
-async function readPage(
-  { api, signal }: OperationContext,
-  info: ResourceInfo,
-  { namespace = '', labelSelector, fieldSelector, metadataOnly, limit = pageSize }: ListOptions,
-  token: string,
-): Promise<Page> {
-  const response = await api.session.request({
-    method: 'GET',
-    path: resourcePath(info, { namespace }),
-    query: {
-      limit: Math.min(pageSize, limit),
-      labelSelector: labelSelector || undefined,
-      fieldSelector: fieldSelector || undefined,
-      continue: token || undefined,
-    },
-    accept: metadataOnly ? metadataAccept : 'application/json',
-    purpose: `list ${info.resource} in ${namespace === '' ? 'all namespaces' : `namespace ${namespace}`}`,
-    signal,
-  })
-  const list = await response.json(parseExact)
-  return {
-    items: listAt(list, 'items') as readonly KubeObject[],
-    next: textAt(list, 'metadata', 'continue'),
-    remaining: numberAt(list, 'metadata', 'remainingItemCount'),
   }
 }
 

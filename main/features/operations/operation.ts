@@ -1,3 +1,4 @@
+import type { PlanRequest } from '#main/features/writes/types.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { planCsrReview } from './certificates.ts'
@@ -11,7 +12,7 @@ import { planKeys } from './keys.ts'
 import { planMetadata } from './metadata.ts'
 import { planCordon, planTaints } from './nodes.ts'
 import { planBind, planEvict } from './pods.ts'
-import type { PlannedOperation, Planner } from './requests.ts'
+import type { Planner } from './requests.ts'
 import { planRollBack } from './rollBack.ts'
 import { planPause, planRestart } from './rollouts.ts'
 import { planScale } from './scale.ts'
@@ -55,7 +56,7 @@ export async function planOperation(
   ctx: OperationContext,
   refs: readonly ObjectRef[],
   operation: Operation,
-): Promise<PlannedOperation> {
+): Promise<PlanRequest> {
   // deleteCollection lists its own targets by selector.
   if (operation.type === 'deleteCollection') return planDeleteCollection(ctx, operation)
   const plan = planners[operation.type] as Planner<TargetedType>

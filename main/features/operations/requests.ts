@@ -1,27 +1,18 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import type { Executor, PlannedRequest } from '#main/features/writes/types.ts'
+import type { PlannedRequest, PlanRequest } from '#main/features/writes/types.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { Consequence, Operation, Plan } from '#shared/ipc/index.ts'
+import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { type ObjectRef, pluralOf, type ResourceInfo, refKey } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getPatchIntent, type PatchType } from './patches.ts'
 import { type OperationContext, refsOf, type Target, type Targets } from './targets.ts'
 
-/** A planned operation, ready for the writes module. */
-export interface PlannedOperation {
-  readonly title: string
-  readonly requests: readonly PlannedRequest[]
-  readonly consequences?: readonly Consequence[]
-  readonly typed?: Plan['confirmation']
-  readonly execute?: Executor
-}
-
 export type Planner<Type extends Operation['type']> = (
   ctx: OperationContext,
   targets: Targets,
   operation: Operation & { readonly type: Type },
-) => Promise<PlannedOperation>
+) => Promise<PlanRequest>
 
 const fieldManager = 'gatehouse'
 
@@ -94,7 +85,7 @@ export function forEachTarget<T extends Target>(
   { found, missing }: Omit<Targets, 'found'> & { readonly found: readonly T[] },
   verb: string,
   build: (target: T, name: string) => PlannedRequest,
-): PlannedOperation {
+): PlanRequest {
   const requests = found.map(target => {
     try {
       return { ...build(target, formatObjectName(target.kind, target.ref)), origin: refKey(target.ref) }

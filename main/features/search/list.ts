@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { listRequest, Slicer } from '#main/cluster/watch/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { type AppError, appError } from '#shared/errors/index.ts'
 import { at, listAt, type ResourceInfo, textAt, textsAt, tryParseJson } from '#shared/kube/index.ts'
 import { decodeMetadataList, isProtobuf, type MetadataPage, type ObjectEntry } from './protobuf.ts'
 
@@ -65,5 +65,5 @@ function decodeJsonList(body: Buffer): MetadataPage {
 }
 
 function notAList(): AppError {
-  return new AppError({ kind: 'serverFault', message: 'The API server response is not a valid list.' })
+  return appError('serverFault', 'The API server response is not a valid list.')
 }

@@ -3,8 +3,9 @@
  * skip managedFields and annotations, which are most of the bytes, and is cheaper for the API server.
  * Field numbers are from k8s.io/apimachinery: pkg/runtime and pkg/apis/meta/v1, generated.proto.
  */
+
 import type { Buffer } from 'node:buffer'
-import { AppError } from '#shared/errors/index.ts'
+import { type AppError, appError } from '#shared/errors/index.ts'
 
 export interface ObjectEntry {
   readonly name: string
@@ -110,5 +111,5 @@ class Message {
 }
 
 function malformed(): AppError {
-  return new AppError({ kind: 'serverFault', message: 'The API server response is not valid protobuf.' })
+  return appError('serverFault', 'The API server response is not valid protobuf.')
 }

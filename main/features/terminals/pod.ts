@@ -1,6 +1,7 @@
 import { z } from 'zod'
-import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
-import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { type ApiClient, getJson, resourcePath } from '#main/cluster/api/index.ts'
+import { AppError, type AppErrorBody, appError, ignoreErrors } from '#shared/errors/index.ts'
+import { textAt } from '#shared/kube/index.ts'
 
 const text = z.string().catch('')
 const flag = z.boolean().catch(false)
@@ -60,11 +61,7 @@ export interface PodRef {
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
 export function podPath({ namespace, pod }: PodRef, subresource?: string): string {
-  return resourcePath(pods, {
-    namespace,
-    name: pod,
-    ...(subresource === undefined ? {} : { subresource }),
-  })
+  return resourcePath(pods, { namespace, name: pod, ...(subresource && { subresource }) })
 }
 
 export function parsePod(value: unknown): Pod | null {
@@ -85,20 +82,6 @@ export async function readPod({ session }: ApiClient, ref: PodRef, signal: Abort
   return pod
 }
 
-/** Returns null if reading Pods is forbidden. Exec is a separate permission and may still be allowed. */
-export async function readPodIfAllowed(
-  api: ApiClient,
-  ref: PodRef,
-  signal: AbortSignal,
-): Promise<Pod | null> {
-  try {
-    return await readPod(api, ref, signal)
-  } catch (error) {
-    if (isAppError(error) && error.body.kind === 'denied') return null
-    throw error
-  }
-}
-
 /** Source of the annotation: kubectl, pkg/cmd/util/podcmd. */
 const defaultContainerAnnotation = 'kubectl.kubernetes.io/default-container'
 
@@ -116,7 +99,7 @@ export function resolveContainer(pod: Pod, requestedName: string): Container {
       : all.find(({ name }) => name === requestedName)
   if (match !== undefined) return match
   const message = `Pod ${pod.metadata.name} has no container ${requestedName}.`.replace('  ', ' ')
-  throw new AppError({ kind: 'gone', reason: 'ContainerNotFound', message })
+  throw appError('gone', message, 'ContainerNotFound')
 }
 
 export function stateOf(pod: Pod, name: string): ContainerStatus['state'] {
@@ -172,26 +155,11 @@ export function isWindowsPod({ spec }: Pod): boolean {
 }
 
 /** Returns false if the Node cannot be read. */
-export async function isOnWindowsNode(
-  { session }: ApiClient,
-  { spec }: Pod,
-  signal: AbortSignal,
-): Promise<boolean> {
+export async function isOnWindowsNode(api: ApiClient, { spec }: Pod, signal: AbortSignal): Promise<boolean> {
   if (spec.nodeName === '') return false
   const path = resourcePath(nodes, { name: spec.nodeName })
-  try {
-    const response = await session.request({
-      method: 'GET',
-      path,
-      purpose: `read node ${spec.nodeName}`,
-      signal,
-    })
-    const node = z.object({ metadata: z.object({ labels }) }).safeParse(await response.json())
-    return node.data?.metadata.labels[osLabel] === 'windows'
-  } catch (error) {
-    if (isAppError(error) && !signal.aborted) return false
-    throw error
-  }
+  const node = await getJson(api, path, `read node ${spec.nodeName}`, signal).catch(ignoreErrors())
+  return textAt(node, 'metadata', 'labels', osLabel) === 'windows'
 }
 
 /** @throws AppError `gone` if the container is missing or not running */

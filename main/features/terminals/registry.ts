@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { type Clock, Observable } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { LeftoverPod, TerminalList } from '#shared/ipc/index.ts'
 import { LiveTerminal } from './liveTerminal.ts'
 import type { Size, TerminalSource } from './terminalSource.ts'
@@ -42,7 +42,7 @@ export class TerminalRegistry {
   #assertCapacity(): void {
     if (this.#terminals.size + this.#reserved < maxTerminals) return
     const message = `You have reached the limit of ${maxTerminals} terminals. Close a terminal first.`
-    throw new AppError({ kind: 'invalid', reason: 'TooManyTerminals', message })
+    throw appError('invalid', message, 'TooManyTerminals')
   }
 
   open(source: TerminalSource, size: Size): LiveTerminal {
@@ -63,7 +63,7 @@ export class TerminalRegistry {
   get(id: string): LiveTerminal {
     const terminal = this.find(id)
     if (terminal !== null) return terminal
-    throw new AppError({ kind: 'gone', reason: 'NoTerminal', message: 'This terminal was closed.' })
+    throw appError('gone', 'This terminal was closed.', 'NoTerminal')
   }
 
   close(id: string): void {

@@ -1,10 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { exec } from '#main/cluster/channels/exec.ts'
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
-import { AppError, isAppError } from '#shared/errors/index.ts'
+import { type AppError, appError, ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import type { TerminalTarget } from '#shared/ipc/index.ts'
 import { peek } from './peek.ts'
-import { isOnWindowsNode, isWindowsPod, type Pod, readPodIfAllowed, requireRunningContainer } from './pod.ts'
+import { isOnWindowsNode, isWindowsPod, type Pod, readPod, requireRunningContainer } from './pod.ts'
 import { getShellCommands, isNotFoundCode, parseShellMarker, shellNames } from './shell.ts'
 import type { GetApi, TerminalConnection, TerminalSource } from './terminalSource.ts'
 
@@ -21,22 +21,12 @@ export function createShellSource(
     canReopen: () => true,
     connect: async (size, _report, signal) => {
       const api = getApi()
-      const livePod = await readPodIfAllowed(api, { namespace, pod }, signal)
+      // Exec is a separate permission, and may be allowed although reading the Pod is not.
+      const livePod = await readPod(api, { namespace, pod }, signal).catch(ignoreErrors('denied'))
       const containerName = livePod === null ? container : requireRunningContainer(livePod, container)
-      const run = (args: readonly string[]): Promise<RemoteProcess> =>
-        exec(
-          api.session,
-          {
-            namespace,
-            pod,
-            container: containerName,
-            command: args,
-            hasInput: true,
-            isTty,
-            ...(isTty ? { size } : {}),
-          },
-          signal,
-        )
+      const options = { namespace, pod, container: containerName, hasInput: true, isTty }
+      const run = (command: readonly string[]) =>
+        exec(api.session, { ...options, command, ...(isTty && { size }) }, signal)
       if (command.length > 0) return { process: await run(command), container: containerName, command, isTty }
       return startShell({ api, pod: livePod, container: containerName, podName: pod, isTty, run, signal })
     },
@@ -98,5 +88,5 @@ async function tryShell(
 
 function noShellError({ container, podName }: ShellSearch, tried: string): AppError {
   const message = `Container ${container} of Pod ${podName} has no shell (tried ${tried}). Use a debug container instead.`
-  return new AppError({ kind: 'gone', reason: 'NoShell', message })
+  return appError('gone', message, 'NoShell')
 }

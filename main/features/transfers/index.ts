@@ -6,20 +6,16 @@
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { type Clock, observeState } from '#shared/async/index.ts'
+import { observeState } from '#shared/async/index.ts'
 import type { ContextEntry, HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import type { LocalPaths } from './local/paths.ts'
-import { TransferRegistry } from './registry.ts'
+import { type RegistryOptions, TransferRegistry } from './registry.ts'
 import { readFolder } from './remote/folder.ts'
 import { assertCanTransfer, normalizeContainerPath } from './validation.ts'
 
-export interface TransfersOptions {
+export interface TransfersOptions extends RegistryOptions {
   readonly contexts: OpenContexts
-  readonly clock: Clock
-  readonly onBug: (error: unknown) => void
   readonly getContextEntry: (context: ContextId) => ContextEntry | null
-  readonly localPaths: LocalPaths
 }
 
 export interface Transfers {

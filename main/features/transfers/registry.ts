@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { type Clock, Observable } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { type AppError, appError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, Transfer } from '#shared/ipc/index.ts'
 import { copyFromContainer } from './copies/fromContainer.ts'
 import { copyToContainer } from './copies/toContainer.ts'
 import type { LocalPaths } from './local/paths.ts'
-import { RunningTransfer } from './transfer.ts'
+import { RunningTransfer, type TransferOptions } from './transfer.ts'
 import { normalizeContainerPath } from './validation.ts'
 
 type TransferRequest = ParamsOf<Contract['transfers.start']>
@@ -44,23 +44,12 @@ export class TransferRegistry {
     if (running.length >= maxRunning) throw tooManyTransfersError()
     const id = randomUUID()
     const target = { context, namespace, pod, container }
+    const copy = { container: { session, ...target }, source, destination, overwrite, localPaths }
+    const work: TransferOptions['work'] = controls =>
+      (isDownload ? copyFromContainer : copyToContainer)({ ...copy, ...controls })
     const transfer = new RunningTransfer(
       { ...target, id, direction, source, destination, startedAt: clock.now() },
-      {
-        clock,
-        session,
-        onBug,
-        onChange: () => this.#refresh(),
-        work: controls =>
-          (isDownload ? copyFromContainer : copyToContainer)({
-            container: { session, namespace, pod, container },
-            source,
-            destination,
-            overwrite,
-            localPaths,
-            ...controls,
-          }),
-      },
+      { clock, session, onBug, onChange: () => this.#refresh(), work },
     )
     this.#transfers.set(id, transfer)
     this.#pruneFinished()
@@ -76,7 +65,7 @@ export class TransferRegistry {
   /** @throws AppError `gone`, or `invalid` if the transfer is still running */
   forget(id: string): void {
     if (this.#find(id).state.phase === 'running')
-      throw new AppError({ kind: 'invalid', message: 'This transfer is in progress. Cancel it first.' })
+      throw appError('invalid', 'This transfer is in progress. Cancel it first.')
     this.#transfers.delete(id)
     this.#refresh()
   }
@@ -93,8 +82,7 @@ export class TransferRegistry {
 
   #find(id: string): RunningTransfer {
     const transfer = this.#transfers.get(id)
-    if (transfer === undefined)
-      throw new AppError({ kind: 'gone', message: 'This transfer is no longer in the transfer list.' })
+    if (transfer === undefined) throw appError('gone', 'This transfer is no longer in the transfer list.')
     return transfer
   }
 
@@ -118,5 +106,5 @@ function normalizeDestination(input: string): string {
 
 function tooManyTransfersError(): AppError {
   const message = `${maxRunning} transfers are already in progress. Wait for one to finish, or cancel one.`
-  return new AppError({ kind: 'throttled', message })
+  return appError('throttled', message)
 }

@@ -4,18 +4,9 @@ import { AppError, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
 import type { CopyRequest, Progress } from './copies/copy.ts'
 
-export type TransferStart = Omit<
-  Transfer,
-  | 'phase'
-  | 'reason'
-  | 'bytes'
-  | 'totalBytes'
-  | 'bytesPerSecond'
-  | 'files'
-  | 'skipped'
-  | 'skippedCount'
-  | 'endedAt'
->
+const noProgress = { bytes: 0, totalBytes: null, bytesPerSecond: 0, files: 0, skipped: [], skippedCount: 0 }
+
+export type TransferStart = Omit<Transfer, keyof typeof noProgress | 'phase'>
 
 export interface TransferOptions {
   readonly clock: Clock
@@ -48,15 +39,7 @@ export class RunningTransfer {
 
   constructor(start: TransferStart, options: TransferOptions) {
     this.#options = options
-    const initialCounts = {
-      bytes: 0,
-      totalBytes: null,
-      bytesPerSecond: 0,
-      files: 0,
-      skipped: [],
-      skippedCount: 0,
-    }
-    this.#state = { ...start, ...initialCounts, phase: 'running' }
+    this.#state = { ...start, ...noProgress, phase: 'running' }
     this.#timer = options.clock.after(progressIntervalMs, () => this.#tick())
     this.done = this.#run()
   }

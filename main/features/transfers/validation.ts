@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
@@ -30,8 +30,5 @@ export function normalizeContainerPath(input: string): string {
     const normalized = posix.normalize(input)
     return normalized.length > 1 && normalized.endsWith('/') ? normalized.slice(0, -1) : normalized
   }
-  throw new AppError({
-    kind: 'invalid',
-    message: `“${input}” is not an absolute path. Start it with /, as in /etc/hosts.`,
-  })
+  throw appError('invalid', `“${input}” is not an absolute path. Start it with /, as in /etc/hosts.`)
 }

@@ -2,7 +2,7 @@ import { basename, join } from 'node:path'
 import { streamChanges } from '#main/cluster/live/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import { observeState } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { encodeText } from '#shared/manifest/encoding.ts'
 import { fileNameOf } from './drafts/draft.ts'
@@ -137,11 +137,7 @@ function runHandlers({ deps: { settings }, plans, drafts, runs }: Services) {
             settings.writeBlock ?? 'This context is read-only. Allow writes in Settings to apply changes.',
         })
       if (plan.confirmation !== null && plan.confirmation.text !== typed)
-        throw new AppError({
-          kind: 'invalid',
-          reason: 'NotTyped',
-          message: `To confirm, type “${plan.confirmation.text}” exactly.`,
-        })
+        throw appError('invalid', `To confirm, type “${plan.confirmation.text}” exactly.`, 'NotTyped')
       const confirmedPlan = {
         ...(draft === null ? {} : { draftText: drafts.find(draft).text }),
         ...plans.take(id),

@@ -5,7 +5,7 @@ import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Consequence, HandlersOf, Plan, PodPreview, StepPhase } from '#shared/ipc/index.ts'
-import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
+import type { ContextId, KubeObject, ObjectRef, Resource } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { FilesPlan, PlanFilesOptions } from './text/filePlan.ts'
 import type { ManifestFile } from './text/folders.ts'
@@ -192,12 +192,7 @@ export interface WritesDependencies {
   readonly assertDryRunSupported: (
     api: ApiClient,
     method: ApiRequest['method'],
-    target: {
-      readonly group: string
-      readonly version: string
-      readonly resource: string
-      readonly subresource: string
-    },
+    target: Resource & { readonly subresource: string },
     signal: AbortSignal,
   ) => Promise<void>
   /** Returns the known admission mutations of an object, which may be none. */

@@ -1,32 +1,22 @@
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { streamChanges } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
+import { streamChanges, type ViewDependencies } from '#main/cluster/live/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import type { Clock } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AuditSession } from './auditSession.ts'
 import type { OpenAudits } from './openAudits.ts'
 
-export interface AuditSources extends SnapshotChecks {
-  readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'objects'>
-  readonly clock: Clock
+export interface AuditDependencies extends ViewDependencies, SnapshotChecks {
   readonly opa: Pick<Opa, 'evaluate'>
-  readonly audits: OpenAudits
 }
 
-export function auditHandlers(deps: AuditSources) {
-  const { contexts, audits, fromSnapshot } = deps
+export function auditHandlers(deps: AuditDependencies, audits: OpenAudits) {
+  const { contexts, fromSnapshot } = deps
   const getAudit = (run: string): AuditSession => {
     const audit = audits.get(run)
     if (audit === undefined)
-      throw new AppError({
-        kind: 'gone',
-        message: 'The audit results are no longer available. Run the audit again.',
-      })
+      throw appError('gone', 'The audit results are no longer available. Run the audit again.')
     return audit
   }
   return {

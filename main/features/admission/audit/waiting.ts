@@ -2,7 +2,7 @@
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
+import { type AppError, type AppErrorBody, appError } from '#shared/errors/index.ts'
 import { getListError, type ObjectListState } from '#shared/kube/index.ts'
 
 export const loadTimeoutMs = 20_000
@@ -18,7 +18,7 @@ export async function waitForDiscovery(
     await pause(clock, loadTimeoutMs, signal, wake => discovery.subscribe(() => isReady() && wake()))
   signal.throwIfAborted()
   const message = 'API discovery failed, so the cluster’s resources are unknown.'
-  if (!isReady()) throw new AppError({ kind: 'unreachable', message })
+  if (!isReady()) throw appError('unreachable', message)
 }
 
 /** Returns the reason the list is incomplete, or null if it is fully loaded. */
@@ -33,7 +33,4 @@ export function formatIncompleteMessage(done: number, expected: number): string 
 }
 
 export const noResultsError = (): AppError =>
-  new AppError({
-    kind: 'gone',
-    message: 'The audit was interrupted and has no results to export. Run it again.',
-  })
+  appError('gone', 'The audit was interrupted and has no results to export. Run it again.')

@@ -6,7 +6,7 @@ import { checkServingCertificate } from '#shared/admission/health/serving.ts'
 import type { ServingCertificate } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Clock } from '#shared/async/index.ts'
-import { AppError, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { appError, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { findServicePort, resolveTargetPort } from '#shared/kinds/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -136,7 +136,7 @@ export class CertificateProber {
   async #resolveTarget({ path }: WebhookEntry): Promise<{ readonly pod: ObjectRef; readonly port: number }> {
     const { service } = path
     const readyPod = service?.pods.find(({ isReady, isTerminating }) => isReady && !isTerminating)
-    if (service === null || readyPod === undefined) throw unavailableError('The Service has no ready Pod.')
+    if (service === null || readyPod === undefined) throw appError('gone', 'The Service has no ready Pod.')
     const { signal } = this.#abortController
     const [object, pod] = await Promise.all([
       this.#api.get(service.ref, signal),
@@ -145,7 +145,8 @@ export class CertificateProber {
     const servicePort = findServicePort(object, String(service.port))
     const port = servicePort === null ? null : resolveTargetPort(object, servicePort, pod.spec)
     if (port === null)
-      throw unavailableError(
+      throw appError(
+        'gone',
         `Service port ${service.port} does not map to a port of Pod ${readyPod.ref.name}.`,
       )
     return { pod: readyPod.ref, port }
@@ -178,8 +179,4 @@ function evaluateChain(
     source: { kind: 'Pod', ref: pod },
     foundBy: `Presented by Pod ${pod.name} in a TLS handshake for ${serverName}.`,
   }
-}
-
-function unavailableError(message: string): AppError {
-  return new AppError({ kind: 'gone', message })
 }

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import { connect, type DetailedPeerCertificate } from 'node:tls'
 import { signatureOptions } from '#main/cluster/session/index.ts'
-import { AppError, errorMessage } from '#shared/errors/index.ts'
+import { AppError, appError, errorMessage } from '#shared/errors/index.ts'
 
 const handshakeTimeoutMs = 10_000
 /** Time allowed for flushing the final handshake bytes. */
@@ -82,5 +82,5 @@ function toHandshakeError(error: unknown): AppError {
   const message = isTimeout
     ? `The TLS handshake timed out after ${handshakeTimeoutMs / 1000} s.`
     : `The TLS handshake failed: ${errorMessage(error)}.`
-  return new AppError({ kind: 'unreachable', message })
+  return appError('unreachable', message)
 }

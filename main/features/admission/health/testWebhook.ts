@@ -3,7 +3,7 @@ import type { Counts, WebhookTest } from '#shared/admission/health/types.ts'
 import { parseCallError, parseFailedWebhookName } from '#shared/admission/health/verdict.ts'
 import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { type DryRunResponse, dryRun } from '../trace/dryRun.ts'
 import { mayHaveChanged } from '../trace/observe.ts'
@@ -24,7 +24,7 @@ export async function testWebhook(
 ): Promise<WebhookTest> {
   const { setup, api, signal } = call
   const webhook = readWebhooks(await api.get(ref, signal)).find(candidate => candidate.name === name)
-  if (webhook === undefined) throw new AppError({ kind: 'gone', message: `Webhook ${name} was not found.` })
+  if (webhook === undefined) throw appError('gone', `Webhook ${name} was not found.`)
   const { id, series } = getCallIdentifiers(webhook)
   const { calls, release } = ObservedCalls.acquire(api, setup.clock, () => undefined)
   let result: WebhookTest = unknown(

@@ -3,36 +3,26 @@
  * an audit evaluates existing objects before and after the writes, and `findings.ts` compares the findings.
  */
 
-import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { LiveView } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
-import type { Opa } from '#main/platform/opa/opa.ts'
-import { type Clock, runSteps } from '#shared/async/index.ts'
+import { runSteps } from '#shared/async/index.ts'
 import type { Impact, OpenState } from '#shared/ipc/index.ts'
 import { minorOf } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import { AuditSession } from '../audit/auditSession.ts'
 import { stripServerMetadata } from '../audit/draft.ts'
+import type { AuditDependencies } from '../audit/handlers.ts'
 import { createBundleDecoder } from '../bundle.ts'
 import { findingSteps, WorkerExpressions } from '../findings/index.ts'
 import { OwnerIndex } from '../owners.ts'
 import { isAdmissionKind } from '../policies.ts'
-import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { configurationEffects, findingEffects, objectEffects } from './effects.ts'
 import { type FindingChanges, findingChanges, scopedExpressions } from './findings.ts'
 import { computeScope, getEngineKinds, type Scope } from './scope.ts'
 
-interface ImpactSetup extends SnapshotChecks {
-  readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'objects' | 'share'>
-  readonly clock: Clock
-  readonly opa: Pick<Opa, 'evaluate'>
-}
-
 export function admissionImpact(
-  setup: ImpactSetup,
+  setup: AuditDependencies,
 ): (planned: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> {
   const worker = new AdmissionWorker()
   return (planned, notify) => openImpact(setup, worker, planned, notify)
@@ -42,7 +32,7 @@ const noImpact: Impact = { state: 'none', checked: 0, total: 0, effects: [], gap
 const debounceMs = 150
 
 function openImpact(
-  setup: ImpactSetup,
+  setup: AuditDependencies,
   worker: AdmissionWorker,
   planned: PlannedChanges,
   notify: () => void,

@@ -1,6 +1,6 @@
 import { type ApiClient, getJson } from '#main/cluster/api/index.ts'
 import { type ApiRequest, explainNoDryRun, supportsDryRun } from '#main/cluster/session/index.ts'
-import { AppError, ignoreErrors } from '#shared/errors/index.ts'
+import { type AppError, appError, ignoreErrors } from '#shared/errors/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
 import { at, fieldsOf, isMapping, objectsAt, type Resource } from '#shared/kube/index.ts'
 
@@ -30,7 +30,7 @@ export async function assertDryRunSupported(
 }
 
 export function unsupportedDryRun(message: string): AppError {
-  return new AppError({ kind: 'invalid', reason: 'NoDryRun', message })
+  return appError('invalid', message, 'NoDryRun')
 }
 
 /** Whether OpenAPI v3 declares the parameter for this exact operation. */

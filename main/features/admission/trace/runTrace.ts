@@ -5,7 +5,7 @@ import type { Opa } from '#main/platform/opa/opa.ts'
 import { workloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
@@ -185,7 +185,7 @@ export async function waitForResult(
   const state = session.state.get()
   if (state.state === 'crashed') throw state.error
   if (state.state !== 'reading') return state
-  if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The trace was canceled.' })
+  if (signal.aborted) throw appError('cancelled', 'The trace was canceled.')
   const message = `Timed out after ${loadTimeoutMs / 1000} s while loading data for the trace (pending requests: ${state.total - state.done}).`
-  throw new AppError({ kind: 'unreachable', message })
+  throw appError('unreachable', message)
 }

@@ -4,7 +4,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { readEngines } from '#shared/admission/engines/engine.ts'
 import { causeOfStep, withChildren } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { identityOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
 import { writePolicyTest } from '#shared/policy/tests/save.ts'
@@ -13,8 +13,7 @@ import { containsCredential } from './mask.ts'
 import { requireTrace, runOnce, type TraceCall } from './runTrace.ts'
 import type { LoadedObjects, TraceResult } from './traceSession.ts'
 
-const cannotSave = (reason: string): AppError =>
-  new AppError({ kind: 'invalid', message: `Cannot save the test. ${reason}` })
+const cannotSave = (reason: string): AppError => appError('invalid', `Cannot save the test. ${reason}`)
 
 const isInvolved = ({ outcome, isNotReached }: TraceStep): boolean =>
   outcome !== 'notMatched' && !isNotReached

@@ -6,7 +6,7 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import { once } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type {
   HandlersOf,
   OpenState,
@@ -43,8 +43,7 @@ export function violationHandlers(
   let lastViewId = 0
   const csv = (id: string): string => {
     const view = views.get(id)
-    if (view === undefined)
-      throw new AppError({ kind: 'gone', message: 'The Violations view was closed. Open it again.' })
+    if (view === undefined) throw appError('gone', 'The Violations view was closed. Open it again.')
     return view.csv()
   }
   return {

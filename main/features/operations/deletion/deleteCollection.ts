@@ -1,10 +1,10 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
-import type { PlannedRequest } from '#main/features/writes/types.ts'
+import type { PlannedRequest, PlanRequest } from '#main/features/writes/types.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { parseFieldSelector, parseLabelSelector, pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { listKind } from '../listing.ts'
-import { consequence, type PlannedOperation, warningIf } from '../requests.ts'
+import { consequence, warningIf } from '../requests.ts'
 import { type OperationContext, operationError } from '../targets.ts'
 import { buildDeleteBody } from './options.ts'
 import { previewDeletion } from './preview.ts'
@@ -18,7 +18,7 @@ const maxPreviewed = 1000
 export async function planDeleteCollection(
   ctx: OperationContext,
   operation: DeleteCollection,
-): Promise<PlannedOperation> {
+): Promise<PlanRequest> {
   const { info } = ctx
   const { namespace, labelSelector, fieldSelector } = operation
   validate(ctx, operation)

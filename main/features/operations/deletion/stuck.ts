@@ -2,7 +2,16 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
-import { formatAge, listAt, numberAt, ownValue, textAt, timeAt, toRef } from '#shared/kube/index.ts'
+import {
+  findCondition,
+  formatAge,
+  listAt,
+  numberAt,
+  ownValue,
+  textAt,
+  timeAt,
+  toRef,
+} from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { kindKey } from '../kinds.ts'
 import { deletableKinds, listConsumers, listIfReadable, listKind, usesClaim } from '../listing.ts'
@@ -115,9 +124,7 @@ async function podCauses(ctx: OperationContext, { object, ref }: Target): Promis
   if (node === '' || info === null) return []
   const nodeTarget = { kind: 'Node', ref: toRef(info, '', node) }
   try {
-    const ready = listAt(await ctx.api.get(nodeTarget.ref, ctx.signal), 'status', 'conditions').find(
-      condition => textAt(condition, 'type') === 'Ready',
-    )
+    const ready = findCondition(await ctx.api.get(nodeTarget.ref, ctx.signal), 'Ready')
     if (textAt(ready, 'status') === 'True') {
       const text = `The grace period expired ${formatAge(-remainingMs)} ago. Node ${node} is Ready, but its kubelet has not terminated the Pod. Check the kubelet log.`
       return finalizersOf(object).length > 0 ? [] : [consequence('warning', text, [nodeTarget])]

@@ -1,6 +1,7 @@
 import { kinds } from '#shared/kinds/index.ts'
 import {
   at,
+  findCondition,
   isPodReady,
   listAt,
   matchesLabels,
@@ -124,9 +125,7 @@ function describePendingPods(pdb: Target, pending: readonly Target[]): string {
   const matchingPods = pending.filter(pod => findMatchingPdbs(pod, [pdb]).length > 0)
   const unscheduled = matchingPods.find(({ object }) => textAt(object, 'spec', 'nodeName') === '')
   if (unscheduled !== undefined) {
-    const scheduled = listAt(unscheduled.object, 'status', 'conditions').find(
-      condition => textAt(condition, 'type') === 'PodScheduled',
-    )
+    const scheduled = findCondition(unscheduled.object, 'PodScheduled')
     const message = textAt(scheduled, 'message')
     return ` Pod ${unscheduled.ref.name} is not scheduled${message === '' ? '' : ` (${message})`}. If it stays Pending, add or uncordon a node, or change the PodDisruptionBudget.`
   }

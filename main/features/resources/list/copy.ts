@@ -1,5 +1,5 @@
 import type { Slicer } from '#main/cluster/watch/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { Cell, Column, Contract, ParamsOf, Row } from '#shared/ipc/index.ts'
 import { csvLine } from '#shared/printing/csv.ts'
 import { rowKey } from './rowStore.ts'
@@ -23,9 +23,9 @@ export async function copyRows(
   const check = () => {
     if (view?.hasAvailableRows === true) resolve()
   }
-  const onAbort = () => reject(new AppError({ kind: 'cancelled', message: 'Copying was canceled.' }))
+  const onAbort = () => reject(appError('cancelled', 'Copying was canceled.'))
   const timer = options.environment.clock.after(loadTimeoutMs, () =>
-    reject(new AppError({ kind: 'unreachable', message: 'Timed out loading the rows to copy.' })),
+    reject(appError('unreachable', 'Timed out loading the rows to copy.')),
   )
   signal.addEventListener('abort', onAbort, { once: true })
   let view: View | null = null

@@ -1,7 +1,6 @@
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { collectionPath, getAcceptHeader } from '#main/cluster/watch/index.ts'
+import { listObjects, type OpenContexts } from '#main/cluster/api/index.ts'
 import type { Contract, LabelTerms, ParamsOf } from '#shared/ipc/index.ts'
-import { isMapping, listAt, textAt } from '#shared/kube/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 
 const sampleSize = 500
 const maxKeys = 100
@@ -17,22 +16,14 @@ export async function fetchLabelTerms(
   { context, resource }: ParamsOf<Contract['tables.labels']>,
   signal: AbortSignal,
 ): Promise<LabelTerms> {
-  const api = contexts.get(context)
-  const target = { resource, namespace: '', labelSelector: '', fieldSelector: '' }
-  const response = await api.session.request({
-    method: 'GET',
-    path: collectionPath(target),
-    accept: getAcceptHeader('metadata', 'list'),
-    query: { limit: sampleSize },
-    purpose: `list the labels of ${resource.resource}`,
-    signal,
-  })
-  const body = await response.json()
-  const items = listAt(body, 'items').slice(0, sampleSize)
+  const purpose = `list the labels of ${resource.resource}`
+  const options = { limit: sampleSize, metadataOnly: true, purpose, signal }
+  const page = await listObjects(contexts.get(context).session, resource, options)
+  const items = page.items.slice(0, sampleSize)
   return {
     labels: rankLabels(items),
     sampled: items.length,
-    isComplete: !textAt(body, 'metadata', 'continue'),
+    isComplete: page.continue === '',
   }
 }
 

@@ -1,17 +1,14 @@
-import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import { NamespaceFallback } from '#main/cluster/live/index.ts'
-import type { SharedWatch, StoreFactory, Watches, WatchTarget } from '#main/cluster/watch/index.ts'
-import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { NamespaceFallback, type ViewDependencies } from '#main/cluster/live/index.ts'
+import type { SharedWatch, StoreFactory, WatchTarget } from '#main/cluster/watch/index.ts'
+import type { Timer, Unsubscribe } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { SourcePhase, SourceStatus } from '#shared/ipc/index.ts'
 import { type ContextId, type Resource, resourceKey } from '#shared/kube/index.ts'
 import type { RowListener, RowStore } from './rowStore.ts'
 
 /** Dependencies shared by all views. */
-export interface TableEnvironment {
-  readonly contexts: OpenContexts
-  readonly watches: Watches
-  readonly clock: Clock
+export interface TableEnvironment extends ViewDependencies {
   readonly stores: StoreFactory<RowStore>
 }
 

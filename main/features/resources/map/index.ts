@@ -3,10 +3,7 @@
  * finds root causes in it, and `drawing.ts` turns the visible part into nodes and edges.
  */
 
-import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { sharedState } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
-import type { Clock } from '#shared/async/index.ts'
+import { sharedState, type ViewDependencies } from '#main/cluster/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { HandlersOf, ResourceMap } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -16,10 +13,7 @@ import { objectMap } from './objectMap.ts'
 import { findProblems } from './problems.ts'
 import { type MapContent, ScopeMap } from './scopeMap.ts'
 
-interface GraphDependencies {
-  readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'share'>
-  readonly clock: Clock
+interface GraphDependencies extends ViewDependencies {
   readonly evidence: EvidenceSources
   /** The time of a snapshot in milliseconds since the epoch. Null for a cluster. */
   readonly takenAt: (context: ContextId) => number | null
@@ -28,19 +22,12 @@ interface GraphDependencies {
 const mapIntervalMs = 100
 const problemsIntervalMs = 500
 
-export function createGraph({
-  contexts,
-  watches,
-  clock,
-  takenAt,
-  evidence,
-}: GraphDependencies): HandlersOf<'graph'> {
+export function createGraph(deps: GraphDependencies): HandlersOf<'graph'> {
+  const { contexts, clock, takenAt } = deps
   const createSetup = (context: ContextId, notify: () => void): LiveGraphSetup => ({
+    ...deps,
     api: contexts.get(context),
-    watches,
-    clock,
     notify,
-    evidence,
     now: () => takenAt(context) ?? clock.now(),
   })
   const background = sharedState(

@@ -1,15 +1,11 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
-import { type Slicer, diagnosisSlicer as slicer, type Watches } from '#main/cluster/watch/index.ts'
-import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
+import type { LiveViewOptions } from '#main/cluster/live/index.ts'
+import { type Slicer, diagnosisSlicer as slicer } from '#main/cluster/watch/index.ts'
+import type { Timer, Unsubscribe } from '#shared/async/index.ts'
 import type { Coverage } from '#shared/ipc/index.ts'
 import type { EvidenceSources } from './evidence.ts'
 import { ClusterReader } from './reader.ts'
 
-export interface LiveGraphSetup {
-  readonly api: ApiClient
-  readonly watches: Pick<Watches, 'share'>
-  readonly clock: Clock
-  readonly notify: () => void
+export interface LiveGraphSetup extends LiveViewOptions {
   readonly evidence: EvidenceSources
   /** The current time, or the time of a snapshot. */
   readonly now: () => number

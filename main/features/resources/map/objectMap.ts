@@ -1,6 +1,6 @@
 /** The map of one object: its owners, everything below it, and the objects that use it. */
 
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { MapOptions, MapScope } from '#shared/ipc/index.ts'
 import { type KindName, kindInfo, podSelectorKinds, type Relation, routeKinds } from '#shared/kinds/index.ts'
 import { matchesLabels } from '#shared/kube/index.ts'
@@ -26,10 +26,10 @@ export function objectMap(
     if (info === null && api.discovery.get().readAt === 0)
       return { groups: [], omittedGroups: 0, objects: 0, notices: [], complete: false }
     if (info === null)
-      throw new AppError({
-        kind: 'gone',
-        message: `The API server does not serve ${ref.resource.resource} in version ${ref.resource.version}.`,
-      })
+      throw appError(
+        'gone',
+        `The API server does not serve ${ref.resource.resource} in version ${ref.resource.version}.`,
+      )
     const options = currentOptions()
     const link = linkByName(api, info, ref.namespace, ref.name)
     const {

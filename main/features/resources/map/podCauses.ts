@@ -11,6 +11,8 @@ export function podCause(pod: Fact, symptom: Symptom, context: RuleContext): Exp
   const { type, subject, message: detail, since } = symptom
   const workload = workloadOf(pod, context)
   const owner = `${workload.kind.kind} ${workload.name}`
+  const blame = (code: 'start' | 'pod', title: string) =>
+    explanation(code, workload, { title, detail, since })
   switch (type) {
     case 'unscheduled':
       return claimCause(pod, symptom, context) ?? schedulingCause(workload, symptom)
@@ -34,14 +36,10 @@ export function podCause(pod: Fact, symptom: Symptom, context: RuleContext): Exp
     case 'cannotStart':
       return (
         configurationCause(pod, symptom, context) ??
-        explanation('start', workload, {
-          title: `Container ${subject} of ${owner} cannot start`,
-          detail,
-          since,
-        })
+        blame('start', `Container ${subject} of ${owner} cannot start`)
       )
     case 'rejected':
-      return explanation('pod', workload, { title: `Pods of ${owner} failed: ${subject}`, detail, since })
+      return blame('pod', `Pods of ${owner} failed: ${subject}`)
     case 'starting':
       return nodeCause(pod, context) ?? startCause(pod, workload, symptom, context)
     default:
@@ -53,13 +51,9 @@ export function podCause(pod: Fact, symptom: Symptom, context: RuleContext): Exp
 export function workloadOf(fact: Fact, { reader }: RuleContext): Fact {
   reader.rootOf(fact)
   const isWorkload = (candidate: Fact): boolean =>
-    candidate !== fact && reader.graph.ownerOf(candidate)?.podLabels === null
-  return (
-    reader.graph.rootOf(
-      fact,
-      candidate => isWorkload(candidate) || (candidate !== fact && candidate.podLabels === null),
-    ) ?? fact
-  )
+    candidate !== fact &&
+    (candidate.podLabels === null || reader.graph.ownerOf(candidate)?.podLabels === null)
+  return reader.graph.rootOf(fact, isWorkload) ?? fact
 }
 
 export function nodeCause(pod: Fact, { reader, explain }: RuleContext): Explanation | null {

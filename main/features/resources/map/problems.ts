@@ -1,9 +1,8 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
-import { getAcceptHeader, type Slicer } from '#main/cluster/watch/index.ts'
+import { type ApiClient, listObjects } from '#main/cluster/api/index.ts'
+import type { Slicer } from '#main/cluster/watch/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ClusterProblem, ClusterProblems, Coverage } from '#shared/ipc/index.ts'
 import type { Cause, Evidence, LinkedObject } from '#shared/kinds/index.ts'
-import { listAt, numberAt } from '#shared/kube/index.ts'
 import { idOfObject, severityOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { linkedObject, podKind } from './facts.ts'
@@ -71,12 +70,7 @@ async function tallyCauses(
   const tallies = new Map<string, Tally>()
   for (const [id, outage] of diagnosis.roots.outages) {
     const affected = outage.failures.flatMap(({ responsible, affected = [] }) => [responsible, ...affected])
-    tallies.set(id, {
-      ...outage,
-      roots: new Map(affected.map(item => [idOfObject(item), item])),
-      errors: new Map(),
-      pods: 0,
-    })
+    tallies.set(id, createTally(outage, affected))
   }
   for (const fact of isPaused ? [] : graph.suspects) {
     if (slicer.isSpent()) await slicer.pause()
@@ -84,16 +78,7 @@ async function tallyCauses(
     if (cause === null) continue
     const explanation = diagnosis.explain(fact)
     const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = explanation ?? {}
-    const tally = tallies.get(cause.id) ?? {
-      cause,
-      effect,
-      chain,
-      failures: [],
-      remedy: '',
-      roots: new Map(),
-      errors: new Map(),
-      pods: 0,
-    }
+    const tally = tallies.get(cause.id) ?? createTally({ cause, effect, chain, failures: [], remedy: '' })
     tallies.set(cause.id, tally)
     if (explanation?.blockedId && explanation.cause.id !== cause.id)
       tally.errors.set(explanation.cause.id, { text: explanation.cause.detail, at: explanation.cause.since })
@@ -103,6 +88,11 @@ async function tallyCauses(
     if (fact.kind === podKind) tally.pods++
   }
   return [...tallies.values()].sort(worstFirst)
+}
+
+function createTally(outage: Outage, affected: readonly LinkedObject[] = []): Tally {
+  const roots = new Map(affected.map(item => [idOfObject(item), item]))
+  return { ...outage, roots, errors: new Map(), pods: 0 }
 }
 
 /** Picks the same cause to represent a problem, whatever the order of the objects. */
@@ -158,19 +148,10 @@ function toProblem(
 
 /** 0 if the count cannot be read. The watches then report the reason. */
 async function countPods({ session }: ApiClient): Promise<number> {
-  try {
-    const accept = getAcceptHeader('metadata', 'list')
-    const response = await session.request({
-      method: 'GET',
-      path: '/api/v1/pods',
-      query: { limit: 1 },
-      accept,
-      purpose: 'list pods',
-    })
-    const list = await response.json()
-    return listAt(list, 'items').length + (numberAt(list, 'metadata', 'remainingItemCount') ?? 0)
-  } catch (error) {
-    if (isAppError(error)) return 0
-    throw error
-  }
+  const pods = { group: '', version: 'v1', resource: 'pods' }
+  const options = { limit: 1, metadataOnly: true, purpose: 'list pods' }
+  return listObjects(session, pods, options).then(
+    ({ items, remaining }) => items.length + (remaining ?? 0),
+    error => (isAppError(error) ? 0 : Promise.reject(error)),
+  )
 }

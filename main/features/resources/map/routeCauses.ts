@@ -1,5 +1,5 @@
 /** Finds Ingresses and Gateway API routes whose backend is cut off by network policies. */
-import { isBuiltInGroup, kinds } from '#shared/kinds/index.ts'
+import { isBuiltInGroup, kinds, mapSelector } from '#shared/kinds/index.ts'
 import {
   apiVersionOf,
   at,
@@ -126,11 +126,7 @@ export class RouteCauses {
   /** An empty namespace means all namespaces. */
   #findPodsByLabels(namespace: string, labels: Labels): readonly Fact[] {
     const { graph, loader } = this.#reader
-    const selector = Object.entries(labels).map(([key, value]) => ({
-      key,
-      operator: 'in' as const,
-      values: [value],
-    }))
+    const selector = mapSelector(labels) ?? []
     const labelSelector = printLabelSelector(selector)
     return cached(this.#pods, `${namespace}|${labelSelector}`, () => {
       const names = namespace === '' ? this.#list([namespaceKind], [])?.map(({ name }) => name) : [namespace]

@@ -1,9 +1,8 @@
-import { type ApiClient, getRequestBudget, resourcePath } from '#main/cluster/api/index.ts'
-import { getAcceptHeader } from '#main/cluster/watch/index.ts'
+import { type ApiClient, getRequestBudget, listObjects } from '#main/cluster/api/index.ts'
 import { type Clock, mapConcurrent, type Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
-import { listAt, numberAt, type ResourceInfo, resourceKey, textAt } from '#shared/kube/index.ts'
+import { listAt, type ResourceInfo, resourceKey, textAt } from '#shared/kube/index.ts'
 
 /** `instances` finds the custom kinds that have objects. `owners` finds the kinds that an object owns. */
 export type ScanPurpose = 'instances' | 'owners'
@@ -134,27 +133,21 @@ export class KindScan {
   ): Promise<void> {
     if (this.#abort.signal.aborted) return
     try {
-      const response = await this.#api.session.request({
-        method: 'GET',
-        path: resourcePath(info, { namespace: this.#namespace }),
-        query: { limit: pageSizes[this.#purpose], ...(continueToken && { continue: continueToken }) },
-        accept: getAcceptHeader('metadata', 'list'),
+      const page = await listObjects(this.#api.session, info, {
+        namespace: this.#namespace,
+        limit: pageSizes[this.#purpose],
+        continue: continueToken,
+        metadataOnly: true,
         purpose: `list ${info.resource}`,
         signal: this.#abort.signal,
       })
-      const list = await response.json()
-      const items = listAt(list, 'items')
+      const { items, remaining, continue: token } = page
       const owners = items.flatMap(item => listAt(item, 'metadata', 'ownerReferences'))
       for (const owner of owners) ownerUids.add(textAt(owner, 'uid'))
-      const token = textAt(list, 'metadata', 'continue')
       // Later rounds read one page, to stay within the request budget.
       if (this.#purpose === 'owners' && token !== '' && !this.isComplete)
         return await this.#read(info, token, ownerUids)
-      this.#samples.set(resourceKey(info), {
-        count: items.length + (numberAt(list, 'metadata', 'remainingItemCount') ?? 0),
-        ownerUids,
-        error: null,
-      })
+      this.#samples.set(resourceKey(info), { count: items.length + (remaining ?? 0), ownerUids, error: null })
     } catch (error) {
       if (isCancelled(error)) return
       if (!isAppError(error)) throw error

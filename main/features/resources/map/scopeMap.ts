@@ -189,12 +189,8 @@ async function findProblems(
 }
 
 function markWithOwners(fact: Fact, graph: ResourceGraph, marked: Set<Fact>): void {
-  for (
-    let current: Fact | undefined = fact;
-    current !== undefined && !marked.has(current);
-    current = graph.ownerOf(current)
-  )
-    marked.add(current)
+  for (let next: Fact | undefined = fact; next && !marked.has(next); next = graph.ownerOf(next))
+    marked.add(next)
 }
 
 /** Applies the filters. Also adds the objects that match the search to `prominent`. */

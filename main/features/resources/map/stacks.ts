@@ -121,14 +121,8 @@ export function getStackFields(
   const kinds = [...counts.values()].sort((a, b) => (a.kind < b.kind ? -1 : 1))
   const { state = null, reason = '' } = facts[0]?.health ?? {}
   const kind = kinds.length > 1 ? 'Configuration' : (kinds[0]?.kind ?? '')
-  const fallback =
-    state === 'healthy'
-      ? 'Ready'
-      : state === null && kind === 'ReplicaSet'
-        ? 'Scaled to zero'
-        : state === null
-          ? ''
-          : 'Not ready'
+  const idle = kind === 'ReplicaSet' ? 'Scaled to zero' : ''
+  const fallback = state === null ? idle : state === 'healthy' ? 'Ready' : 'Not ready'
   return {
     type: 'stack',
     kind,

@@ -1,6 +1,7 @@
 /** Evidence of a failure that is visible in one object. `Diagnosis` combines it with related objects. */
+
 import { finalizersOf, type Health, type KindName } from '#shared/kinds/index.ts'
-import { at, type KubeObject, listAt, numberAt, textAt, timeAt } from '#shared/kube/index.ts'
+import { at, findCondition, type KubeObject, listAt, numberAt, textAt, timeAt } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
 export interface Symptom {
@@ -40,10 +41,6 @@ const eventReasons =
 
 function createSymptom(type: Symptom['type'], subject: string, message: string, since: number): Symptom {
   return { type, subject: truncate(subject, 300), message: truncate(message.trim(), maxMessageLength), since }
-}
-
-function findCondition(object: KubeObject, type: string): unknown {
-  return listAt(object, 'status', 'conditions').find(item => textAt(item, 'type') === type)
 }
 
 export function detectSymptom({ group, kind }: KindName, object: KubeObject, health: Health): Symptom | null {

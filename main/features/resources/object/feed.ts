@@ -3,7 +3,7 @@ import { nameSelector, type Watches } from '#main/cluster/watch/index.ts'
 import { backoffDelays, type Clock, pause } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { ObjectPhase, ObjectState, SourcePhase } from '#shared/ipc/index.ts'
-import type { ContextId, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
+import { at, type ContextId, type KubeObject, type ObjectRef, type ResourceInfo } from '#shared/kube/index.ts'
 import { ObservedRevisions } from './revisions.ts'
 import { hasRolloutHistory, type RolloutRevision, readRolloutRevisions } from './rolloutHistory.ts'
 import { isSecret, maskSecret } from './secrets.ts'
@@ -119,12 +119,11 @@ export class ObjectFeed {
   }
 
   async #runLoop(signal: AbortSignal): Promise<void> {
-    const api = await this.#waitForContext(signal)
-    if (api === null) return
+    let api: ApiClient | undefined
     let delays = backoffDelays(retry, this.#options.random)
-    const onWakeup = (callback: () => void): (() => void) => api.session.wakeups.subscribe(callback)
     while (!signal.aborted) {
       try {
+        api ??= this.#options.contexts.get(this.#context)
         await this.#readAndWatch(api, signal)
         this.#consecutiveFailures = 0
         delays = backoffDelays(retry, this.#options.random)
@@ -132,25 +131,19 @@ export class ObjectFeed {
         if (signal.aborted || isCancelled(error)) return
         if (!isAppError(error)) throw error
         this.#fail(error.body)
+        if (api === undefined) {
+          await pause(this.#options.clock, contextPollMs, signal)
+          continue
+        }
         this.#consecutiveFailures++
         const delayMs = isPermanentError(error.body) ? pollIntervalMs : delays.next().value
-        await pause(this.#options.clock, delayMs, signal, onWakeup)
+        await this.#pause(api, delayMs, signal)
       }
     }
   }
 
-  /** Waits for the context to open and returns its client, or null if aborted. */
-  async #waitForContext(signal: AbortSignal): Promise<ApiClient | null> {
-    while (!signal.aborted) {
-      try {
-        return this.#options.contexts.get(this.#context)
-      } catch (error) {
-        if (!isAppError(error)) throw error
-        this.#fail(error.body)
-        await pause(this.#options.clock, contextPollMs, signal)
-      }
-    }
-    return null
+  #pause({ session }: ApiClient, delayMs: number, signal: AbortSignal): Promise<void> {
+    return pause(this.#options.clock, delayMs, signal, wake => session.wakeups.subscribe(wake))
   }
 
   /** Reads the object, then watches it. Polls for a while if the watch fails. */
@@ -165,19 +158,14 @@ export class ObjectFeed {
     this.#isPolling = true
     for (let count = 0; count < pollsPerWatchAttempt && !signal.aborted; count++) {
       await this.#read(api, info, signal)
-      await pause(this.#options.clock, pollIntervalMs, signal, callback =>
-        api.session.wakeups.subscribe(callback),
-      )
+      await this.#pause(api, pollIntervalMs, signal)
     }
   }
 
   async #read(api: ApiClient, info: ResourceInfo | null, signal: AbortSignal): Promise<void> {
     if (info !== null && !info.verbs.includes('get')) return
     try {
-      this.#setObject(
-        await this.#withStaleTimeout(signal, requestSignal => api.get(this.#ref, requestSignal)),
-        api,
-      )
+      this.#setObject(await this.#get(api, signal), api)
     } catch (error) {
       if (!isAppError(error) || error.body.status !== 404) throw error
       if (this.#object === null && info === null) throw error
@@ -189,17 +177,14 @@ export class ObjectFeed {
    * While the data is stale, the connection may be dead, so requests get a short timeout. It doubles after
    * each failure to allow for large objects and slow networks.
    */
-  async #withStaleTimeout<T>(
-    signal: AbortSignal,
-    request: (requestSignal: AbortSignal) => Promise<T>,
-  ): Promise<T> {
-    if (this.#status.phase !== 'stale') return await request(signal)
+  async #get(api: ApiClient, signal: AbortSignal): Promise<KubeObject> {
+    if (this.#status.phase !== 'stale') return await api.get(this.#ref, signal)
     const timeout = new AbortController()
     const timer = this.#options.clock.after(Math.min(30_000, 3000 * 2 ** this.#consecutiveFailures), () =>
       timeout.abort(),
     )
     try {
-      return await request(AbortSignal.any([signal, timeout.signal]))
+      return await api.get(this.#ref, AbortSignal.any([signal, timeout.signal]))
     } catch (error) {
       if (signal.aborted || !timeout.signal.aborted) throw error
       throw new AppError({
@@ -277,7 +262,8 @@ export class ObjectFeed {
   /** Rollout history changes only with the template, so it is reloaded only when the generation changes. */
   #loadRolloutRevisions(object: KubeObject, api: ApiClient): void {
     const signal = this.#controller?.signal
-    const version = `${object.metadata.uid}/${object.metadata.generation}/${getObservedGeneration(object)}`
+    // A Deployment's new ReplicaSet exists only after the controller has observed the generation.
+    const version = `${object.metadata.uid}/${object.metadata.generation}/${at(object, 'status', 'observedGeneration')}`
     if (signal === undefined || !hasRolloutHistory(object) || version === this.#rolloutVersion) return
     this.#rolloutVersion = version
     readRolloutRevisions(api, object, signal)
@@ -301,12 +287,6 @@ export class ObjectFeed {
   #notify(): void {
     for (const listener of [...this.#listeners]) listener()
   }
-}
-
-/** A Deployment's new ReplicaSet exists only after the controller has observed the generation. */
-function getObservedGeneration(object: KubeObject): string {
-  const status = object.status as { readonly observedGeneration?: unknown } | undefined
-  return String(status?.observedGeneration ?? '')
 }
 
 function isPermanentError(error: AppErrorBody): boolean {

@@ -1,34 +1,25 @@
 import { streamChanges } from '#main/cluster/live/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
-import { type ContextId, isMapping, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
-import type { FeedOptions, ObjectFeed } from './feed.ts'
+import { type ContextId, isMapping, type ObjectRef } from '#shared/kube/index.ts'
+import type { FeedOptions } from './feed.ts'
 import { isSecret } from './secrets.ts'
 import { FeedStore } from './store.ts'
 
 export type ObjectsOptions = Omit<FeedOptions, 'random'> & Partial<FeedOptions>
 
 /** Creates the `objects.*` handlers. `close` clears all cached objects and revisions. */
-export function createObjects(options: ObjectsOptions): {
-  readonly handlers: HandlersOf<'objects'>
-  /** Watches an unmasked object, sharing the renderer's watch. For use in the main process only. */
-  watch(
-    context: ContextId,
-    ref: ObjectRef,
-    listener: () => void,
-  ): { state(): ReturnType<ObjectFeed['unmaskedState']>; close(): void }
-  /** Returns the unmasked object if it has a live watch, otherwise null. Makes no request. */
-  getCached(context: ContextId, ref: ObjectRef): KubeObject | null
-  close(): void
-} {
+export function createObjects(options: ObjectsOptions) {
   const store = new FeedStore({ random: Math.random, ...options })
   return {
     handlers: objectHandlers(store, options),
-    watch: (context, ref, listener) => {
+    /** Watches an unmasked object, sharing the renderer's watch. For use in the main process only. */
+    watch: (context: ContextId, ref: ObjectRef, listener: () => void) => {
       const { feed, close } = store.open(context, ref, listener)
       return { state: () => feed.unmaskedState(), close }
     },
-    getCached: (context, ref) => {
+    /** Returns the unmasked object if it has a live watch, otherwise null. Makes no request. */
+    getCached: (context: ContextId, ref: ObjectRef) => {
       const feed = store.find(context, ref)
       return feed?.isWatched && feed.unmaskedState().phase === 'live' ? feed.unmaskedState().object : null
     },

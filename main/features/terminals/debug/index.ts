@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type ConsentedRequest, consentTo } from '#main/cluster/session/index.ts'
 import type { Clock } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, appError, isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf, LeftoverPod } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { attachTo } from '../attachSource.ts'
@@ -177,5 +177,5 @@ async function deleteLeftover(
 
 function planExpiredError(): AppError {
   const message = 'This preview has expired or was already used. Run the preview again.'
-  return new AppError({ kind: 'gone', reason: 'NoPlan', message })
+  return appError('gone', message, 'NoPlan')
 }

@@ -1,7 +1,7 @@
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { LocalPaths } from '../local/paths.ts'
 import type { Container } from '../remote/command.ts'
-import type { TarError } from '../remote/tarErrors.ts'
+import { parseTarErrors } from '../remote/tarErrors.ts'
 
 export interface CopyRequest {
   readonly container: Container
@@ -52,10 +52,12 @@ const messagesByCode: Readonly<Record<string, string>> = {
 
 /** Builds the error for a command that failed in the container. */
 export function commandError(
-  { container }: Pick<CopyRequest, 'container'>,
+  { container }: CopyRequest,
   action: string,
-  { code, errors }: { readonly code: number; readonly errors: readonly TarError[] },
+  code: number,
+  stderr: string,
 ): AppError {
+  const errors = parseTarErrors(stderr)
   const isFull = errors.some(({ reason }) => /no space left/i.test(reason))
   const isDenied = errors.some(({ reason }) => /permission denied|read-only file system/i.test(reason))
   const reason = isFull
@@ -74,11 +76,7 @@ export function commandError(
   })
 }
 
-export function invalidPathError(
-  { container }: Pick<CopyRequest, 'container'>,
-  path: string,
-  problem: string,
-): AppError {
+export function invalidPathError({ container }: CopyRequest, path: string, problem: string): AppError {
   return new AppError({
     kind: 'invalid',
     context: container.session.context,
@@ -86,12 +84,12 @@ export function invalidPathError(
   })
 }
 
-export function remoteExistsError(copy: Pick<CopyRequest, 'container'>, path: string): AppError {
+export function remoteExistsError(copy: CopyRequest, path: string): AppError {
   const { body } = invalidPathError(copy, path, 'already exists. Choose another name, or overwrite it')
   return new AppError({ ...body, kind: 'conflict', reason: 'AlreadyExists' })
 }
 
-export function remoteTypeMismatchError(copy: Pick<CopyRequest, 'container'>, path: string): AppError {
+export function remoteTypeMismatchError(copy: CopyRequest, path: string): AppError {
   const { body } = invalidPathError(
     copy,
     path,

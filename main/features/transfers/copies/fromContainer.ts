@@ -48,6 +48,9 @@ export async function copyFromContainer(copy: CopyRequest): Promise<void> {
   }
 }
 
+/** Resolves tar through the shell, because the runtime may search a different path. */
+const tar = ['sh', '-c', 'exec "$@"', 'sh', 'tar']
+
 async function chooseStrategy(copy: CopyRequest): Promise<DownloadStrategy> {
   const { container, source, signal } = copy
   const [parent, name] = [posix.dirname(source), posix.basename(source)]
@@ -55,44 +58,19 @@ async function chooseStrategy(copy: CopyRequest): Promise<DownloadStrategy> {
   // A container without a shell may still have tar, which reports missing paths itself.
   if (probe === null)
     return { command: ['tar', 'cf', '-', '-C', parent, '--', name], rootName: name, sizeCommand: null }
-  switch (probe.paths[0]?.kind) {
-    case 'folder':
-      if (!probe.hasTar) throw noTarError(container)
-      return {
-        command: viaShell('tar', 'cf', '-', '-C', source, '.'),
-        rootName: '',
-        sizeCommand: folderSizeCommand(source),
-      }
-    case 'file':
-      return probe.hasTar
-        ? {
-            command: viaShell('tar', 'chf', '-', '-C', parent, '--', name),
-            rootName: name,
-            sizeCommand: null,
-          }
-        : {
-            command: ['sh', '-c', 'exec cat < "$1"', 'sh', source],
-            rootName: null,
-            sizeCommand: fileSizeCommand(source),
-          }
-    case 'other':
-      throw invalidPathError(copy, source, 'is a device, a pipe or a broken symlink')
-    default:
-      throw invalidPathError(copy, source, 'does not exist, or the container’s user cannot access it')
+  const kind = probe.paths[0]?.kind
+  if (kind === 'folder') {
+    if (!probe.hasTar) throw noTarError(container)
+    const sizeCommand = ['find', `${source}/.`, '-type', 'f', '-exec', 'stat', '-c', '%s', '{}', '+']
+    return { command: [...tar, 'cf', '-', '-C', source, '.'], rootName: '', sizeCommand }
   }
-}
-
-/** Resolves the program through the shell, because the runtime may search a different path. */
-function viaShell(...command: readonly string[]): readonly string[] {
-  return ['sh', '-c', 'exec "$@"', 'sh', ...command]
-}
-
-function fileSizeCommand(file: string): readonly string[] {
-  return ['stat', '-L', '-c', '%s', '--', file]
-}
-
-function folderSizeCommand(folder: string): readonly string[] {
-  return ['find', `${folder}/.`, '-type', 'f', '-exec', 'stat', '-c', '%s', '{}', '+']
+  if (kind === 'other') throw invalidPathError(copy, source, 'is a device, a pipe or a broken symlink')
+  if (kind !== 'file')
+    throw invalidPathError(copy, source, 'does not exist, or the container’s user cannot access it')
+  if (probe.hasTar)
+    return { command: [...tar, 'chf', '-', '-C', parent, '--', name], rootName: name, sizeCommand: null }
+  const sizeCommand = ['stat', '-L', '-c', '%s', '--', source]
+  return { command: ['sh', '-c', 'exec cat < "$1"', 'sh', source], rootName: null, sizeCommand }
 }
 
 async function download(stagingPath: string, strategy: DownloadStrategy, copy: CopyRequest): Promise<void> {
@@ -100,19 +78,11 @@ async function download(stagingPath: string, strategy: DownloadStrategy, copy: C
   const sizeController = new AbortController()
   const process = await startCommand(container, strategy.command, { signal })
   try {
-    if (strategy.sizeCommand !== null)
-      void reportTotalSize(
-        container,
-        strategy.sizeCommand,
-        AbortSignal.any([signal, sizeController.signal]),
-        progress.onTotal,
-      )
-    if (strategy.rootName === null) await fetchFile(stagingPath, process, copy)
-    else
-      await fetchArchive(stagingPath, strategy.rootName, process, {
-        ...copy,
-        isFile: strategy.sizeCommand === null,
-      })
+    const { sizeCommand, rootName } = strategy
+    const sizeSignal = AbortSignal.any([signal, sizeController.signal])
+    if (sizeCommand !== null) void reportTotalSize(container, sizeCommand, sizeSignal, progress.onTotal)
+    if (rootName === null) await fetchFile(stagingPath, process, copy)
+    else await fetchArchive(stagingPath, rootName, process, { ...copy, isFile: sizeCommand === null })
   } catch (error) {
     throw isCommandUnavailable(error) ? noShellError(container, 'copy its files') : error
   } finally {
@@ -126,8 +96,7 @@ async function fetchFile(stagingPath: string, process: RemoteProcess, copy: Copy
   await wrapLocalErrors(() => writeContent(stagingPath, file, copy.progress.onBytes))
   copy.progress.onEntry()
   const { code } = await process.exit
-  if (code !== 0)
-    throw commandError(copy, 'Reading the file', { code, errors: parseTarErrors(await readStderr(process)) })
+  if (code !== 0) throw commandError(copy, 'Reading the file', code, await readStderr(process))
 }
 
 async function fetchArchive(
@@ -151,10 +120,10 @@ async function fetchArchive(
     if (!(error instanceof UnexpectedEofError)) throw toLocalError(error)
   }
   const { code } = await process.exit
-  const errors = parseTarErrors(await readStderr(process))
+  const stderr = await readStderr(process)
   if (!reader.hasEnd || (entries === 0 && code !== 0))
-    throw commandError(copy, 'Reading with tar', { code, errors })
-  for (const { path: entry, reason } of errors) progress.onSkipped(entry, reason)
+    throw commandError(copy, 'Reading with tar', code, stderr)
+  for (const { path: entry, reason } of parseTarErrors(stderr)) progress.onSkipped(entry, reason)
   await wrapLocalErrors(() => extractor.finish())
   if (!extractor.hasRoot) throw nothingCopiedError(copy)
 }

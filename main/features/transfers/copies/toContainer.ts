@@ -4,12 +4,11 @@ import { stat } from 'node:fs/promises'
 import path, { posix } from 'node:path'
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import { resolveLocalPath } from '#main/platform/files/localPath.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import { measureTree, packTree, streamFile } from '../local/tree.ts'
 import { readStderr, runCommand, startCommand } from '../remote/command.ts'
 import { noShellError, noTarError } from '../remote/errors.ts'
 import { probePaths, type RemotePathInfo } from '../remote/probe.ts'
-import { parseTarErrors } from '../remote/tarErrors.ts'
 import { cleanUpFailedUpload } from './cleanup.ts'
 import {
   type CopyRequest,
@@ -65,7 +64,7 @@ export async function copyToContainer(copy: CopyRequest): Promise<void> {
   progress.onTotal(await wrapLocalErrors(() => measureTree(source, signal)))
   const stagingDir = posix.join(posix.dirname(finalPath), `.gatehouse-${randomBytes(6).toString('hex')}`)
   try {
-    await upload(stagingDir, source, { copy, hasTar, stats })
+    await upload(stagingDir, source, copy, hasTar, stats)
     signal.throwIfAborted()
     await moveIntoPlace(stagingDir, finalPath, copy)
   } catch (error) {
@@ -92,11 +91,7 @@ async function resolveDestination(copy: CopyRequest, name: string, stats: Stats)
     ? [childInfo, childPath]
     : [destinationInfo, posix.normalize(destination)]
   if (folder.kind !== 'folder' || (destination.endsWith('/') && !isFolderDestination))
-    throw invalidPathError(
-      copy,
-      isFolderDestination ? folderPath : parent,
-      'is not a folder. Create it first, or choose another path',
-    )
+    throw invalidPathError(copy, folderPath, 'is not a folder. Create it first, or choose another path')
   if (!folder.isWritable) throw invalidPathError(copy, folderPath, 'is not writable by the container’s user')
   if (existing.kind !== 'missing' && !overwrite) throw remoteExistsError(copy, finalPath)
   if (existing.kind !== 'missing' && (existing.kind === 'folder') !== stats.isDirectory())
@@ -104,17 +99,7 @@ async function resolveDestination(copy: CopyRequest, name: string, stats: Stats)
   return { finalPath, hasTar: probe.hasTar }
 }
 
-interface UploadOptions {
-  readonly copy: CopyRequest
-  readonly hasTar: boolean
-  readonly stats: Stats
-}
-
-async function upload(
-  stagingDir: string,
-  source: string,
-  { copy, hasTar, stats }: UploadOptions,
-): Promise<void> {
+async function upload(stagingDir: string, source: string, copy: CopyRequest, hasTar: boolean, stats: Stats) {
   const { container, signal, progress } = copy
   const mode = stats.mode & 0o100 ? '755' : '644'
   const [script, ...args] = hasTar ? [receiveTarScript] : [receiveFileScript, mode]
@@ -132,10 +117,7 @@ async function upload(
     if (exitResult.status === 'rejected') throw exitResult.reason
     const { code } = exitResult.value
     if (code !== 0 || !writeResult.value)
-      throw commandError(copy, 'Writing the copy', {
-        code,
-        errors: parseTarErrors(await readStderr(process)),
-      })
+      throw commandError(copy, 'Writing the copy', code, await readStderr(process))
   } finally {
     process.close()
   }
@@ -144,31 +126,29 @@ async function upload(
 /** Returns false if the process stopped accepting input. Its exit status has the reason. */
 async function writeToStdin(content: AsyncIterable<Uint8Array>, process: RemoteProcess): Promise<boolean> {
   try {
-    return await wrapLocalErrors(async () => {
-      for await (const bytes of content) {
-        const isWritten = await process.write(bytes).then(
-          () => true,
-          () => false,
-        )
-        if (!isWritten) return false
-      }
-      await process.endInput()
-      return true
-    })
+    for await (const bytes of content) {
+      const isWritten = await process.write(bytes).then(
+        () => true,
+        () => false,
+      )
+      if (!isWritten) return false
+    }
+    await process.endInput()
+    return true
   } catch (error) {
     // Otherwise the remote process would keep waiting for input.
     process.close()
-    throw error
+    throw toLocalError(error)
   }
 }
 
 async function statSource(source: string): Promise<Stats> {
   const stats = await stat(source).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw toLocalError(error)
-    throw new AppError({ kind: 'invalid', message: `The local path “${source}” does not exist.` })
+    throw appError('invalid', `The local path “${source}” does not exist.`)
   })
   if (stats.isFile() || stats.isDirectory()) return stats
-  throw new AppError({ kind: 'invalid', message: `“${source}” is neither a file nor a folder.` })
+  throw appError('invalid', `“${source}” is neither a file nor a folder.`)
 }
 
 async function moveIntoPlace(stagingDir: string, finalPath: string, copy: CopyRequest): Promise<void> {
@@ -181,5 +161,5 @@ async function moveIntoPlace(stagingDir: string, finalPath: string, copy: CopyRe
   )
   if (code === 17) throw remoteExistsError(copy, finalPath)
   if (code === 18) throw remoteTypeMismatchError(copy, finalPath)
-  if (code !== 0) throw commandError(copy, 'Renaming the copy', { code, errors: parseTarErrors(errors) })
+  if (code !== 0) throw commandError(copy, 'Renaming the copy', code, errors)
 }

@@ -64,7 +64,10 @@ export async function readFolder(
   folder: string,
   signal: AbortSignal,
 ): Promise<ContainerFolder> {
-  const result = await runListingScript(container, folder, signal)
+  const command = ['sh', '-c', listingScript, 'sh', folder]
+  const result = await runCommand(container, command, { signal, maxBytes: maxOutputBytes }).catch(error => {
+    throw isCommandUnavailable(error) ? noShellError(container, 'list its files') : error
+  })
   if (result.output.length === 0)
     throw result.code === 127
       ? noShellError(container, 'list its files')
@@ -75,17 +78,6 @@ export async function readFolder(
     path: folder,
     files: sorted,
     isTruncated: files.length > maxListedFiles || result.isTruncated || !isComplete,
-  }
-}
-
-async function runListingScript(container: Container, folder: string, signal: AbortSignal) {
-  try {
-    return await runCommand(container, ['sh', '-c', listingScript, 'sh', folder], {
-      signal,
-      maxBytes: maxOutputBytes,
-    })
-  } catch (error) {
-    throw isCommandUnavailable(error) ? noShellError(container, 'list its files') : error
   }
 }
 

@@ -80,19 +80,12 @@ const typesByMode: Readonly<Record<number, readonly [string, FileType]>> = {
 
 /** Formats permissions like `ls -l`. */
 function formatPermissions(mode: number): string {
-  const special = [0o4000, 0o2000, 0o1000].map(bit => (mode & bit) !== 0)
   return [6, 3, 0]
     .map((shift, index) => {
       const bits = (mode >> shift) & 7
-      const specialChar = index === 2 ? 't' : 's'
-      const execute = special[index]
-        ? bits & 1
-          ? specialChar
-          : specialChar.toUpperCase()
-        : bits & 1
-          ? 'x'
-          : '-'
-      return (bits & 4 ? 'r' : '-') + (bits & 2 ? 'w' : '-') + execute
+      // The setuid, setgid and sticky bits change the letter for execute.
+      const letters = mode & (0o4000 >> index) ? (index === 2 ? 'Tt' : 'Ss') : '-x'
+      return (bits & 4 ? 'r' : '-') + (bits & 2 ? 'w' : '-') + letters[bits & 1]
     })
     .join('')
 }
@@ -102,16 +95,8 @@ function parseTestEntry(entry: string): readonly ContainerFile[] {
   const match = /^(.) (.+)$/s.exec(entry)
   if (match === null) return []
   const [, type = '', name = ''] = match
-  return [
-    {
-      name: decodeUtf8(name),
-      type: typesByLetter[type] ?? 'other',
-      size: 0,
-      mode: '',
-      modified: null,
-      target: '',
-    },
-  ]
+  const unknown = { size: 0, mode: '', modified: null, target: '' }
+  return [{ name: decodeUtf8(name), type: typesByLetter[type] ?? 'other', ...unknown }]
 }
 
 /** Format: `d` or `-`, the name, a slash and the target. */

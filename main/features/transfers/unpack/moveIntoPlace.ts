@@ -1,6 +1,6 @@
 import { lstat, mkdir, readdir, rename } from 'node:fs/promises'
 import path from 'node:path'
-import { AppError } from '#shared/errors/index.ts'
+import { type AppError, appError } from '#shared/errors/index.ts'
 
 export interface MoveOptions {
   /** Allows replacing existing files. Other files in an existing folder are kept. */
@@ -24,46 +24,21 @@ export async function moveIntoPlace(
   if (targetKind !== null && !options.overwrite) throw alreadyExistsError(destination)
   if (targetKind !== null && (sourceKind === 'folder') !== (targetKind === 'folder'))
     throw typeMismatchError(destination, targetKind)
-  await move(
-    { source: stagingPath, target: destination, relativePath: '', isFolder: sourceKind === 'folder' },
-    targetKind,
-    options,
-  )
+  await move(stagingPath, destination, '', options)
 }
 
-interface Move {
-  readonly source: string
-  readonly target: string
-  readonly relativePath: string
-  readonly isFolder: boolean
-}
-
-async function move(step: Move, targetKind: 'folder' | 'file' | null, options: MoveOptions): Promise<void> {
-  const { source, target, relativePath, isFolder } = step
-  if (!isFolder || (targetKind === null && !options.containsGuardedPath(target)))
-    return await rename(source, target)
-  if (targetKind === null) await mkdir(target, { mode: (await lstat(source)).mode & 0o777 })
-  await mergeFolder(source, target, relativePath, options)
-}
-
-async function mergeFolder(
-  from: string,
-  to: string,
-  relativeDir: string,
-  options: MoveOptions,
-): Promise<void> {
+async function move(from: string, to: string, relativePath: string, options: MoveOptions): Promise<void> {
+  const isFolder = (await getPathKind(from)) === 'folder'
+  const targetKind = await getPathKind(to)
+  if (targetKind !== null && isFolder !== (targetKind === 'folder'))
+    return options.onSkipped(relativePath, `A ${targetKind} with this name already exists.`)
+  if (!isFolder || (targetKind === null && !options.containsGuardedPath(to))) return await rename(from, to)
+  if (targetKind === null) await mkdir(to, { mode: (await lstat(from)).mode & 0o777 })
   for (const name of await readdir(from)) {
-    const [source, target, relativePath] = [
-      path.join(from, name),
-      path.join(to, name),
-      path.posix.join(relativeDir, name),
-    ]
-    const [kind, targetKind] = [await getPathKind(source), await getPathKind(target)]
+    const [target, child] = [path.join(to, name), path.posix.join(relativePath, name)]
     const reason = options.getGuardReason(target)
-    if (reason !== '') options.onSkipped(relativePath, reason)
-    else if (targetKind !== null && (kind === 'folder') !== (targetKind === 'folder'))
-      options.onSkipped(relativePath, `A ${targetKind} with this name already exists.`)
-    else await move({ source, target, relativePath, isFolder: kind === 'folder' }, targetKind, options)
+    if (reason !== '') options.onSkipped(child, reason)
+    else await move(path.join(from, name), target, child, options)
   }
 }
 
@@ -78,17 +53,17 @@ export async function getPathKind(file: string): Promise<'folder' | 'file' | nul
 }
 
 export function alreadyExistsError(destination: string): AppError {
-  return new AppError({
-    kind: 'conflict',
-    reason: 'AlreadyExists',
-    message: `“${destination}” already exists. Choose another name, or overwrite it.`,
-  })
+  return appError(
+    'conflict',
+    `“${destination}” already exists. Choose another name, or overwrite it.`,
+    'AlreadyExists',
+  )
 }
 
 export function typeMismatchError(destination: string, kind: 'folder' | 'file'): AppError {
   const other = kind === 'folder' ? 'file' : 'folder'
-  return new AppError({
-    kind: 'conflict',
-    message: `Cannot overwrite the ${kind} “${destination}” with a ${other}. Choose another name.`,
-  })
+  return appError(
+    'conflict',
+    `Cannot overwrite the ${kind} “${destination}” with a ${other}. Choose another name.`,
+  )
 }

@@ -1,19 +1,14 @@
-import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import { LiveView, perSession } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { LiveView, perSession, type ViewDependencies } from '#main/cluster/live/index.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
-import type { Clock } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { Handlers, PrometheusService, PrometheusState } from '#shared/ipc/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import { readHistory } from './history.ts'
 import { endpointId, type PrometheusEndpoint } from './products.ts'
 import { PrometheusSearch } from './search.ts'
 
-export interface UsageDependencies {
-  readonly watches: Watches
-  readonly contexts: OpenContexts
-  readonly clock: Clock
+export interface UsageDependencies extends ViewDependencies {
   readonly settings: SettingsStore
 }
 
@@ -70,10 +65,9 @@ function requireApprovedService({ state }: PrometheusSearch, approvedId: string 
       ? state.endpoints.find(candidate => endpointId(candidate) === approvedId)
       : undefined
   if (endpoint !== undefined) return endpoint
-  throw new AppError({
-    kind: 'invalid',
-    reason: 'NotAgreed',
-    message:
-      'Cannot query Prometheus. Either you have not allowed Prometheus queries in this context, or the Prometheus Service no longer exists.',
-  })
+  throw appError(
+    'invalid',
+    'Cannot query Prometheus. Either you have not allowed Prometheus queries in this context, or the Prometheus Service no longer exists.',
+    'NotAgreed',
+  )
 }

@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { parseJson } from '#main/cluster/session/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { History, HistoryRange, UsageSeries } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { type Matrix, parseMatrix } from './matrix.ts'
@@ -28,10 +28,10 @@ interface HistoryRequest {
 export async function readHistory(request: HistoryRequest): Promise<History> {
   const queries = buildQueries(request.ref, request.range)
   if (queries === null)
-    throw new AppError({
-      kind: 'invalid',
-      message: `Metrics history is unavailable for ${request.ref.resource.resource} because this resource type does not run Pods.`,
-    })
+    throw appError(
+      'invalid',
+      `Metrics history is unavailable for ${request.ref.resource.resource} because this resource type does not run Pods.`,
+    )
   const span = getTimeRange(request.range, request.now)
   const [cpu, memory] = await Promise.all(
     [queries.cpu, queries.memory].map(async query =>
@@ -88,10 +88,10 @@ async function readLimitedText(body: AsyncIterable<Uint8Array>, serviceId: strin
   for await (const part of body) {
     length += part.length
     if (length > maxResponseBytes)
-      throw new AppError({
-        kind: 'serverFault',
-        message: `The response from ${serviceId} exceeds the ${maxResponseBytes / 1e6} MB limit.`,
-      })
+      throw appError(
+        'serverFault',
+        `The response from ${serviceId} exceeds the ${maxResponseBytes / 1e6} MB limit.`,
+      )
     parts.push(part)
   }
   return Buffer.concat(parts).toString('utf8')

@@ -1,4 +1,4 @@
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 
 const maxSeries = 60
@@ -16,10 +16,10 @@ export interface Matrix {
  */
 export function parseMatrix(response: unknown, groupLabel: string): Matrix {
   if (textAt(response, 'status') !== 'success' || textAt(response, 'data', 'resultType') !== 'matrix')
-    throw new AppError({
-      kind: 'serverFault',
-      message: `Prometheus did not return a range query result${formatErrorSuffix(response)}.`,
-    })
+    throw appError(
+      'serverFault',
+      `Prometheus did not return a range query result${formatErrorSuffix(response)}.`,
+    )
   const series = listAt(response, 'data', 'result')
   const lines = new Map<string, Map<number, number>>()
   for (const item of series.slice(0, maxSeries)) {

@@ -51,13 +51,11 @@ export function toDraft(draft: OpenDraft, isSending: boolean): Draft {
   const live = watched === null || watched.phase === 'deleted' ? null : watched.object
   return {
     ...toDraftSummary(draft),
-    ...{
-      text,
-      version,
-      originalText: metadata.opened === text ? null : metadata.opened,
-      liveState,
-      isSending,
-    },
+    text,
+    version,
+    originalText: metadata.opened === text ? null : metadata.opened,
+    liveState,
+    isSending,
     choices: metadata.choices ?? null,
     file: fileNameOf(metadata),
     liveVersion: live?.metadata.resourceVersion ?? '',

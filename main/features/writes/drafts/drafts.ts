@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { Observable } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import type { Draft, DraftSummary } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, refKey, withoutManagedFields } from '#shared/kube/index.ts'
 import { readLive } from '../plan/dryRun.ts'
@@ -58,11 +58,7 @@ export class Drafts {
   find(id: string): OpenDraft {
     const draft = this.#drafts.get(id)
     if (draft !== undefined) return draft
-    throw new AppError({
-      kind: 'gone',
-      reason: 'NoDraft',
-      message: 'This draft was applied or discarded.',
-    })
+    throw appError('gone', 'This draft was applied or discarded.', 'NoDraft')
   }
 
   /**
@@ -191,10 +187,10 @@ export class Drafts {
     signal: AbortSignal,
   ): Promise<{ readonly id: string }> {
     if (this.#drafts.size >= maxDrafts)
-      throw new AppError({
-        kind: 'invalid',
-        message: `You have reached the limit of ${maxDrafts} drafts. Apply or discard a draft first.`,
-      })
+      throw appError(
+        'invalid',
+        `You have reached the limit of ${maxDrafts} drafts. Apply or discard a draft first.`,
+      )
     const { getCachedObject, contexts } = this.#deps
     const object =
       ref === null
@@ -270,11 +266,11 @@ export class Drafts {
       await next
     } catch (error) {
       const code = (error as NodeJS.ErrnoException).code ?? String(error)
-      throw new AppError({
-        kind: 'badConfig',
-        reason: 'DraftNotSaved',
-        message: `Could not save the draft to disk (${code}). Copy the text before you quit Gatehouse.`,
-      })
+      throw appError(
+        'badConfig',
+        `Could not save the draft to disk (${code}). Copy the text before you quit Gatehouse.`,
+        'DraftNotSaved',
+      )
     }
   }
 

@@ -1,6 +1,6 @@
 import { createManagerLookup } from '#shared/apiserver/apply/owners.ts'
 import { withoutServerFields } from '#shared/diff/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, Rebase } from '#shared/ipc/index.ts'
 import { formatPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
 import { formatConflictValues } from '../plan/conflicts.ts'
@@ -41,11 +41,11 @@ export async function rebase(
     signal,
   )
   if (merged === null)
-    throw new AppError({
-      kind: 'invalid',
-      reason: 'UnreadableText',
-      message: 'Live changes can be merged only when the draft is valid YAML and contains the object.',
-    })
+    throw appError(
+      'invalid',
+      'Live changes can be merged only when the draft is valid YAML and contains the object.',
+      'UnreadableText',
+    )
   draft.pendingBase = live
   const isSecret = deps.isSecret(ref)
   const redact = (object: KubeObject): KubeObject => (isSecret ? deps.maskSecret(object) : object)
@@ -80,7 +80,7 @@ export async function commitRebase(
   const draft = drafts.find(id)
   const { pendingBase, metadata } = draft
   if (pendingBase === null || pendingBase.metadata.resourceVersion !== resourceVersion)
-    throw new AppError({ kind: 'conflict', message: 'The object changed again during the merge. Retry.' })
+    throw appError('conflict', 'The object changed again during the merge. Retry.')
   draft.pendingBase = null
   // Unresolved fields keep their old base so that they conflict again. The result matches no server version,
   // so drop resourceVersion.

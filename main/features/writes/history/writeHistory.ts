@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs
 import { open, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Observable } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { WriteHistoryEntry } from '#shared/ipc/index.ts'
 import { type KubeObject, tryParseExact } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
@@ -94,7 +94,7 @@ export class WriteHistory {
   async find(id: string): Promise<StoredEntry> {
     const match = this.#added.get(id) ?? (await this.#all()).find(entry => entry.id === id)
     if (match !== undefined) return match
-    throw new AppError({ kind: 'gone', message: 'This entry is no longer in the change history.' })
+    throw appError('gone', 'This entry is no longer in the change history.')
   }
 
   /** The current file. The rotated one has the suffix `.1`. */

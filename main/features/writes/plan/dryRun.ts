@@ -1,6 +1,6 @@
 import { type ApiClient, getJson } from '#main/cluster/api/index.ts'
 import { buildDryRunDeleteBody } from '#main/cluster/session/index.ts'
-import { AppError, type AppErrorBody, ignoreErrors } from '#shared/errors/index.ts'
+import { type AppErrorBody, appError, ignoreErrors } from '#shared/errors/index.ts'
 import { isMapping, type KubeObject, parseExact } from '#shared/kube/index.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { parseRequestPath } from './request.ts'
@@ -20,7 +20,8 @@ export async function sendDryRun(
 ): Promise<DryRunResult> {
   const { method, path, query, contentType, body } = request
   const target = parseRequestPath({ path })
-  if (target === null) throw noDryRunError('Dry run is unavailable because the path is not an API resource.')
+  if (target === null)
+    throw appError('invalid', 'Dry run is unavailable because the path is not an API resource.', 'NoDryRun')
   await assertDryRunSupported(api, method, target, signal)
   const isDeletion = method === 'DELETE'
   const response = await api.session.request({
@@ -52,10 +53,6 @@ function parseDeleteOptions(body: string | Uint8Array | undefined): Readonly<Rec
 
 export function isObject(value: unknown): value is KubeObject {
   return isMapping(value) && value.kind !== 'Status' && isMapping(value.metadata)
-}
-
-function noDryRunError(message: string): AppError {
-  return new AppError({ kind: 'invalid', reason: 'NoDryRun', message })
 }
 
 /** `path` is needed to detect a subresource. */

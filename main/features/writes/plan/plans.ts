@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { orAborted } from '#main/cluster/session/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { Consequence, Plan, Run } from '#shared/ipc/index.ts'
 import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
 import type { PlanRequest, WritesDependencies } from '../types.ts'
@@ -95,7 +95,7 @@ export class Plans {
     const entry = this.#cache.get(id)
     if (entry !== undefined) return entry.plan
     const message = 'This review has expired or was already applied. Review the change again.'
-    throw new AppError({ kind: 'gone', reason: 'NoPlan', message })
+    throw appError('gone', message, 'NoPlan')
   }
 
   clear(): void {

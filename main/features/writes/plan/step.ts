@@ -91,17 +91,16 @@ export async function planStep(
     ...rejected.filter(({ field }) => !predicted.some(item => item.field.startsWith(field))),
   ]
   const position = await locateError(request, problem)
+  const forced = outcome.forcedFields === undefined ? request : withForce(request, outcome.forcedFields)
   return {
-    request: outcome.forcedFields === undefined ? request : withForce(request, outcome.forcedFields),
+    request: forced,
     live: outcome.live,
     result: outcome.result,
     parent: isScale ? await readIfAllowed(api, { ref: request.ref }, context.signal) : null,
     step: {
       ...{ index, context: api.context, ref: request.ref, kind: request.kind, title: request.title },
       method: methodOf(request),
-      path: pathWithQuery(
-        outcome.forcedFields === undefined ? request : withForce(request, outcome.forcedFields),
-      ),
+      path: pathWithQuery(forced),
       body: formatBody(request, deps),
       ...{ live, result, changes, immutable },
       conflicts,

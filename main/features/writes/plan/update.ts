@@ -1,5 +1,5 @@
 import { mergeThreeWay, type Shape } from '#shared/diff/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { type AppError, appError } from '#shared/errors/index.ts'
 import { type FieldPath, formatPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 
@@ -36,9 +36,9 @@ export function concurrentChangeError(paths: readonly FieldPath[]): AppError {
     fields.length === 0
       ? 'deleted the object'
       : `changed ${fields.slice(0, maxListedFields).join(', ')}${more}`
-  return new AppError({
-    kind: 'conflict',
-    reason: 'ChangedSince',
-    message: `Not applied: another client ${action} in the meantime. Review the change again.`,
-  })
+  return appError(
+    'conflict',
+    `Not applied: another client ${action} in the meantime. Review the change again.`,
+    'ChangedSince',
+  )
 }

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
-import { AppError, isAppError } from '#shared/errors/index.ts'
+import { appError, isAppError } from '#shared/errors/index.ts'
 import type { Run, RunStep, StepPhase } from '#shared/ipc/index.ts'
 import type { StoredPlan } from '../plan/plans.ts'
 import type { PlannedStep } from '../plan/step.ts'
@@ -64,12 +64,11 @@ export class LiveRun {
   markRetried(expected: Run): void {
     const { phase, endedAt, canResume } = this.state.get()
     if (phase === 'running' || endedAt !== expected.endedAt || !canResume)
-      throw new AppError({
-        kind: 'conflict',
-        reason: 'RunWentOn',
-        message:
-          'Cannot retry: the status of the original requests changed after you opened this review. Check their results, then try again.',
-      })
+      throw appError(
+        'conflict',
+        'Cannot retry: the status of the original requests changed after you opened this review. Check their results, then try again.',
+        'RunWentOn',
+      )
     for (const step of getRetryableSteps(expected))
       this.#set(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })
     this.#publish({ canResume: false })
@@ -92,7 +91,7 @@ export class LiveRun {
   takeResponse(index: number): unknown {
     const step = this.#steps[index]
     if (step === undefined || !this.#responses.has(index))
-      throw new AppError({ kind: 'gone', message: 'The response is no longer available.' })
+      throw appError('gone', 'The response is no longer available.')
     const response = this.#responses.get(index)
     this.#responses.delete(index)
     this.#steps[index] = { ...step, hasResponse: false }
@@ -141,7 +140,7 @@ export class LiveRun {
   ): Promise<{ readonly response: unknown; readonly warnings: readonly string[] }> {
     const planned = this.plan.steps[index]
     if (planned === undefined) throw new Error(`step ${index} does not exist`)
-    if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The operation was canceled.' })
+    if (signal.aborted) throw appError('cancelled', 'The operation was canceled.')
     this.#set(index, { phase: 'sending' })
     try {
       const { response, warnings, outcome, entry, receipt = '' } = await this.#deps.send(planned, signal)

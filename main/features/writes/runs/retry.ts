@@ -1,4 +1,4 @@
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import type { Plans } from '../plan/plans.ts'
@@ -15,13 +15,12 @@ export async function planRetry(
   signal: AbortSignal,
 ): Promise<Plan> {
   const previousRun = run.state.get()
-  if (!previousRun.canResume)
-    throw new AppError({ kind: 'invalid', message: 'There are no requests to retry.' })
+  if (!previousRun.canResume) throw appError('invalid', 'There are no requests to retry.')
   const { input, draft, draftText } = run.plan
   const isOpen = draft !== null && drafts.summaries.get().some(({ id }) => id === draft)
   if (isOpen && drafts.find(draft).text !== draftText) {
     const message = 'Cannot retry because the draft has been edited. Review and apply it from the editor.'
-    throw new AppError({ kind: 'conflict', reason: 'DraftChanged', message })
+    throw appError('conflict', message, 'DraftChanged')
   }
   const origins = new Set(
     getRetryableSteps(previousRun).flatMap(({ index }) => input.requests[index]?.origin ?? []),

@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { Observable } from '#shared/async/index.ts'
-import { AppError, isAppError } from '#shared/errors/index.ts'
+import { AppError, appError, isAppError } from '#shared/errors/index.ts'
 import type { RunSummary } from '#shared/ipc/index.ts'
 import { createHistoryEntry } from '../history/entry.ts'
 import type { WriteHistory } from '../history/writeHistory.ts'
@@ -60,10 +60,7 @@ export class Runs {
   find(id: string): LiveRun {
     const run = this.#runs.get(id)
     if (run !== undefined) return run
-    throw new AppError({
-      kind: 'gone',
-      message: 'These results are no longer available. See the change history.',
-    })
+    throw appError('gone', 'These results are no longer available. See the change history.')
   }
 
   /** Does nothing if the run is still active. */

@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import { fieldsOf, hasCondition, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { parseRequestBody, parseRequestPath } from '../plan/request.ts'
 import type { PlannedRequest } from '../types.ts'
@@ -32,10 +32,9 @@ export async function waitUntilReady(
     if (reason === null) return
     onWaiting(reason)
     const message = `Timed out after 1 minute. ${reason}`
-    if (clock.elapsed() - startedAt > timeoutMs)
-      throw new AppError({ kind: 'invalid', reason: 'NotReady', message })
+    if (clock.elapsed() - startedAt > timeoutMs) throw appError('invalid', message, 'NotReady')
     await pause(clock, pollIntervalMs, signal)
-    if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The operation was canceled.' })
+    if (signal.aborted) throw appError('cancelled', 'The operation was canceled.')
   }
 }
 

@@ -1,4 +1,4 @@
-import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, appError } from '#shared/errors/index.ts'
 import { isMapping, type ObjectMeta } from '#shared/kube/index.ts'
 import { expandLists, type ManifestObject } from '#shared/manifest/lists.ts'
 import { parseManifest, parsePatch } from '#shared/manifest/parse.ts'
@@ -45,7 +45,7 @@ export function assertValidDocuments({ problems, objects, values }: ParsedDocume
   const [first] = errors
   if (first !== undefined) throw new AppError(toParseError(first, errors.length))
   if (objects.length === 0 && values.length === 0)
-    throw new AppError({ kind: 'invalid', reason: 'NoObjects', message: 'The manifest contains no objects.' })
+    throw appError('invalid', 'The manifest contains no objects.', 'NoObjects')
 }
 
 function toParseError({ line, column, message }: ManifestProblem, count: number): AppErrorBody {

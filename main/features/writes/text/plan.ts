@@ -1,9 +1,16 @@
 import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
 import { releaseFields } from '#shared/apiserver/apply/owners.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, appError, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { Consequence, HandlersOf, Plan } from '#shared/ipc/index.ts'
-import { isMapping, type KubeObject, type ObjectRef, refKey, tryParseExact } from '#shared/kube/index.ts'
+import {
+  isMapping,
+  type KubeObject,
+  type ObjectRef,
+  refKey,
+  toRef,
+  tryParseExact,
+} from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import type { DraftMetadata } from '../drafts/storage.ts'
@@ -192,10 +199,9 @@ function toItem(source: LocatedObject, resolved: ResolvedKind, defaultNamespace:
     ...source.object,
     metadata: { ...otherMetadata, ...(resolved.isNamespaced ? { namespace } : {}) },
   }
-  const { group, version, resource } = resolved
   const { name } = metadata
   const isNamed = typeof name === 'string' && name !== ''
-  const ref: ObjectRef | null = isNamed ? { resource: { group, version, resource }, namespace, name } : null
+  const ref: ObjectRef | null = isNamed ? toRef(resolved, namespace, name) : null
   return { source, object, namespace, ref, resolved, problem: null }
 }
 
@@ -304,10 +310,7 @@ function patchRequest(
 ): PlannedRequest {
   const [patch] = values
   if (draftMetadata === null || draftMetadata.ref === null)
-    throw new AppError({
-      kind: 'invalid',
-      message: 'A patch needs a target object. Open the object in the editor first.',
-    })
+    throw appError('invalid', 'A patch needs a target object. Open the object in the editor first.')
   if (values.length !== 1 || (patchType === 'json' ? !Array.isArray(patch) : !isMapping(patch)))
     throw new AppError({
       kind: 'invalid',
@@ -319,19 +322,15 @@ function patchRequest(
   const { ref, kind } = draftMetadata
   const name = formatObjectName(kind, ref)
   return {
-    ...{
-      ref,
-      kind,
-      subject: name,
-      title: `patch ${name}`,
-      method: 'PATCH',
-      path: resourcePath(ref.resource, ref),
-    },
-    ...{
-      query: { fieldManager: ownManager, fieldValidation },
-      contentType: patchTypes[patchType],
-      dryRun: 'query',
-    },
+    ref,
+    kind,
+    subject: name,
+    title: `patch ${name}`,
+    method: 'PATCH',
+    path: resourcePath(ref.resource, ref),
+    query: { fieldManager: ownManager, fieldValidation },
+    contentType: patchTypes[patchType],
+    dryRun: 'query',
     body: JSON.stringify(patch),
   }
 }

@@ -10,7 +10,6 @@ import { assertNever } from '#shared/errors/index.ts'
 import type { AttributedChange, KindSchema } from '#shared/ipc/index.ts'
 import type { FieldPath, KubeObject } from '#shared/kube/index.ts'
 import { computeEdits } from '#shared/manifest/edits.ts'
-import type { TextEdit } from '#shared/manifest/problems.ts'
 import { type Attribution, attributeChanges } from '../plan/changes.ts'
 import { withFieldFrom } from '../plan/fields.ts'
 import { locateServerField, type ParsedDocuments, readDocuments } from '../text/documents.ts'
@@ -50,15 +49,7 @@ export interface JobResults {
   readonly edit: Edit
   readonly changes: readonly AttributedChange[]
   /** Null if the text is invalid or does not contain the object. */
-  readonly merge: {
-    readonly mine: KubeObject
-    readonly edits: readonly TextEdit[]
-    readonly conflicts: readonly FieldPath[]
-    readonly theirChanges: readonly {
-      readonly path: FieldPath
-      readonly kind: 'added' | 'removed' | 'changed' | 'moved'
-    }[]
-  } | null
+  readonly merge: ReturnType<typeof mergeText>
 }
 
 const shapes = new WeakMap<KindSchema, Shape>()
@@ -96,13 +87,7 @@ function dispatch(job: Job): JobResults[Job['type']] {
 
 const maxReportedChanges = 200
 
-function mergeText({
-  text,
-  base,
-  theirs,
-  acceptedPaths,
-  schema,
-}: Extract<Job, { type: 'merge' }>): JobResults['merge'] {
+function mergeText({ text, base, theirs, acceptedPaths, schema }: Extract<Job, { type: 'merge' }>) {
   const shape = getShape(schema)
   const { objects, problems } = readDocuments(text)
   const mine = objects.find(
