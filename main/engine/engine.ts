@@ -176,7 +176,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     isForwarded: streams.isForwarded,
     wake: () => contexts.wake(),
     close: async () => {
-      const closing = Promise.all([streams.close(), writeServices.close(), tokenUpdatesSettled()])
+      const closing = Promise.all([streams.close(), writeServices.writes.close(), tokenUpdatesSettled()])
       unwatchSettings()
       contexts.closeAll()
       traces.close()
@@ -395,7 +395,7 @@ function createWriteServices(deps: Services, objects: ReturnType<typeof createOb
         grace: -1,
         preconditions: 'uid',
       } as const
-      return operations.handlers['operations.plan']({ context, targets: [...refs], operation }, signal)
+      return operations['operations.plan']({ context, targets: [...refs], operation }, signal)
     },
     onBug: reportBug(log, 'writes'),
   })
@@ -407,13 +407,9 @@ function createWriteServices(deps: Services, objects: ReturnType<typeof createOb
     storage: { draftsFolder: paths.drafts, historyFile: paths.history, clearWrites: clear },
     handlers: {
       ...writes.handlers,
-      ...operations.handlers,
-      ...explorer.handlers,
+      ...operations,
+      ...explorer,
       ...createCompare({ ...deps, writes, onBug: reportBug(log, 'compare') }),
-    },
-    close: async () => {
-      explorer.close()
-      await writes.close()
     },
   }
 }

@@ -16,6 +16,7 @@ export {
   kinds,
   kindsIn,
   mapSelector,
+  podSelectorQuery,
   type Reference,
   type Relation,
   selectorAt,

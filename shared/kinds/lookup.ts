@@ -3,6 +3,7 @@ import {
   isMapping,
   type KubeObject,
   type LabelSelector,
+  printLabelSelector,
   textsAt,
   toLabelSelector,
 } from '#shared/kube/index.ts'
@@ -126,4 +127,12 @@ export function selectorAt(object: unknown, ...path: readonly string[]): LabelSe
 
 export function namespaceOf(object: KubeObject): string {
   return object.metadata.namespace ?? ''
+}
+
+/** `spec.selector` as a query, or null if it has none. Services and ReplicationControllers use a plain map. */
+export function podSelectorQuery(object: KubeObject): string | null {
+  const value = at(object, 'spec', 'selector')
+  const isPlain = ['matchLabels', 'matchExpressions'].every(field => at(value, field) === undefined)
+  const selector = (isPlain ? mapSelector : selectorAt)(value)
+  return (selector && printLabelSelector(selector)) || null
 }

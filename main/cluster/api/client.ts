@@ -165,3 +165,15 @@ export async function getJson(
   const request = { method: 'GET', path, accept: 'application/json', purpose } as const
   return (await session.request({ ...request, ...(signal && { signal }) })).json()
 }
+
+/** Collects a stream, and stops reading after the chunk that exceeds `maxBytes`. */
+export async function readUpTo(stream: AsyncIterable<Uint8Array>, maxBytes: number): Promise<Buffer> {
+  const chunks: Uint8Array[] = []
+  let size = 0
+  for await (const chunk of stream) {
+    chunks.push(chunk)
+    size += chunk.byteLength
+    if (size > maxBytes) break
+  }
+  return Buffer.concat(chunks)
+}

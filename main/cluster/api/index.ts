@@ -3,7 +3,7 @@
  * kind, including custom resources.
  */
 export { getRequestBudget } from './budget.ts'
-export { createApi, getJson, isAllowed, listObjects, type ResourceAttributes } from './client.ts'
+export { createApi, getJson, isAllowed, listObjects, type ResourceAttributes, readUpTo } from './client.ts'
 export { type Contexts, type ContextsDependencies, contextHandlers, createContexts } from './contexts.ts'
 export { resourceHandlers } from './handlers.ts'
 export { resourcePath } from './paths.ts'

@@ -9,6 +9,7 @@ export { FactStore, factStores } from './factStore.ts'
 export { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 export { getListSource, type ListedObjects } from './listedObjects.ts'
 export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveView.ts'
+export { missingKindState } from './loadState.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
 export {
   combineStates,

@@ -9,7 +9,7 @@ import { WatchSet } from './watchSet.ts'
 /** What a feature needs to open views in any context. */
 export interface ViewDependencies {
   readonly contexts: OpenContexts
-  readonly watches: Watches
+  readonly watches: LiveViewOptions['watches']
   readonly clock: Clock
 }
 

@@ -56,7 +56,6 @@ export class RiskReader {
       form: 'metadata',
       fieldSelector: 'type=kubernetes.io/service-account-token',
     })
-
     const pods = this.#pods.source()
     // Only `sources` reports whether Pods may be missing from a snapshot.
     const snapshotPods = this.#isSnapshot ? sources.readKind('', 'Pod', { form: 'metadata' }) : null

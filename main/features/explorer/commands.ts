@@ -1,6 +1,5 @@
-import { decodeUrlPart } from '#shared/text/index.ts'
 import { returnsSecrets } from './masking.ts'
-import { type BuiltRequest, formatQuery } from './request.ts'
+import { type BuiltRequest, formatQuery, pathValues } from './request.ts'
 
 /** Longer bodies are referenced as a file instead of being inlined. */
 const maxInlineBodyLength = 20_000
@@ -128,11 +127,12 @@ const flagsByVerb: Readonly<Record<string, Readonly<Record<string, FlagMapper>>>
 }
 
 function verbArgs(request: BuiltRequest): readonly string[] | null {
-  const { operation, contentType, query, accept, path } = request
+  const { operation, contentType, query, accept } = request
   const { action, subresource, resource, version, group } = operation
   if (resource === '' || !/json|yaml|\*/.test(accept)) return null
   const output = accept.includes('as=Table') ? [] : ['-o', accept.includes('yaml') ? 'yaml' : 'json']
-  const target = parseTarget(path)
+  const { namespace = '', name = '' } = pathValues(request)
+  const target = { namespace, name }
   const resourceArg = group === '' ? resource : `${resource}.${version}.${group}`
   const namespaceArgs = target.namespace === '' ? [] : ['-n', target.namespace]
   const withOptions = (verb: string, args: readonly string[], skip: readonly string[] = []) => {
@@ -172,7 +172,7 @@ function verbArgs(request: BuiltRequest): readonly string[] | null {
       return withOptions('patch', ['patch', resourceArg, target.name, ...subresourceArgs, ...patchArgs])
     }
     case 'connect':
-      return connectArgs(request, target, withOptions)
+      return connectArgs(request, name, withOptions)
     default:
       return null
   }
@@ -186,7 +186,7 @@ function isAllInQuery({ body, query, problems }: BuiltRequest): boolean {
 
 function connectArgs(
   { operation: { subresource, resource }, query }: BuiltRequest,
-  { name }: ObjectTarget,
+  name: string,
   withOptions: (verb: string, args: readonly string[], skip?: readonly string[]) => readonly string[] | null,
 ): readonly string[] | null {
   if (resource !== 'pods') return null
@@ -197,21 +197,4 @@ function connectArgs(
   if (subresource !== 'exec') return null
   const args = withOptions('exec', ['exec', name], ['command'])
   return args === null ? null : [...args, '--', ...values('command')]
-}
-
-interface ObjectTarget {
-  readonly namespace: string
-  readonly name: string
-}
-
-function parseTarget(path: string): ObjectTarget {
-  const segments = path
-    .split('/')
-    .slice(1)
-    .map(part => decodeUrlPart(part) ?? part)
-  const rest = segments.slice(segments[0] === 'api' ? 2 : 3)
-  const isNamespaced =
-    rest[0] === 'namespaces' && rest.length > 2 && !['finalize', 'status'].includes(rest[2] ?? '')
-  const [, name = ''] = isNamespaced ? rest.slice(2) : rest
-  return { namespace: isNamespaced ? (rest[1] ?? '') : '', name }
 }

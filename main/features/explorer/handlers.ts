@@ -1,4 +1,5 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
+import { perSession } from '#main/cluster/live/index.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { type Clock, observeState } from '#shared/async/index.ts'
 import { ignoreErrors } from '#shared/errors/index.ts'
@@ -25,21 +26,9 @@ export interface ExplorerDependencies {
 }
 
 /** IPC handlers for browsing and calling API operations, and for browsing schemas. */
-export function createExplorer(deps: ExplorerDependencies): {
-  readonly handlers: HandlersOf<'explorer'>
-  close(): void
-} {
-  const documents = new Map<ContextId, { readonly api: ApiClient; readonly documents: ApiDocuments }>()
-  /** Cached per client. Reopening a context creates a new client, which invalidates the entry. */
-  const getDocuments = (context: ContextId): ApiDocuments => {
-    const api = deps.contexts.get(context)
-    const cached = documents.get(context)
-    if (cached?.api === api) return cached.documents
-    cached?.documents.close()
-    const entry = { api, documents: new ApiDocuments(api) }
-    documents.set(context, entry)
-    return entry.documents
-  }
+export function createExplorer(deps: ExplorerDependencies): HandlersOf<'explorer'> {
+  const documentsOf = perSession(api => new ApiDocuments(api))
+  const getDocuments = (context: ContextId): ApiDocuments => documentsOf(deps.contexts.get(context))
   const build = async (call: ApiCall) =>
     buildRequest(await getDocuments(call.context).operation(call.operation), call)
   const buildValid = async (call: ApiCall) => {
@@ -48,60 +37,54 @@ export function createExplorer(deps: ExplorerDependencies): {
     return request
   }
   return {
-    handlers: {
-      'explorer.catalog': ({ context }, notify) => observeState(getDocuments(context).catalog, notify),
-      'explorer.operation': ({ context, operation }) => getDocuments(context).operation(operation),
-      'explorer.preview': async call => {
-        const request = await build(call)
-        return {
-          method: request.operation.method,
-          path: `${request.path}${formatQuery(request.query)}`,
-          route: request.route,
-          curl: toCurlCommand(request),
-          kubectl: toKubectlCommand(request, deps.contextName(call.context)),
-          problems: request.problems,
-        }
-      },
-      'explorer.call': async (call, signal) => {
-        const request = await buildValid(call)
-        const { session } = deps.contexts.get(call.context)
-        return sendRequest(session, request, { reveal: call.reveal, mask: deps.maskSecret, signal })
-      },
-      'explorer.stream': (call, notify) => {
-        const { session } = deps.contexts.get(call.context)
-        const { clock, maskSecret: mask, onBug } = deps
-        const options = { clock, mask, onBug, notify, reveal: call.reveal }
-        return deferStream(buildValid(call), request => new ResponseStream(session, request, options), notify)
-      },
-      'explorer.channel': (call, notify) => {
-        const { session } = deps.contexts.get(call.context)
-        const { clock, onBug } = deps
-        return deferStream(
-          buildValid(call),
-          request => new OpenChannel(session, request, { clock, onBug, notify }),
-          notify,
-        )
-      },
-      'explorer.plan': async (call, signal) => {
-        const request = await buildValid(call)
-        const api = deps.contexts.get(call.context)
-        return deps.writes.plan(call.context, toPlanRequest(request, api), signal)
-      },
-      'explorer.template': async ({ context, operation }) => {
-        const resolved = await getDocuments(context).operation(operation)
-        const { group = '', version = '', kind = '' } = resolved.body ?? {}
-        const api = deps.contexts.get(context)
-        return createBodyTemplate(
-          resolved,
-          version === '' ? null : await schemaOrNull(api, group, version, kind),
-        )
-      },
-      ...schemaHandlers(deps),
+    'explorer.catalog': ({ context }, notify) => observeState(getDocuments(context).catalog, notify),
+    'explorer.operation': ({ context, operation }) => getDocuments(context).operation(operation),
+    'explorer.preview': async call => {
+      const request = await build(call)
+      return {
+        method: request.operation.method,
+        path: `${request.path}${formatQuery(request.query)}`,
+        route: request.route,
+        curl: toCurlCommand(request),
+        kubectl: toKubectlCommand(request, deps.contextName(call.context)),
+        problems: request.problems,
+      }
     },
-    close: () => {
-      for (const entry of documents.values()) entry.documents.close()
-      documents.clear()
+    'explorer.call': async (call, signal) => {
+      const request = await buildValid(call)
+      const { session } = deps.contexts.get(call.context)
+      return sendRequest(session, request, { reveal: call.reveal, mask: deps.maskSecret, signal })
     },
+    'explorer.stream': (call, notify) => {
+      const { session } = deps.contexts.get(call.context)
+      const { clock, maskSecret: mask, onBug } = deps
+      const options = { clock, mask, onBug, notify, reveal: call.reveal }
+      return deferStream(buildValid(call), request => new ResponseStream(session, request, options), notify)
+    },
+    'explorer.channel': (call, notify) => {
+      const { session } = deps.contexts.get(call.context)
+      const { clock, onBug } = deps
+      return deferStream(
+        buildValid(call),
+        request => new OpenChannel(session, request, { clock, onBug, notify }),
+        notify,
+      )
+    },
+    'explorer.plan': async (call, signal) => {
+      const request = await buildValid(call)
+      const api = deps.contexts.get(call.context)
+      return deps.writes.plan(call.context, toPlanRequest(request, api), signal)
+    },
+    'explorer.template': async ({ context, operation }) => {
+      const resolved = await getDocuments(context).operation(operation)
+      const { group = '', version = '', kind = '' } = resolved.body ?? {}
+      const api = deps.contexts.get(context)
+      return createBodyTemplate(
+        resolved,
+        version === '' ? null : await schemaOrNull(api, group, version, kind),
+      )
+    },
+    ...schemaHandlers(deps),
   }
 }
 

@@ -59,26 +59,19 @@ function parseOperation(
   const kind = fieldsOf(declared['x-kubernetes-group-version-kind'])
   const responseTypes = Object.keys(fieldsOf(fieldsOf(fieldsOf(declared.responses)['200']).content))
   const documentation = stringOf(declared.description)
+  const parameters = readParameters(path, [declared.parameters, pathParams])
+  // If the document declares no query parameters, add the standard ones that every server accepts.
+  const hasQuery = parameters.some(parameter => parameter.in === 'query')
   return {
     id: `${method} ${path}`,
     ...{ method, path, action, documentation },
     ...target,
     kind: stringOf(kind.kind),
-    parameters: withDefaultParameters(action, readParameters(path, [declared.parameters, pathParams])),
+    parameters: hasQuery ? parameters : [...parameters, ...getStandardParameters(action)],
     body: parseRequestBody(method, action, fieldsOf(declared.requestBody), schemas, responseTypes),
     accepts: getAcceptTypes(action, target.subresource, responseTypes),
     isDeprecated: declared.deprecated === true || /\bdeprecated:/i.test(documentation),
   }
-}
-
-/** If the document declares no query parameters, add the standard ones that every server accepts. */
-function withDefaultParameters(
-  action: ApiAction,
-  parameters: ApiOperation['parameters'],
-): ApiOperation['parameters'] {
-  return parameters.some(parameter => parameter.in === 'query')
-    ? parameters
-    : [...parameters, ...getStandardParameters(action)]
 }
 
 /** Follows apiserver, pkg/endpoints/request/requestinfo.go. */
@@ -155,16 +148,9 @@ function getAcceptTypes(
   const first = plain.includes(json) ? [json] : []
   const otherTypes = plain.filter(type => type !== json)
   if (subresource !== '' || !['get', 'list', 'watch'].includes(action))
-    return orWildcard([...first, ...otherTypes])
-  const views =
-    action === 'get'
-      ? [table, partial('PartialObjectMetadata')]
-      : [table, partial(action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata')]
+    return plain.length === 0 ? ['*/*'] : [...first, ...otherTypes]
+  const views = [table, partial(action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata')]
   return [...first, ...views, ...otherTypes]
-}
-
-function orWildcard(types: readonly string[]): readonly string[] {
-  return types.length === 0 ? ['*/*'] : types
 }
 
 /** Media types for a resource that is known only from discovery. */

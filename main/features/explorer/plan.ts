@@ -2,9 +2,8 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { supportsDryRun } from '#main/cluster/session/index.ts'
 import type { PlannedRequest, PlanRequest } from '#main/features/writes/types.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
-import type { ObjectRef } from '#shared/kube/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
-import { type BuiltRequest, formatQuery } from './request.ts'
+import { type BuiltRequest, formatQuery, pathValues } from './request.ts'
 
 /** Wraps a mutating request in a single-step write plan. */
 export function toPlanRequest(request: BuiltRequest, api: ApiClient): PlanRequest {
@@ -58,31 +57,16 @@ function checkDryRunSupport({ operation }: BuiltRequest): boolean {
 }
 
 /** Identifies the target object from the request path. `ref` is null if there is no single target. */
-function resolveTarget(
-  { operation, path }: BuiltRequest,
-  api: ApiClient,
-): { readonly ref: ObjectRef | null; readonly kind: string } {
+function resolveTarget(request: BuiltRequest, api: ApiClient): Pick<PlannedRequest, 'ref' | 'kind'> {
+  const { operation } = request
   const { group, version, resource } = operation
   const info = resource === '' ? null : api.find({ group, version, resource })
-  const values = extractPathValues(operation.path, path)
-  const name = values.get('name') ?? ''
+  const { namespace = '', name = '' } = pathValues(request)
   // A POST may create an object with a generated name, and a connect does not modify its target.
   const isSingleObject =
     info !== null && name !== '' && operation.action !== 'connect' && operation.method !== 'POST'
-  const ref = isSingleObject
-    ? { resource: { group, version, resource }, namespace: values.get('namespace') ?? '', name }
-    : null
+  const ref = isSingleObject ? { resource: { group, version, resource }, namespace, name } : null
   return { ref, kind: info?.kind ?? operation.kind }
-}
-
-function extractPathValues(template: string, path: string): ReadonlyMap<string, string> {
-  const segments = path.split('/')
-  return new Map(
-    template.split('/').flatMap((segment, index) => {
-      const name = /^\{(.+)\}$/.exec(segment)?.[1]
-      return name === undefined ? [] : [[name, decodeURIComponent(segments[index] ?? '')] as const]
-    }),
-  )
 }
 
 function isBulkDelete({ operation: { action, resource } }: BuiltRequest): boolean {

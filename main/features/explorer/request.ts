@@ -2,6 +2,7 @@ import { AppError, errorMessage } from '#shared/errors/index.ts'
 import type { ApiCall, ApiOperation, ApiParameter, CallRoute, RequestPreview } from '#shared/ipc/index.ts'
 import { isMapping, listOf } from '#shared/kube/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
+import { decodeUrlPart } from '#shared/text/index.ts'
 import { isBinaryMediaType } from './operations.ts'
 import { deleteParams } from './parameters.ts'
 
@@ -196,4 +197,11 @@ function validateTextBody(text: string, contentType: string): string {
 export function formatQuery(query: BuiltRequest['query']): string {
   const text = new URLSearchParams(query.map(([name, value]): [string, string] => [name, value])).toString()
   return text === '' ? '' : `?${text}`
+}
+
+/** The decoded value of each `{placeholder}` in the operation's path. */
+export function pathValues({ operation, path }: BuiltRequest): Readonly<Record<string, string>> {
+  const values = path.split('/').map(segment => decodeUrlPart(segment) ?? segment)
+  const names = operation.path.split('/').map(segment => /^\{(.+)\}$/.exec(segment)?.[1])
+  return Object.fromEntries(names.flatMap((name, index) => (name ? [[name, values[index] ?? '']] : [])))
 }

@@ -61,24 +61,13 @@ export function nodeAt(kindSchema: KindSchema, path: readonly string[]): SchemaN
   let node = rootNode(kindSchema)
   for (const step of path) {
     const next =
-      step === '[]' || step === '{}' ? getElementNode(kindSchema, node) : findChild(kindSchema, node, step)
-    if (next === null) return null
+      step === '[]' || step === '{}'
+        ? getElementNode(kindSchema, node)
+        : childrenOf(kindSchema, node).find(({ name }) => name === step)
+    if (!next) return null
     node = next
   }
   return node
-}
-
-function findChild(kindSchema: KindSchema, node: SchemaNode, name: string): SchemaNode | null {
-  const objectNode = unwrapCollections(kindSchema, node)
-  const properties = fieldsOf(objectNode.schema.properties)
-  if (!Object.hasOwn(properties, name)) return null
-  return createNode(
-    kindSchema,
-    objectNode,
-    name,
-    properties[name],
-    listOf(objectNode.schema.required).includes(name),
-  )
 }
 
 function createNode(

@@ -1,3 +1,4 @@
+import { readUpTo } from '#main/cluster/api/index.ts'
 import { type ApiResponse, buildDryRunDeleteBody, type ClusterSession } from '#main/cluster/session/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiCallResponse } from '#shared/ipc/index.ts'
@@ -24,7 +25,10 @@ export async function sendRequest(
   try {
     const response = await session.request(toApiRequest(request, options.signal))
     const headersMs = performance.now() - start
-    const { bytes, isTruncated } = await readBody(response)
+    const body = await readUpTo(response.body, maxResponseBytes)
+    const bytes = body.subarray(0, maxResponseBytes)
+    const isTruncated = body.length > maxResponseBytes
+    if (isTruncated) response.dispose()
     return {
       ...getResponseHead(response),
       headersMs,
@@ -86,21 +90,6 @@ export function getResponseHead(
     warnings: response.warnings,
     auditId: response.headers['audit-id'] ?? '',
   }
-}
-
-async function readBody(
-  response: ApiResponse,
-): Promise<{ readonly bytes: Buffer; readonly isTruncated: boolean }> {
-  const chunks: Uint8Array[] = []
-  let size = 0
-  for await (const chunk of response.body) {
-    chunks.push(chunk)
-    size += chunk.byteLength
-    if (size <= maxResponseBytes) continue
-    response.dispose()
-    return { bytes: Buffer.concat(chunks).subarray(0, maxResponseBytes), isTruncated: true }
-  }
-  return { bytes: Buffer.concat(chunks), isTruncated: false }
 }
 
 type DisplayBody = Pick<ApiCallResponse, 'contentType' | 'body' | 'format' | 'isMasked'>

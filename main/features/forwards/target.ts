@@ -1,15 +1,8 @@
 import { type ApiClient, getJson, resourcePath } from '#main/cluster/api/index.ts'
 import type { WatchTarget } from '#main/cluster/watch/index.ts'
 import { AppError, ignoreErrors } from '#shared/errors/index.ts'
-import { mapSelector, selectorAt } from '#shared/kinds/index.ts'
-import {
-  at,
-  isMapping,
-  type KubeObject,
-  type ObjectRef,
-  printLabelSelector,
-  textAt,
-} from '#shared/kube/index.ts'
+import { mapSelector, podSelectorQuery } from '#shared/kinds/index.ts'
+import { type KubeObject, type ObjectRef, printLabelSelector, textAt } from '#shared/kube/index.ts'
 
 /** How to find a target's Pods. */
 export type PodSource =
@@ -38,7 +31,7 @@ export async function readTarget(api: ApiClient, ref: ObjectRef, signal?: AbortS
     return { ref, kind, object, service: null, pods: { type: 'pod', name: ref.name } }
   if (group === '' && resource === 'services')
     return { ref, kind, object, service: object, pods: getServicePodSource(api, ref, object) }
-  const selector = getSpecSelector(object) ?? (await fetchScaleSelector(api, ref, signal))
+  const selector = podSelectorQuery(object) ?? (await fetchScaleSelector(api, ref, signal))
   if (selector === '' || ref.namespace === '') throw noPodsError(api, ref, noPodsMessage(kind, ref.name))
   return { ref, kind, object, service: null, pods: { type: 'selector', selector } }
 }
@@ -61,16 +54,6 @@ function getServicePodSource(api: ApiClient, ref: ObjectRef, service: KubeObject
   return selector === null
     ? { type: 'slices', service: ref.name }
     : { type: 'selector', selector: printLabelSelector(selector) }
-}
-
-/** `spec.selector` is a LabelSelector, or a plain map in ReplicationControllers. */
-function getSpecSelector(object: KubeObject): string | null {
-  const rawSelector = at(object, 'spec', 'selector')
-  if (!isMapping(rawSelector)) return null
-  const isPlain =
-    !Object.hasOwn(rawSelector, 'matchLabels') && !Object.hasOwn(rawSelector, 'matchExpressions')
-  const selector = (isPlain ? mapSelector : selectorAt)(object, 'spec', 'selector')
-  return selector === null || selector.length === 0 ? null : printLabelSelector(selector)
 }
 
 /** Returns the selector from the scale subresource, or an empty string if there is none. */

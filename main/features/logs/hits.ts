@@ -20,7 +20,10 @@ export class SearchHits {
   #position = 0
   #isRunning = false
   #isClosed = false
-  #waiters: (() => void)[] = []
+  readonly #waiters: (() => void)[] = []
+  readonly #wake = (): void => {
+    for (const wake of this.#waiters.splice(0)) wake()
+  }
 
   constructor(
     store: LineStore,
@@ -52,8 +55,7 @@ export class SearchHits {
   async find(from: number, limit: number, isBackward: boolean, signal: AbortSignal): Promise<number | null> {
     // Do not wait for lines that arrive later.
     const end = Math.min(limit, this.#store.end)
-    const wake = (): void => this.#wake()
-    signal.addEventListener('abort', wake)
+    signal.addEventListener('abort', this.#wake)
     try {
       for (;;) {
         this.#dropEvicted()
@@ -65,7 +67,7 @@ export class SearchHits {
         await new Promise<void>(resolve => this.#waiters.push(resolve))
       }
     } finally {
-      signal.removeEventListener('abort', wake)
+      signal.removeEventListener('abort', this.#wake)
     }
   }
 
@@ -115,11 +117,5 @@ export class SearchHits {
   #dropEvicted(): void {
     this.#list.dropBelow(this.#store.first)
     this.#position = Math.max(this.#position, this.#store.first)
-  }
-
-  #wake(): void {
-    const waiters = this.#waiters
-    this.#waiters = []
-    for (const wake of waiters) wake()
   }
 }

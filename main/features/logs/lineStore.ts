@@ -23,9 +23,8 @@ const allSources = 0xffffffff
  */
 export class LineStore {
   readonly #limits: StoreLimits
-  /** Oldest first. Blocks before `#head` have been evicted. */
-  #blocks: Block[] = []
-  #head = 0
+  /** Oldest first. */
+  readonly #blocks: Block[] = []
   #lines = 0
   #bytes = 0
   #first = 0
@@ -91,7 +90,7 @@ export class LineStore {
 
   /** Returns the block that contains a buffered entry. */
   block(number: number): Block {
-    let low = this.#head
+    let low = 0
     let high = this.#blocks.length - 1
     while (low < high) {
       const middle = (low + high + 1) >>> 1
@@ -105,8 +104,7 @@ export class LineStore {
 
   /** The returned blocks stay readable even if they are evicted later. */
   snapshot(): StoreSnapshot {
-    const blocks = this.#blocks.slice(this.#head)
-    return { blocks, first: this.#first, end: this.end, dropped: this.dropped }
+    return { blocks: [...this.#blocks], first: this.#first, end: this.end, dropped: this.dropped }
   }
 
   #getWritableBlock(length: number): Block {
@@ -120,14 +118,13 @@ export class LineStore {
     const block = new Block(this.end, Math.max(length, blockBytes))
     this.#bytes += block.size
     this.#blocks.push(block)
-    while (this.#bytes > this.#limits.bytes && this.#blocks.length - this.#head > 1) this.#evictOldest()
+    while (this.#bytes > this.#limits.bytes && this.#blocks.length > 1) this.#evictOldest()
     return block
   }
 
   #evictOldest(): void {
-    const block = this.#blocks[this.#head]
-    if (block === undefined || this.#blocks.length - this.#head < 2) return
-    this.#head++
+    const block = this.#blocks.length > 1 ? this.#blocks.shift() : undefined
+    if (block === undefined) return
     this.#bytes -= block.size
     this.#lines -= block.lines
     this.dropped += block.lines
@@ -135,9 +132,6 @@ export class LineStore {
     for (const [code, count] of block.levels.entries()) this.levels[code] = (this.levels[code] ?? 0) - count
     deleteKeysBelow(this.#marks, this.#first)
     deleteKeysBelow(this.#truncatedBytes, this.#first)
-    if (this.#head < 64) return
-    this.#blocks = this.#blocks.slice(this.#head)
-    this.#head = 0
   }
 }
 

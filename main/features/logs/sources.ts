@@ -13,12 +13,7 @@ const maxFollowed = 100
 /** Above this count, finished containers are removed from the list. */
 const maxListed = 500
 
-interface Source {
-  readonly id: number
-  readonly namespace: string
-  readonly pod: string
-  readonly container: string
-  readonly kind: LogSource['kind']
+interface Source extends Pick<LogSource, 'id' | 'namespace' | 'pod' | 'container' | 'kind'> {
   phase: LogSource['phase']
   reason: AppErrorBody | undefined
   lines: number
@@ -174,15 +169,12 @@ export class Sources {
   }
 
   #follow(source: Source, container: ContainerRecord, tail: Tail | null): void {
-    const { api, clock, random, slicer, options, onChange } = this.#options
+    const { api, onChange } = this.#options
     const { id, namespace, pod } = source
     const follower = new Follower(container, source.uid, {
+      ...this.#options,
       session: api.session,
-      clock,
-      random,
-      slicer,
       source: { namespace, pod, container: source.container },
-      options,
       isNewPod: !this.#initialPodUids.has(source.uid),
       tail: tail === null ? null : { input: tail.merge.add(id), merged: tail.merged },
       sink: {

@@ -4,13 +4,8 @@ import type { ObjectWatch, SharedWatch, Watches } from '#main/cluster/watch/inde
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { LogTarget, SourcePhase } from '#shared/ipc/index.ts'
-import {
-  isMapping,
-  type KubeObject,
-  type ObjectRef,
-  printLabelSelector,
-  toLabelSelector,
-} from '#shared/kube/index.ts'
+import { podSelectorQuery } from '#shared/kinds/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import { type PodRecord, podStores, toPodRecord } from './pods.ts'
 
 const podResource = { group: '', version: 'v1', resource: 'pods' }
@@ -19,7 +14,7 @@ const pollIntervalMs = 5000
 
 export interface TargetPodsOptions {
   readonly api: ApiClient
-  readonly watches: Watches
+  readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
   /** Called when the Pods or problems may have changed. */
   readonly onChange: () => void
@@ -109,21 +104,16 @@ export class TargetPods {
   #syncOwner(watch: ObjectWatch, name: string): void {
     const [owner] = watch.objects.values()
     const error = errorOf(watch.phase.get())
+    const { context } = this.#options.api
     if (owner === undefined) {
-      this.#problem = error ?? (watch.isSynced ? this.#notFoundError(name) : null)
+      const message = `${name} was not found, so its Pods are unknown.`
+      this.#problem = error ?? (watch.isSynced ? { kind: 'gone', context, message } : null)
       return
     }
-    const selector = getPodSelector(owner)
-    this.#problem = typeof selector === 'string' ? error : { ...selector, context: this.#options.api.context }
-    if (typeof selector === 'string') this.#watchPods(owner.metadata.namespace ?? '', selector, '')
-  }
-
-  #notFoundError(name: string): AppErrorBody {
-    return {
-      kind: 'gone',
-      context: this.#options.api.context,
-      message: `${name} was not found, so its Pods are unknown.`,
-    }
+    const selector = podSelectorQuery(owner)
+    const message = `${owner.kind} ${name} has no label selector. Open the logs of one of its Pods instead.`
+    this.#problem = selector === null ? { kind: 'invalid', message, context } : error
+    if (selector !== null) this.#watchPods(owner.metadata.namespace ?? '', selector, '')
   }
 
   /** Falls back to GET requests for a single Pod when watching is forbidden. */
@@ -147,23 +137,6 @@ export class TargetPods {
 
 function isPod({ resource }: ObjectRef): boolean {
   return resource.group === '' && resource.resource === 'pods'
-}
-
-/** Returns the label selector of a workload, Service or Job, or an error if it has none. */
-function getPodSelector(object: KubeObject): string | AppErrorBody {
-  const spec = isMapping(object.spec) ? object.spec : {}
-  const { selector } = spec
-  if (isMapping(selector)) {
-    const isStructured = 'matchLabels' in selector || 'matchExpressions' in selector
-    // Services and ReplicationControllers use a plain label map.
-    const labels = Object.fromEntries(Object.entries(selector).map(([key, value]) => [key, String(value)]))
-    const parsed = toLabelSelector(isStructured ? selector : { matchLabels: labels })
-    if (parsed.ok && parsed.selector.length > 0) return printLabelSelector(parsed.selector)
-  }
-  return {
-    kind: 'invalid',
-    message: `${object.kind} ${object.metadata.name} has no label selector. Open the logs of one of its Pods instead.`,
-  }
 }
 
 function errorOf(phase: SourcePhase | undefined): AppErrorBody | null {

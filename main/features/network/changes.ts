@@ -1,28 +1,22 @@
 /** Computes which connections a plan would allow or block. Runs in the network worker. */
-import type { ImpactEffect } from '#shared/ipc/index.ts'
+
+import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { networkProblems } from '#shared/network/checks.ts'
 import { type ConnectionChange, changedConnections, type PeerRef } from '#shared/network/connections.ts'
 import { NetworkModel } from '#shared/network/model.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import { type NetworkRef, refId, refOf } from '#shared/network/refs.ts'
+import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { NetworkInputs } from './inputs.ts'
 import { incompleteReasons } from './queries.ts'
 
-export interface PlannedChange {
-  readonly before: KubeObject | null
-  readonly after: KubeObject | null
-}
+export type PlannedChange = PlannedChanges['changes'][number]
 
 /** An effect whose examples are not yet resolved to resources. */
 export interface NetworkEffect extends Omit<ImpactEffect, 'causes'> {
-  readonly causes: readonly {
-    readonly source: string
-    readonly message: string
-    readonly count: number
-    readonly examples: readonly NetworkRef[]
-  }[]
+  readonly causes: readonly (Omit<ImpactCause, 'examples'> & { readonly examples: readonly NetworkRef[] })[]
 }
 
 export interface NetworkChanges {

@@ -1,3 +1,4 @@
+import { mapState } from '#main/cluster/live/index.ts'
 import type { Impact, ImpactObject, OpenState } from '#shared/ipc/index.ts'
 import { isEqual, parseApiVersion, sourceGaps, toRef } from '#shared/kube/index.ts'
 import { isNetworkPolicy, policyKinds } from '#shared/network/model.ts'
@@ -37,33 +38,27 @@ export function networkImpact(
     return info === null ? [] : { kind, ref: toRef(info, namespace, name) }
   }
   const stream = openNetwork<NetworkChanges>(options, context, { changes }, notify)
-  return {
-    update: () => undefined,
-    close: () => stream.close(),
-    take() {
-      const state = stream.take()
-      if (state === undefined) return undefined
-      const { effects = [], gaps = [], workloads = 0 }: Partial<NetworkChanges> = state.result ?? {}
-      const unreadable = sourceGaps(state.sources.filter(source => source.state !== 'loading'))
-      const allGaps = [...unknown, ...unreadable, ...gaps]
-      // Most label changes have nothing to do with the network.
-      const isUnrelated = policies.length + effects.length + allGaps.length === 0
-      return {
-        state: state.result === null ? 'running' : isUnrelated ? 'none' : 'done',
-        checked: isUnrelated ? 0 : workloads,
-        total: isUnrelated ? 0 : workloads,
-        effects: effects.map(effect => ({
-          ...effect,
-          causes: effect.causes.map(cause => ({
-            ...cause,
-            examples: cause.examples.flatMap(toImpactObject),
-          })),
+  return mapState(stream, (state): Impact => {
+    const { effects = [], gaps = [], workloads = 0 }: Partial<NetworkChanges> = state.result ?? {}
+    const unreadable = sourceGaps(state.sources.filter(source => source.state !== 'loading'))
+    const allGaps = [...unknown, ...unreadable, ...gaps]
+    // Most label changes have nothing to do with the network.
+    const isUnrelated = policies.length + effects.length + allGaps.length === 0
+    return {
+      state: state.result === null ? 'running' : isUnrelated ? 'none' : 'done',
+      checked: isUnrelated ? 0 : workloads,
+      total: isUnrelated ? 0 : workloads,
+      effects: effects.map(effect => ({
+        ...effect,
+        causes: effect.causes.map(cause => ({
+          ...cause,
+          examples: cause.examples.flatMap(toImpactObject),
         })),
-        gaps: allGaps,
-        assumptions: isUnrelated
-          ? []
-          : ['Network policies take effect only if the network plugin enforces them.'],
-      }
-    },
-  }
+      })),
+      gaps: allGaps,
+      assumptions: isUnrelated
+        ? []
+        : ['Network policies take effect only if the network plugin enforces them.'],
+    }
+  })
 }

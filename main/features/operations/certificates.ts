@@ -1,8 +1,7 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
-import { requireOperation } from './kinds.ts'
 import { actionRequest, consequence, forEachTarget, type Planner } from './requests.ts'
-import { operationError, type Target } from './targets.ts'
+import { operationError, requireOperation, type Target } from './targets.ts'
 
 /** Adds an Approved or Denied condition to CertificateSigningRequests. */
 export const planCsrReview: Planner<'approve' | 'deny'> = async (ctx, targets, review) => {

@@ -2,10 +2,9 @@ import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { kindInfo, nestPodTemplate, podSpecOf } from '#shared/kinds/index.ts'
 import { listAt, ownValue, quantityNumber, textAt } from '#shared/kube/index.ts'
-import { requireOperation } from './kinds.ts'
 import { consequence, consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
 import { restartConsequences } from './rollouts.ts'
-import { operationError, type Target } from './targets.ts'
+import { operationError, requireOperation, type Target } from './targets.ts'
 
 type ContainersOperation = Extract<Operation, { readonly type: 'containers' }>
 type ResizeOperation = Extract<Operation, { readonly type: 'resize' }>

@@ -18,17 +18,12 @@ export interface OperationsOptions extends ViewDependencies {
   readonly writes: Pick<Writes, 'plan'>
 }
 
-/** Creates the `operations.*` handlers. `close` stops the watches of active drains. */
-export function createOperations(options: OperationsOptions): {
-  readonly handlers: HandlersOf<'operations'>
-  close(): void
-} {
-  const shutdown = new AbortController()
+export function createOperations(options: OperationsOptions): HandlersOf<'operations'> {
   const createContext = (context: ContextId, resource: Resource, signal: AbortSignal): OperationContext => {
     const api = options.contexts.get(context)
     const info = api.find(resource)
     if (info === null) throw notServed(context, resource)
-    return { ...options, api, info, signal, shutdownSignal: shutdown.signal }
+    return { ...options, api, info, signal }
   }
   const loadTarget = async (context: ContextId, ref: ObjectRef, signal: AbortSignal) => {
     const ctx = createContext(context, ref.resource, signal)
@@ -56,45 +51,42 @@ export function createOperations(options: OperationsOptions): {
       ),
   })
   return {
-    handlers: {
-      'operations.plan': async ({ context, targets, operation }, signal) =>
-        options.writes.plan(
-          context,
-          {
-            ...(await buildPlanRequest(context, targets, operation, signal)),
-            previewsPods: ['restart', 'rollBack', 'resume', 'containers'].includes(operation.type),
-          },
-          signal,
-        ),
-      'operations.denial': async ({ context, type, targets }, signal) =>
-        checkOperationAccess(options.contexts.get(context), type, targets, signal),
-      'operations.revisions': async ({ context, ref }, signal) => {
-        const { ctx, target } = await loadTarget(context, ref, signal)
-        return listRevisions(ctx, target)
-      },
-      'operations.stuck': async ({ context, ref }, signal) => {
-        const { ctx, target } = await loadTarget(context, ref, signal)
-        return explainStuck(ctx, target)
-      },
-      'operations.deletionPreview': async ({ context, targets, propagation }, signal) => {
-        const ctx = createContext(context, getCommonResource(context, targets), signal)
-        const { found } = await readTargets(ctx, targets)
-        const preview = await previewDeletion(ctx, found, { propagation, grace: -1 })
-        return {
-          ...preview,
-          consequences: [...(await getParameterWarnings(ctx, found)), ...preview.consequences],
-        }
-      },
-      'operations.keys': async ({ context, ref }, signal) =>
-        listDataKeys((await loadTarget(context, ref, signal)).target),
-      'operations.keyValue': async ({ context, ref, key }, signal) =>
-        getDataValue((await loadTarget(context, ref, signal)).target, key),
-      'operations.saveKey': async ({ context, ref, key, folder }, signal) => {
-        const content = getDataValue((await loadTarget(context, ref, signal)).target, key)
-        return { path: await writeNewFile({ folder, name: key, content, description: 'The value' }) }
-      },
+    'operations.plan': async ({ context, targets, operation }, signal) =>
+      options.writes.plan(
+        context,
+        {
+          ...(await buildPlanRequest(context, targets, operation, signal)),
+          previewsPods: ['restart', 'rollBack', 'resume', 'containers'].includes(operation.type),
+        },
+        signal,
+      ),
+    'operations.denial': async ({ context, type, targets }, signal) =>
+      checkOperationAccess(options.contexts.get(context), type, targets, signal),
+    'operations.revisions': async ({ context, ref }, signal) => {
+      const { ctx, target } = await loadTarget(context, ref, signal)
+      return listRevisions(ctx, target)
     },
-    close: () => shutdown.abort(),
+    'operations.stuck': async ({ context, ref }, signal) => {
+      const { ctx, target } = await loadTarget(context, ref, signal)
+      return explainStuck(ctx, target)
+    },
+    'operations.deletionPreview': async ({ context, targets, propagation }, signal) => {
+      const ctx = createContext(context, getCommonResource(context, targets), signal)
+      const { found } = await readTargets(ctx, targets)
+      const preview = await previewDeletion(ctx, found, { propagation, grace: -1 })
+      return {
+        ...preview,
+        consequences: [...(await getParameterWarnings(ctx, found)), ...preview.consequences],
+      }
+    },
+    'operations.keys': async ({ context, ref }, signal) =>
+      listDataKeys((await loadTarget(context, ref, signal)).target),
+    'operations.keyValue': async ({ context, ref, key }, signal) =>
+      getDataValue((await loadTarget(context, ref, signal)).target, key),
+    'operations.saveKey': async ({ context, ref, key, folder }, signal) => {
+      const content = getDataValue((await loadTarget(context, ref, signal)).target, key)
+      return { path: await writeNewFile({ folder, name: key, content, description: 'The value' }) }
+    },
   }
 }
 

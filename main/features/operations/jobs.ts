@@ -14,7 +14,6 @@ import {
   toRef,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { kindKey, requireOperation } from './kinds.ts'
 import {
   consequence,
   consequenceIfAny,
@@ -23,7 +22,14 @@ import {
   patchRequest,
   postRequest,
 } from './requests.ts'
-import { type OperationContext, operationError, refsOf, type Target } from './targets.ts'
+import {
+  kindKey,
+  type OperationContext,
+  operationError,
+  refsOf,
+  requireOperation,
+  type Target,
+} from './targets.ts'
 
 /** Suspends or resumes CronJobs, Jobs and custom resources that have `spec.suspend`. */
 export const planSuspend: Planner<'suspend' | 'unsuspend'> = async (ctx, targets, { type }) => {
@@ -118,7 +124,6 @@ function checkJobName(name: string): void {
 
 function createJobRequest({ ref, object }: Target, job: NonNullable<PlannedRequest['ref']>): PlannedRequest {
   const template = at(object, 'spec', 'jobTemplate')
-
   return postRequest(
     {
       ref: job,

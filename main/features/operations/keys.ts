@@ -5,11 +5,10 @@ import type { KeyValue } from '#shared/ipc/index.ts'
 import { kinds, podSpecOf } from '#shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { decodeUtf8, pluralize } from '#shared/text/index.ts'
-import { requireOperation } from './kinds.ts'
 import { listInNamespaces } from './listing.ts'
 import { validateDataKeys } from './metadata.ts'
 import { consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
-import { type OperationContext, operationError, type Target } from './targets.ts'
+import { type OperationContext, operationError, requireOperation, type Target } from './targets.ts'
 
 /** The total size of all values. Source: MaxSecretSize in kubernetes/pkg/apis/core. */
 const maxDataBytes = 1024 * 1024
@@ -130,24 +129,20 @@ function secretPatch(set: Changes) {
 
 /** UTF-8 text goes in `data` and everything else in `binaryData`. A key cannot be in both. */
 function configPatch({ object }: Target, set: Changes) {
-  const data: Record<string, string | null> = {}
-  const binaryData: Record<string, string | null> = {}
+  // Without a prototype, `__proto__` is an ordinary key.
+  const data: Record<string, string | null> = Object.create(null)
+  const binaryData: Record<string, string | null> = Object.create(null)
   const hasKey = (field: string, key: string): boolean => at(object, field, key) !== undefined
   for (const [key, bytes] of Object.entries(set)) {
     const text = bytes === null ? null : decodeUtf8(bytes)
-    if (text !== null || hasKey('data', key)) setOwn(data, key, text)
-    if (bytes !== null && text === null) setOwn(binaryData, key, base64(bytes))
-    else if (hasKey('binaryData', key)) setOwn(binaryData, key, null)
+    if (text !== null || hasKey('data', key)) data[key] = text
+    if (bytes !== null && text === null) binaryData[key] = base64(bytes)
+    else if (hasKey('binaryData', key)) binaryData[key] = null
   }
   return {
     ...(Object.keys(data).length === 0 ? {} : { data }),
     ...(Object.keys(binaryData).length === 0 ? {} : { binaryData }),
   }
-}
-
-/** Unlike assignment, this also works for the key `__proto__`. */
-function setOwn(record: Record<string, string | null>, key: string, value: string | null): void {
-  Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true })
 }
 
 function base64(bytes: Uint8Array): string {

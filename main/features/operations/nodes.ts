@@ -2,11 +2,10 @@ import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { requireOperation } from './kinds.ts'
 import { listNodePods } from './listing.ts'
 import { validateMetadataChanges } from './metadata.ts'
 import { consequence, forEachTarget, type Planner, patchRequest } from './requests.ts'
-import { type OperationContext, operationError, type Target } from './targets.ts'
+import { type OperationContext, operationError, requireOperation, type Target } from './targets.ts'
 
 export const planCordon: Planner<'cordon' | 'uncordon'> = async (ctx, targets, { type }) => {
   const cordon = type === 'cordon'

@@ -5,7 +5,6 @@ import { mainOwner } from '#shared/kinds/index.ts'
 import { at, isMapping, listAt, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EvictionVerdict, evaluateEviction, loadPdbs } from './drain/pdb.ts'
-import { requireOperation } from './kinds.ts'
 import {
   actionRequest,
   consequence,
@@ -14,7 +13,7 @@ import {
   type Planner,
   warningIf,
 } from './requests.ts'
-import { operationError, type Target } from './targets.ts'
+import { operationError, requireOperation, type Target } from './targets.ts'
 
 /** Evicts Pods through the Eviction API, which respects PodDisruptionBudgets. */
 export const planEvict: Planner<'evict'> = async (ctx, targets, { grace }) => {

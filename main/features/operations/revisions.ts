@@ -46,21 +46,11 @@ export async function listRevisions(
   if (unreadable !== null) throw operationError('Unreadable', `Cannot list revisions. ${unreadable}`)
   const owned = found.filter(({ object }) => isOwnedBy(object, target.object))
   const revisions = owned.flatMap(({ object }) => parseRevision(object, target.object))
-  return markCurrent(
-    target,
-    revisions.sort((a, b) => b.revision - a.revision),
-  )
-}
-
-/**
- * Defaults from another server version can prevent an exact template match. In that case, the newest revision
- * is current once the controller has observed the generation.
- */
-function markCurrent(
-  { object }: Target,
-  revisions: readonly WorkloadRevision[],
-): readonly WorkloadRevision[] {
-  const isObserved = numberAt(object, 'status', 'observedGeneration') === object.metadata.generation
+  revisions.sort((a, b) => b.revision - a.revision)
+  // Defaults from another server version can prevent an exact template match. In that case, the newest
+  // revision is current once the controller has observed the generation.
+  const isObserved =
+    numberAt(target.object, 'status', 'observedGeneration') === target.object.metadata.generation
   if (!isObserved || revisions.some(({ isCurrent }) => isCurrent)) return revisions
   return revisions.map((revision, index) => ({ ...revision, isCurrent: index === 0 }))
 }

@@ -1,9 +1,8 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import { nestPodTemplate } from '#shared/kinds/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
-import { requireOperation } from './kinds.ts'
 import { consequence, consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
-import { operationError, type Target } from './targets.ts'
+import { operationError, requireOperation, type Target } from './targets.ts'
 
 const restartedAt = 'kubectl.kubernetes.io/restartedAt'
 

@@ -14,11 +14,10 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { kindKey } from './kinds.ts'
 import { listInNamespaces } from './listing.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
 import { consequence, consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
-import { type OperationContext, operationError, type Target } from './targets.ts'
+import { kindKey, type OperationContext, operationError, type Target } from './targets.ts'
 
 /** Hints for kinds that users may try to scale but that have no scale subresource. */
 const unscalableHints: Readonly<Record<string, string>> = {

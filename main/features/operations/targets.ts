@@ -2,6 +2,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import { type Clock, mapConcurrent } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { type KindOperation, kindInfo } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 
 export interface OperationContext {
@@ -12,8 +13,6 @@ export interface OperationContext {
   readonly watches: Pick<Watches, 'objects'>
   /** Cancels planning. */
   readonly signal: AbortSignal
-  /** Aborted when the app shuts down. */
-  readonly shutdownSignal: AbortSignal
 }
 
 /** The live object that an operation applies to. */
@@ -61,4 +60,14 @@ export function operationError(reason: string, message: string): AppError {
 /** Returns the references of all targets, including missing ones. */
 export function refsOf({ found, missing }: Targets) {
   return [...found, ...missing].map(({ ref }) => ref)
+}
+
+/** Returns a key such as `apps/Deployment`, or `/Pod` for the core group. */
+export function kindKey({ group, kind }: Pick<ResourceInfo, 'group' | 'kind'>): string {
+  return `${group}/${kind}`
+}
+
+/** @throws AppError if the kind registry does not list the operation for this kind */
+export function requireOperation({ info }: OperationContext, type: KindOperation, message: string): void {
+  if (!kindInfo(info).operations?.includes(type)) throw operationError('WrongKind', message)
 }

@@ -2,9 +2,8 @@ import type { V1BoundObjectReference } from '@kubernetes/client-node'
 import { tokenRequest } from '#main/cluster/session/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { textAt } from '#shared/kube/index.ts'
-import { requireOperation } from './kinds.ts'
 import { consequence, forEachTarget, type Planner } from './requests.ts'
-import { type OperationContext, operationError, refsOf, type Target } from './targets.ts'
+import { type OperationContext, operationError, refsOf, requireOperation, type Target } from './targets.ts'
 
 /** Limits from kubernetes/pkg/apis/authentication/validation. */
 const minSeconds = 600

@@ -3,7 +3,6 @@ import { exec } from '#main/cluster/channels/exec.ts'
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import { type AppError, appError, ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import type { TerminalTarget } from '#shared/ipc/index.ts'
-import { peek } from './peek.ts'
 import { isOnWindowsNode, isWindowsPod, type Pod, readPod, requireRunningContainer } from './pod.ts'
 import { getShellCommands, isNotFoundCode, parseShellMarker, shellNames } from './shell.ts'
 import type { GetApi, TerminalConnection, TerminalSource } from './terminalSource.ts'
@@ -89,4 +88,34 @@ async function tryShell(
 function noShellError({ container, podName }: ShellSearch, tried: string): AppError {
   const message = `Container ${container} of Pod ${podName} has no shell (tried ${tried}). Use a debug container instead.`
   return appError('gone', message, 'NoShell')
+}
+
+interface PeekedProcess {
+  /** The first output chunk, or null if the process ended without output. */
+  readonly first: Uint8Array | null
+  /** Returns the process with `first` in place of the chunk that was read. */
+  withFirstChunk(first: Uint8Array): RemoteProcess
+}
+
+/** Waits for the first output chunk or the end of the output. */
+async function peek(process: RemoteProcess): Promise<PeekedProcess> {
+  const chunks = process.output[Symbol.asyncIterator]()
+  const { done, value } = await chunks.next()
+  return {
+    first: done === true ? null : value,
+    withFirstChunk: first => ({
+      output: prepend(first, chunks),
+      errors: process.errors,
+      exit: process.exit,
+      write: bytes => process.write(bytes),
+      endInput: () => process.endInput(),
+      resize: (columns, rows) => process.resize(columns, rows),
+      close: () => process.close(),
+    }),
+  }
+}
+
+async function* prepend(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield first
+  yield* { [Symbol.asyncIterator]: () => rest }
 }

@@ -50,17 +50,13 @@ export function watchClusterUsage(setup: UsageSetup): OpenState<unknown, Cluster
   })
 }
 
-interface NamespaceTally extends Tally {
-  incomplete: number
-}
-
 function aggregatePods(pods: readonly PodResources[], { feed }: UsageSetup) {
   const byNode = new Map<string, Tally>()
-  const byNamespace = new Map<string, NamespaceTally>()
+  const byNamespace = new Map<string, Tally>()
   const incomplete: PodUsage[] = []
   for (const pod of pods) {
     const metrics = feed.pods.items.get(`${pod.namespace}/${pod.name}`)
-    const tally = byNamespace.get(pod.namespace) ?? { ...emptyTally(), incomplete: 0 }
+    const tally = byNamespace.get(pod.namespace) ?? emptyTally()
     byNamespace.set(pod.namespace, tally)
     addToTally(tally, pod, metrics)
     if (hasIncompleteResources(pod)) {
@@ -82,19 +78,15 @@ function hasIncompleteResources({ missing }: PodResources): boolean {
 }
 
 function buildNamespaceUsage(
-  tallies: ReadonlyMap<string, NamespaceTally>,
+  tallies: ReadonlyMap<string, Tally>,
   quotas: readonly { readonly namespace: string; readonly lines: readonly QuotaEntry[] }[],
 ): readonly NamespaceUsage[] {
-  const lines = new Map<string, QuotaEntry[]>()
-  for (const quota of quotas)
-    lines.set(quota.namespace, [...(lines.get(quota.namespace) ?? []), ...quota.lines])
-  const names = [...new Set([...tallies.keys(), ...lines.keys()])].sort()
+  const quotasByNamespace = Map.groupBy(quotas, ({ namespace }) => namespace)
+  const names = [...new Set([...tallies.keys(), ...quotasByNamespace.keys()])].sort()
   return names.map(name => {
-    const { requests, limits, used, pods, incomplete } = tallies.get(name) ?? {
-      ...emptyTally(),
-      incomplete: 0,
-    }
-    return { name, pods, incomplete, quotas: lines.get(name) ?? [], ...toUsageValues(used, requests, limits) }
+    const { requests, limits, used, pods, incomplete } = tallies.get(name) ?? emptyTally()
+    const lines = quotasByNamespace.get(name)?.flatMap(({ lines }) => lines) ?? []
+    return { name, pods, incomplete, quotas: lines, ...toUsageValues(used, requests, limits) }
   })
 }
 

@@ -1,10 +1,9 @@
 import { type ApiClient, getRequestBudget, resourcePath } from '#main/cluster/api/index.ts'
-import { maxFallbackNamespaces } from '#main/cluster/live/index.ts'
+import { maxFallbackNamespaces, missingKindState } from '#main/cluster/live/index.ts'
 import { Slicer } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { MetricsState } from '#shared/ipc/index.ts'
-import { parseApiVersion } from '#shared/kube/index.ts'
 import { MetricsStore } from './metricsStore.ts'
 import { Timeline } from './series.ts'
 
@@ -151,10 +150,9 @@ export class MetricsFeed {
   /** Returns null if the metrics API is available. */
   #getUnavailableState(kind: Scope['kind']): Pick<MetricsState, 'state' | 'error'> | null {
     if (this.#resource(kind) !== null) return null
-    const { readAt, failures } = this.#api.discovery.get()
-    const failure = failures.find(item => parseApiVersion(item.groupVersion).group === group)
-    if (failure !== undefined) return { state: 'failing', error: failure.error }
-    return { state: readAt === 0 ? 'loading' : 'absent', error: null }
+    const missing = missingKindState(this.#api.discovery.get(), group)
+    if (missing.state === 'unreadable') return { state: 'failing', error: missing.error }
+    return { state: missing.state === 'loading' ? 'loading' : 'absent', error: null }
   }
 
   #resource(kind: Scope['kind']) {

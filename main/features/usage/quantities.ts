@@ -36,7 +36,7 @@ export function toCpuMemory(quantities: ResourceList): CpuMemory {
 }
 
 /** Returns null only if both values are null. */
-export function addNullable(a: number | null, b: number | null): number | null {
+function addNullable(a: number | null, b: number | null): number | null {
   if (a === null) return b
   return b === null ? a : a + b
 }

@@ -9,6 +9,8 @@ export interface Tally {
   limits: CpuMemory
   used: CpuMemory
   pods: number
+  /** Pods that lack a request or a memory limit. */
+  incomplete: number
 }
 
 export const emptyTally = (): Tally => ({
@@ -16,6 +18,7 @@ export const emptyTally = (): Tally => ({
   limits: unsetCpuMemory,
   used: unsetCpuMemory,
   pods: 0,
+  incomplete: 0,
 })
 
 export function addToTally(tally: Tally, pod: PodResources, history: MetricsHistory | undefined): void {

@@ -8,7 +8,7 @@ import {
   type ObjectListState,
 } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
-import { isAdmissionKind } from '../policies.ts'
+import { isAdmissionKind, policyKinds } from '../policies.ts'
 
 /** Error `reason` for a requested policy or namespace that does not exist. */
 export const notFoundReason = 'NotThere'
@@ -36,7 +36,10 @@ export function validateSelection({
 }: AuditSelection): AppErrorBody | null {
   if (policyLists.some(list => list.state === 'loading' || getListError(list) !== null)) return null
   const objects = [...policyLists.flatMap(itemsOf), ...(draft ?? [])]
-  const names = new Set([...objects.filter(isPolicy).map(({ metadata }) => metadata.name), ...engineNames])
+  const names = new Set([
+    ...objects.filter(({ kind }) => policyKinds.includes(kind)).map(({ metadata }) => metadata.name),
+    ...engineNames,
+  ])
   const missing = (policies ?? []).filter(name => !names.has(name))
   if (missing.length > 0)
     return notFoundError(`Policy not found: ${quoteNames(missing)}. Check the spelling.`)
@@ -89,18 +92,16 @@ function quoteNames(names: readonly string[]): string {
   return names.map(name => `“${name}”`).join(', ')
 }
 
-function isPolicy({ kind }: KubeObject): boolean {
-  return kind === 'ValidatingAdmissionPolicy' || kind === 'MutatingAdmissionPolicy'
-}
-
 /** Namespaces count because selectors match on their labels. */
 function affectsAdmission({ kind, apiVersion }: KubeObject): boolean {
   return isAdmissionKind(kind) || (kind === 'Namespace' && apiVersion === 'v1')
 }
 
 function isParameter({ apiVersion, kind }: KubeObject, objects: readonly KubeObject[]): boolean {
-  return objects.filter(isPolicy).some(({ spec }) => {
-    const paramKind = isMapping(spec) ? spec.paramKind : undefined
-    return isMapping(paramKind) && paramKind.apiVersion === apiVersion && paramKind.kind === kind
-  })
+  return objects
+    .filter(({ kind }) => policyKinds.includes(kind))
+    .some(({ spec }) => {
+      const paramKind = isMapping(spec) ? spec.paramKind : undefined
+      return isMapping(paramKind) && paramKind.apiVersion === apiVersion && paramKind.kind === kind
+    })
 }

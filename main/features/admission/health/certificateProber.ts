@@ -10,9 +10,8 @@ import { appError, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { findServicePort, resolveTargetPort } from '#shared/kinds/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { describeCertificate, readPem } from '../bundle.ts'
+import { describeCertificate, isTrusted, readPem } from '../bundle.ts'
 import { fetchCertificateChain } from './handshake.ts'
-import { isTrusted } from './trust.ts'
 
 /**
  * Opens a TCP connection to a Pod's port.

@@ -6,8 +6,7 @@ import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kube/index.ts'
-import { describeCertificate, readPem } from '../bundle.ts'
-import { isTrusted } from './trust.ts'
+import { describeCertificate, isTrusted, readPem } from '../bundle.ts'
 
 const cacheTtlMs = 600_000
 /** Clusters rarely have more webhook Services than this. */

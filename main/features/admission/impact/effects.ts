@@ -86,11 +86,9 @@ export function findingEffects(
 /** Effects that apply even if no existing object matches: Pod Security levels and webhook rules. */
 export function configurationEffects(changes: readonly ObjectChange[]): readonly ImpactEffect[] {
   const levels = changes.flatMap(change => getLevelChange(change) ?? [])
-  const added = changes.flatMap(({ before, after }) => newRequests(before, after).map(item => cause(...item)))
-  const reconfigured = changes.flatMap(change => changedCalls(change).map(item => cause(...item)))
-  const removed = changes.flatMap(({ before, after }) =>
-    newRequests(after, before).map(item => cause(...item)),
-  )
+  const added = changes.flatMap(({ before, after }) => newRequests(before, after))
+  const reconfigured = changes.flatMap(change => changedCalls(change))
+  const removed = changes.flatMap(({ before, after }) => newRequests(after, before))
   return [
     ...createEffect(
       'reconfigured',
@@ -126,7 +124,7 @@ const callFields = [
 ]
 
 /** Finds webhooks whose call settings changed, which can affect every matching request. */
-function changedCalls({ before, after }: ObjectChange): readonly (readonly [string, string])[] {
+function changedCalls({ before, after }: ObjectChange): readonly ImpactCause[] {
   if (after === null || !after.kind.endsWith('WebhookConfiguration')) return []
   return listOf(after.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
@@ -135,21 +133,19 @@ function changedCalls({ before, after }: ObjectChange): readonly (readonly [stri
       field => old !== undefined && !isDeepStrictEqual(at(old, field), at(webhook, field)),
     )
     const message = `Changing ${fields.join(', ')} can affect every matching request.`
-    return fields.length === 0 ? [] : [[`Webhook ${name}`, message] as const]
+    return fields.length === 0 ? [] : cause(`Webhook ${name}`, message)
   })
 }
 
 /** For each webhook in `to`, the operations and resources that its rules in `from` do not list. */
-function newRequests(from: KubeObject | null, to: KubeObject | null): readonly (readonly [string, string])[] {
+function newRequests(from: KubeObject | null, to: KubeObject | null): readonly ImpactCause[] {
   if (to === null || !to.kind.endsWith('WebhookConfiguration')) return []
   return listOf(to.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
     const old = new Set(listRequests(listOf(from?.webhooks).find(item => textAt(item, 'name') === name)))
     const added = [...new Set(listRequests(webhook))].filter(request => !old.has(request))
     const suffix = added.length > maxCauses ? ` and ${added.length - maxCauses} more` : ''
-    return added.length === 0
-      ? []
-      : [[`Webhook ${name}`, added.slice(0, maxCauses).join(', ') + suffix] as const]
+    return added.length === 0 ? [] : cause(`Webhook ${name}`, added.slice(0, maxCauses).join(', ') + suffix)
   })
 }
 

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache'
 import type { Dependency } from '#shared/apiserver/request/types.ts'
-import type { KubeObject, Resource, ResourceInfo } from '#shared/kube/index.ts'
+import { type KubeObject, type Resource, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
 import { resourcesDefinedBy } from './earlierObjects.ts'
 import { dependencyKey } from './keys.ts'
 import type { StateUpdate } from './messages.ts'
@@ -21,10 +21,8 @@ export class BatchState {
     return this.#resources
   }
 
-  find({ group, version, resource }: Resource): ResourceInfo | null {
-    const isSame = (info: Resource): boolean =>
-      info.group === group && info.version === version && info.resource === resource
-    return this.#resources.findLast(isSame) ?? null
+  find(resource: Resource): ResourceInfo | null {
+    return this.#resources.findLast(info => resourceKey(info) === resourceKey(resource)) ?? null
   }
 
   add(object: KubeObject): void {

@@ -20,15 +20,8 @@ import {
 import { buildPolicyTest } from './saveTest.ts'
 import type { TraceResult, TraceSession } from './traceSession.ts'
 
-type Handlers = Pick<
-  HandlersOf<'admission'>,
-  | 'admission.trace'
-  | 'admission.check'
-  | 'admission.evaluate'
-  | 'admission.functions'
-  | 'admission.saveTest'
-  | 'admission.testWebhook'
->
+type Method = 'trace' | 'check' | 'evaluate' | 'functions' | 'saveTest' | 'testWebhook'
+type Handlers = Pick<HandlersOf<'admission'>, `admission.${Method}`>
 
 interface StreamOptions {
   readonly notify: () => void

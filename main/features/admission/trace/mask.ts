@@ -1,5 +1,5 @@
 import type { Trace } from '#shared/apiserver/request/types.ts'
-import { isMapping, type KubeObject, textAt, tryParseJson } from '#shared/kube/index.ts'
+import { fieldsOf, isMapping, type KubeObject, stringsOf, textAt, tryParseJson } from '#shared/kube/index.ts'
 import { FragmentMatcher } from './fragmentMatcher.ts'
 
 /** Masking shorter values would hide ordinary words. */
@@ -79,12 +79,7 @@ const tokenParts = new Map([
   ['TokenReview', 'spec'],
 ])
 
-interface TokenField {
-  readonly part: string
-  readonly token: string
-}
-
-function findToken(object: unknown): TokenField | null {
+function findToken(object: unknown): { readonly part: string; readonly token: string } | null {
   if (!isMapping(object) || !String(object.apiVersion).startsWith('authentication.k8s.io/')) return null
   const part = tokenParts.get(String(object.kind))
   const section = part === undefined ? undefined : object[part]
@@ -112,20 +107,10 @@ function collectValues(object: unknown, into: Set<string>): void {
 }
 
 function collectFields(object: Readonly<Record<string, unknown>>, into: Set<string>): void {
-  for (const [field, isEncoded] of [
-    ['data', true],
-    ['stringData', false],
-  ] as const) {
-    const values = object[field]
-    if (!isMapping(values)) continue
-    for (const value of Object.values(values)) {
-      if (typeof value !== 'string') continue
-      into.add(value)
-      into.add(
-        isEncoded ? Buffer.from(value, 'base64').toString('utf8') : Buffer.from(value).toString('base64'),
-      )
-    }
-  }
+  for (const value of stringsOf(Object.values(fieldsOf(object.data))))
+    into.add(value).add(Buffer.from(value, 'base64').toString('utf8'))
+  for (const value of stringsOf(Object.values(fieldsOf(object.stringData))))
+    into.add(value).add(Buffer.from(value).toString('base64'))
 }
 
 function createTextMasker(values: ReadonlySet<string>): (text: string) => string {

@@ -21,26 +21,18 @@ export function outlineManifest(manifest: Manifest): Manifest {
   }
 }
 
-function outline({ apiVersion, kind, metadata }: Fields): Fields {
-  return {
-    ...scalarField('apiVersion', apiVersion),
-    ...scalarField('kind', kind),
-    ...(isMapping(metadata)
-      ? {
-          metadata: {
-            ...scalarField('name', metadata.name),
-            ...scalarField('namespace', metadata.namespace),
-            ...scalarField('generateName', metadata.generateName),
-          },
-        }
-      : scalarField('metadata', metadata)),
-  }
+function outline(object: Fields): Fields {
+  const fields = pickScalars(object, 'apiVersion', 'kind', 'metadata')
+  if (!isMapping(object.metadata)) return fields
+  return { ...fields, metadata: pickScalars(object.metadata, 'name', 'namespace', 'generateName') }
 }
 
-/** Keeps a scalar field. Any other value becomes an empty list. */
-function scalarField(field: string, value: unknown): Fields {
-  if (value === undefined) return {}
-  return { [field]: typeof value === 'object' && value !== null ? [] : value }
+/** Picks the named fields. A value that is not a scalar becomes an empty list. */
+function pickScalars(object: Fields, ...names: readonly string[]): Fields {
+  const fields = Object.entries(object).filter(([name]) => names.includes(name))
+  return Object.fromEntries(
+    fields.map(([name, value]) => [name, value && typeof value === 'object' ? [] : value]),
+  )
 }
 
 /** Restores a request's outlined objects from their manifests, keeping the request's name and namespace. */

@@ -2,19 +2,18 @@ import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import { workloadTemplate } from '#shared/admission/trace/workloadPod.ts'
+import { createPodRequest, workloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
-import { AppError, appError } from '#shared/errors/index.ts'
+import { AppError, appError, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
-import type { ContextId, KubeObject } from '#shared/kube/index.ts'
+import type { ContextId, JsonObject, KubeObject } from '#shared/kube/index.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import { type DryRunResponse, dryRun } from './dryRun.ts'
 import type { ManifestError } from './manifest.ts'
 import { type MaskSecret, maskTexts, maskTrace } from './mask.ts'
 import { mergeDryRun } from './observe.ts'
-import { dryRunPod } from './podDryRun.ts'
 import { applySizeLimits } from './size.ts'
 import {
   type SessionState,
@@ -188,4 +187,37 @@ export async function waitForResult(
   if (signal.aborted) throw appError('cancelled', 'The trace was canceled.')
   const message = `Timed out after ${loadTimeoutMs / 1000} s while loading data for the trace (pending requests: ${state.total - state.done}).`
   throw appError('unreachable', message)
+}
+
+/** Errors that make the dry run inconclusive, such as an existing Pod or a missing controller role. */
+const inconclusive = /already exists|cannot create resource "pods"|does not support dry run/
+
+/**
+ * Confirms the predicted trace of a workload's Pod with a dry run as the controller. Keeps the prediction if
+ * that is not possible, for example because the user may not impersonate the controller.
+ */
+async function dryRunPod(
+  api: ApiClient,
+  workload: { readonly object: JsonObject | null; readonly namespace: string },
+  predicted: Trace,
+  signal: AbortSignal,
+): Promise<Trace> {
+  const request = createPodRequest(workload.object, workload.namespace)
+  if (request === null) return predicted
+  const unconfirmed = (reason: string): Trace => ({
+    ...predicted,
+    assumptions: [
+      `The Pod's result is a prediction, because its dry run failed: ${reason}`,
+      ...predicted.assumptions,
+    ],
+  })
+  try {
+    const response = await dryRun(api, request, { username: request.user.username, groups: [] }, signal)
+    return inconclusive.test(response.message)
+      ? unconfirmed(response.message)
+      : mergeDryRun(predicted, response).trace
+  } catch (error) {
+    if (!isAppError(error) || isCancelled(error)) throw error
+    return unconfirmed(error.body.message)
+  }
 }

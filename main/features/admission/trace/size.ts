@@ -1,4 +1,5 @@
 import type { Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import { stringsOf } from '#shared/kube/index.ts'
 
 /** The API server's request size limit in bytes. Source: apiserver, server/config.go, MaxRequestBodyBytes. */
 const maxRequestBytes = 3 * 1024 * 1024
@@ -80,10 +81,7 @@ function getSizeAssumptions(object: NonNullable<TraceRequest['object']>, bytes: 
 
 function totalBytes(values: unknown): number {
   if (typeof values !== 'object' || values === null) return 0
-  return Object.values(values).reduce<number>(
-    (sum, value) => sum + (typeof value === 'string' ? Buffer.byteLength(value) : 0),
-    0,
-  )
+  return Buffer.byteLength(stringsOf(Object.values(values)).join(''))
 }
 
 const formatBytes = (bytes: number): string => bytes.toLocaleString('en')

@@ -4,7 +4,6 @@ import { at, listAt, pluralOf, type ResourceInfo, textAt } from '#shared/kube/in
 import { pluralize } from '#shared/text/index.ts'
 import { evaluateEviction, loadPdbs } from '../drain/pdb.ts'
 import { findConsumerPods } from '../keys.ts'
-import { kindKey } from '../kinds.ts'
 import {
   deletableKinds,
   type Listing,
@@ -15,7 +14,7 @@ import {
   usesClaim,
 } from '../listing.ts'
 import { consequence, consequenceIfAny, warningIf } from '../requests.ts'
-import type { OperationContext, Target } from '../targets.ts'
+import { kindKey, type OperationContext, type Target } from '../targets.ts'
 
 export interface Effects {
   readonly consequences: readonly Consequence[]

@@ -13,10 +13,9 @@ import {
   toRef,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { kindKey } from '../kinds.ts'
 import { deletableKinds, listConsumers, listIfReadable, listKind, usesClaim } from '../listing.ts'
 import { consequence, consequenceIfAny } from '../requests.ts'
-import type { OperationContext, Target } from '../targets.ts'
+import { kindKey, type OperationContext, type Target } from '../targets.ts'
 import { findDependents } from './dependents.ts'
 import { FinalizerOwners } from './finalizers.ts'
 import { formatKindCounts } from './preview.ts'
@@ -31,7 +30,6 @@ export async function explainStuck(ctx: OperationContext, target: Target): Promi
     const { owner, state, waitsFor } = await owners.read(name, target)
     return { name, owner, state: `${state}. ${waitsFor}` }
   })
-
   const causes = [
     ...((await causesByKind[kindKey(ctx.info)]?.(ctx, target)) ?? []),
     ...(names.includes('foregroundDeletion') ? await dependentCauses(ctx, target) : []),

@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Executor, RunHandle } from '#main/features/writes/types.ts'
 import { backoffDelays } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { numberAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { explainStuck } from '../deletion/stuck.ts'
@@ -48,18 +48,15 @@ type EvictionResult =
  */
 export function createDrainExecutor(ctx: OperationContext, drain: DrainSteps): Executor {
   return async (run, steps, signal, indices) => {
-    const abortSignal = AbortSignal.any([signal, ctx.shutdownSignal])
+    const runCtx = { ...ctx, signal }
     // Every Pod adds a listener to this signal.
-    setMaxListeners(0, abortSignal)
+    setMaxListeners(0, signal)
     const nodeErrors = new Map<string, AppErrorBody | null>()
     for (const node of drain.nodes) {
       const cordon = indices.find(
         index => index < drain.cordonCount && steps[index]?.ref?.name === node.ref.name,
       )
-      nodeErrors.set(
-        node.ref.name,
-        await cordonNode({ ...ctx, signal: abortSignal }, drain, run, node, cordon),
-      )
+      nodeErrors.set(node.ref.name, await cordonNode(runCtx, drain, run, node, cordon))
     }
     const pending: number[] = []
     for (const index of indices) {
@@ -70,9 +67,10 @@ export function createDrainExecutor(ctx: OperationContext, drain: DrainSteps): E
       else pending.push(index)
     }
     const pods = pending.flatMap(index => drain.pods[index - drain.cordonCount] ?? [])
-    const watch = new PodTracker({ ...ctx, signal: abortSignal }, pods)
+    const watch = new PodTracker(runCtx, pods)
     try {
-      await new DrainRun({ ...ctx, signal: abortSignal }, drain, run, watch).evictAll(pending)
+      const drainRun = new DrainRun(runCtx, drain, run, watch)
+      await Promise.all(pending.map(index => drainRun.evict(index)))
     } finally {
       watch.close()
     }
@@ -131,11 +129,7 @@ class DrainRun {
       drain.timeout === 0 ? Number.POSITIVE_INFINITY : ctx.clock.elapsed() + drain.timeout * 1000
   }
 
-  async evictAll(indices: readonly number[]): Promise<void> {
-    await Promise.all(indices.map(index => this.#evict(index)))
-  }
-
-  async #evict(index: number): Promise<void> {
+  async evict(index: number): Promise<void> {
     const pod = this.#drain.pods[index - this.#drain.cordonCount]
     if (pod === undefined) return
     try {
@@ -241,7 +235,7 @@ class DrainRun {
     const resource = pod === undefined ? 'drain' : `evict ${formatObjectName('Pod', pod.ref)}`
     this.#run.set(index, {
       phase: 'failed',
-      error: new AppError({ kind: 'throttled', reason: 'Timeout', resource, message }).body,
+      error: { kind: 'throttled', reason: 'Timeout', resource, message },
     })
   }
 }

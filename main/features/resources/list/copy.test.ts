@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Cell, Row } from '#shared/ipc/index.ts'
-import { formatCsv } from './copy.ts'
+import { csvHeader, csvRow } from './copy.ts'
 
 const row = (...cells: Cell[]): Row => ({
   key: 'k',
@@ -39,3 +39,7 @@ test('does not escape negative numbers', () => {
   const numbers = [{ name: 'Size', description: '', type: 'integer', priority: 0 }] as const
   expect(formatCsv(numbers, [row(-3)])).toBe('Size\r\n-3\r\n')
 })
+
+function formatCsv(columns: Parameters<typeof csvHeader>[0], rows: readonly Row[]): string {
+  return csvHeader(columns) + rows.map(row => csvRow(columns, row)).join('')
+}

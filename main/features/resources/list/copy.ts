@@ -70,16 +70,11 @@ async function formatRows(
   return text
 }
 
-/** Header and rows with CRLF (RFC 4180). Times are ISO 8601. */
-export function formatCsv(columns: readonly Column[], rows: readonly Row[]): string {
-  return csvHeader(columns) + rows.map(row => csvRow(columns, row)).join('')
-}
-
-function csvHeader(columns: readonly Column[]): string {
+export function csvHeader(columns: readonly Column[]): string {
   return csvLine(columns.map(({ name }) => name))
 }
 
-function csvRow(columns: readonly Column[], { cells }: Row): string {
+export function csvRow(columns: readonly Column[], { cells }: Row): string {
   return csvLine(columns.map(({ type }, index) => formatCell(cells[index] ?? null, type)))
 }
 

@@ -7,7 +7,6 @@ import { copyRows } from './copy.ts'
 import { ViewFrames } from './frames.ts'
 import { fetchLabelTerms } from './labels.ts'
 import { rowStores } from './rowStore.ts'
-import type { TableEnvironment } from './source.ts'
 import type { WatchMetric } from './viewMetrics.ts'
 import { YamlCopyStream } from './yaml.ts'
 
@@ -25,25 +24,14 @@ export function createTables(options: {
   /** Supplies sortable numeric columns that are not part of the server's rows. */
   readonly watchMetric?: WatchMetric
 }): HandlersOf<'tables'> {
-  const { contexts, watches, clock, redact, onBug } = options
-  const environment: TableEnvironment = {
-    contexts,
-    watches,
-    clock,
-    stores: rowStores(clock),
-  }
-  const viewOptions = {
-    environment,
-    slicer: new Slicer(),
-    contextName: options.contextName ?? (context => context),
-    contextLabel: options.contextLabel,
-    watchMetric: options.watchMetric,
-  }
+  const { contexts, watches, clock } = options
+  const environment = { contexts, watches, clock, stores: rowStores(clock) }
+  const { contextName = (context: ContextId) => context } = options
+  const viewOptions = { ...options, environment, contextName, slicer: new Slicer() }
   return {
     'tables.view': (params, notify) => new ViewFrames(params, viewOptions, notify),
     'tables.copy': (params, signal) => copyRows(params, viewOptions, signal),
-    'tables.yaml': (params, notify) =>
-      new YamlCopyStream(params, { contexts, redact, onBug, contextName: viewOptions.contextName }, notify),
+    'tables.yaml': (params, notify) => new YamlCopyStream(params, viewOptions, notify),
     'tables.labels': (params, signal) => fetchLabelTerms(contexts, params, signal),
     'tables.access': ({ context, checks }, signal) =>
       Promise.all(

@@ -46,12 +46,7 @@ function getRevisionNumber(item: KubeObject): number {
   return Number.isFinite(number) ? number : 0
 }
 
-function toRolloutRevision(
-  owner: KubeObject,
-
-  item: KubeObject,
-  number: number,
-): RolloutRevision {
+function toRolloutRevision(owner: KubeObject, item: KubeObject, number: number): RolloutRevision {
   return {
     revision: {
       id: `kept:${item.metadata.uid ?? item.metadata.name}`,

@@ -4,18 +4,15 @@ import type { DebugTarget } from '#shared/ipc/index.ts'
 type Profile = DebugTarget['profile']
 type Target<Kind extends DebugTarget['kind']> = Extract<DebugTarget, { kind: Kind }>
 
+interface ProfileSettings {
+  readonly containerContext: V1SecurityContext | null
+  readonly nodeContext: V1SecurityContext | null
+  readonly sharesHost: boolean
+  readonly mountsRoot: boolean
+}
+
 /** Debug profiles, except the deprecated `legacy`. Source: k8s.io/kubectl 1.36, pkg/cmd/debug/profiles.go. */
-const profiles: Readonly<
-  Record<
-    Profile,
-    {
-      readonly containerContext: V1SecurityContext | null
-      readonly nodeContext: V1SecurityContext | null
-      readonly sharesHost: boolean
-      readonly mountsRoot: boolean
-    }
-  >
-> = {
+const profiles: Readonly<Record<Profile, ProfileSettings>> = {
   general: {
     containerContext: { capabilities: { add: ['SYS_PTRACE'] } },
     nodeContext: null,
@@ -33,7 +30,7 @@ const profiles: Readonly<
   sysadmin: { ...uniformProfile({ privileged: true }), sharesHost: true, mountsRoot: true },
 }
 
-function uniformProfile(context: V1SecurityContext): (typeof profiles)[Profile] {
+function uniformProfile(context: V1SecurityContext): ProfileSettings {
   return { containerContext: context, nodeContext: context, sharesHost: false, mountsRoot: false }
 }
 

@@ -3,10 +3,15 @@ import path, { posix } from 'node:path'
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { resolveLocalTarget } from '../local/paths.ts'
-import { isCommandUnavailable, readStderr, startCommand } from '../remote/command.ts'
-import { noShellError, noTarError } from '../remote/errors.ts'
+import {
+  type Container,
+  isCommandUnavailable,
+  noShellError,
+  noTarError,
+  readStderr,
+  startCommand,
+} from '../remote/command.ts'
 import { probePaths } from '../remote/probe.ts'
-import { reportTotalSize } from '../remote/size.ts'
 import { parseTarErrors } from '../remote/tarErrors.ts'
 import { UnexpectedEofError } from '../tar/bytes.ts'
 import { TarReader } from '../tar/reader.ts'
@@ -134,4 +139,28 @@ function nothingCopiedError({ container, source }: CopyRequest): AppError {
     context: container.session.context,
     message: `No files from “${source}” were copied. See the skipped entries.`,
   })
+}
+
+/** Runs a command that prints one size per line, and reports the sum. */
+async function reportTotalSize(
+  container: Container,
+  command: readonly string[],
+  signal: AbortSignal,
+  onTotal: (bytes: number) => void,
+): Promise<void> {
+  try {
+    const process = await startCommand(container, command, { signal })
+    let sum = 0
+    let rest = ''
+    for await (const chunk of process.output) {
+      const lines = (rest + Buffer.from(chunk).toString('latin1')).slice(-1_000_000).split('\n')
+      rest = lines.pop() ?? ''
+      for (const line of lines) sum += Number(line) || 0
+    }
+    await process.exit
+    process.close()
+    if (!signal.aborted && Number.isSafeInteger(sum)) onTotal(sum)
+  } catch {
+    // The total is only used for progress. The transfer reports any error that affects it.
+  }
 }

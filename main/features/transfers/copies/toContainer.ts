@@ -2,14 +2,20 @@ import { randomBytes } from 'node:crypto'
 import type { Stats } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import path, { posix } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import { resolveLocalPath } from '#main/platform/files/localPath.ts'
-import { appError } from '#shared/errors/index.ts'
+import { AppError, appError, isAppError } from '#shared/errors/index.ts'
 import { measureTree, packTree, streamFile } from '../local/tree.ts'
-import { readStderr, runCommand, startCommand } from '../remote/command.ts'
-import { noShellError, noTarError } from '../remote/errors.ts'
+import {
+  type Container,
+  noShellError,
+  noTarError,
+  readStderr,
+  runCommand,
+  startCommand,
+} from '../remote/command.ts'
 import { probePaths, type RemotePathInfo } from '../remote/probe.ts'
-import { cleanUpFailedUpload } from './cleanup.ts'
 import {
   type CopyRequest,
   commandError,
@@ -162,4 +168,34 @@ async function moveIntoPlace(stagingDir: string, finalPath: string, copy: CopyRe
   if (code === 17) throw remoteExistsError(copy, finalPath)
   if (code === 18) throw remoteTypeMismatchError(copy, finalPath)
   if (code !== 0) throw commandError(copy, 'Renaming the copy', code, errors)
+}
+
+/** A lost connection usually recovers quickly or stays down, so retry only briefly. */
+const retryDelaysMs = [0, 300, 1500]
+const timeoutMs = 5000
+
+/**
+ * Removes the staging folder of a failed upload.
+ * @returns the original error, with an added cause if the folder could not be removed
+ */
+async function cleanUpFailedUpload(
+  container: Container,
+  stagingDir: string,
+  error: unknown,
+): Promise<unknown> {
+  for (const delayMs of retryDelaysMs) {
+    if (delayMs > 0) await setTimeout(delayMs)
+    if (container.session.state.get().phase === 'closed') break
+    try {
+      const signal = AbortSignal.timeout(timeoutMs)
+      // This can fail while the aborted process is still writing.
+      const { code } = await runCommand(container, ['rm', '-rf', '--', stagingDir], { signal })
+      if (code === 0) return error
+    } catch (failure) {
+      if (!isAppError(failure)) throw failure
+    }
+  }
+  const warning = `A partial copy may remain in ${stagingDir}.`
+  if (!isAppError(error)) return error
+  return new AppError({ ...error.body, causes: [...(error.body.causes ?? []), warning] }, { cause: error })
 }

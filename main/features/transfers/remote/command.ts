@@ -1,7 +1,8 @@
+import { readUpTo } from '#main/cluster/api/index.ts'
 import { exec } from '#main/cluster/channels/exec.ts'
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
-import { type AppError, isAppError } from '#shared/errors/index.ts'
+import { AppError, isAppError } from '#shared/errors/index.ts'
 
 export interface Container {
   readonly session: ClusterSession
@@ -49,15 +50,10 @@ export async function runCommand(
   const { signal, maxBytes = 64 * 1024 } = options
   const process = await startCommand(container, command, { signal })
   try {
-    const chunks: Uint8Array[] = []
-    let length = 0
-    for await (const chunk of process.output) {
-      chunks.push(chunk)
-      length += chunk.byteLength
-      if (length > maxBytes) return { code: 0, output: Buffer.concat(chunks), errors: '', isTruncated: true }
-    }
+    const output = await readUpTo(process.output, maxBytes)
+    if (output.length > maxBytes) return { code: 0, output, errors: '', isTruncated: true }
     const { code } = await process.exit
-    return { code, output: Buffer.concat(chunks), errors: await readStderr(process), isTruncated: false }
+    return { code, output, errors: await readStderr(process), isTruncated: false }
   } finally {
     process.close()
   }
@@ -65,9 +61,7 @@ export async function runCommand(
 
 /** Returns a finished process's standard error, without blank lines. */
 export async function readStderr(process: RemoteProcess): Promise<string> {
-  const chunks: Uint8Array[] = []
-  for await (const chunk of process.errors) chunks.push(chunk)
-  const text = Buffer.concat(chunks).toString('utf8')
+  const text = (await readUpTo(process.errors, Infinity)).toString('utf8')
   return text
     .split('\n')
     .filter(line => line.trim() !== '')
@@ -78,4 +72,22 @@ export async function readStderr(process: RemoteProcess): Promise<string> {
 export function isCommandUnavailable(error: unknown): error is AppError {
   const reasons = ['CommandNotFound', 'CommandNotRunnable']
   return isAppError(error) && reasons.includes(error.body.reason ?? '')
+}
+
+export function noShellError({ session, pod, container }: Container, action: string): AppError {
+  return new AppError({
+    kind: 'invalid',
+    reason: 'NoShell',
+    context: session.context,
+    message: `Container ${container} of Pod ${pod} has no shell (sh), which is required to ${action}. Use a debug container instead, and find the files under /proc/1/root.`,
+  })
+}
+
+export function noTarError({ session, pod, container }: Container): AppError {
+  return new AppError({
+    kind: 'invalid',
+    reason: 'NoTar',
+    context: session.context,
+    message: `Container ${container} of Pod ${pod} has no tar command, so only single files can be copied. To copy a folder, use a debug container and find the folder under /proc/1/root.`,
+  })
 }

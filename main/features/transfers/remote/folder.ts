@@ -1,7 +1,12 @@
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ContainerFolder } from '#shared/ipc/index.ts'
-import { type CommandResult, type Container, isCommandUnavailable, runCommand } from './command.ts'
-import { noShellError } from './errors.ts'
+import {
+  type CommandResult,
+  type Container,
+  isCommandUnavailable,
+  noShellError,
+  runCommand,
+} from './command.ts'
 import { maxListedFiles, parseListing } from './listing.ts'
 
 /** Enough for `maxListedFiles` entries with maximum-length names. */

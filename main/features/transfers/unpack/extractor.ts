@@ -2,8 +2,7 @@ import { chmod, link, lstat, mkdir, rm, symlink, utimes } from 'node:fs/promises
 import path from 'node:path'
 import type { TarEntry, TarItem } from '../tar/reader.ts'
 import { writeContent } from './contentFile.ts'
-import { validateSymlink } from './links.ts'
-import { parseEntryPath } from './names.ts'
+import { parseEntryPath, validateSymlink } from './names.ts'
 import type { FileSystemRules } from './rules.ts'
 
 export interface ExtractorOptions {

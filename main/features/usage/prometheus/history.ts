@@ -1,4 +1,4 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, readUpTo } from '#main/cluster/api/index.ts'
 import { parseJson } from '#main/cluster/session/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { History, HistoryRange, UsageSeries } from '#shared/ipc/index.ts'
@@ -33,12 +33,9 @@ export async function readHistory(request: HistoryRequest): Promise<History> {
       `Metrics history is unavailable for ${request.ref.resource.resource} because this resource type does not run Pods.`,
     )
   const span = getTimeRange(request.range, request.now)
-  const [cpu, memory] = await Promise.all(
-    [queries.cpu, queries.memory].map(async query =>
-      parseMatrix(await queryRange(request, { query, ...span }), queries.groupBy),
-    ),
-  )
-  if (cpu === undefined || memory === undefined) throw new Error('expected a response for each query')
+  const read = async (query: string) =>
+    parseMatrix(await queryRange(request, { query, ...span }), queries.groupBy)
+  const [cpu, memory] = await Promise.all([read(queries.cpu), read(queries.memory)])
   const times: number[] = []
   for (let time = span.start; time <= span.end; time += span.step) times.push(time)
   return {
@@ -79,20 +76,8 @@ async function queryRange(
     whenThrottled: 'fail',
     signal,
   })
-  return parseJson(await readLimitedText(response.body, endpointId(service)))
-}
-
-async function readLimitedText(body: AsyncIterable<Uint8Array>, serviceId: string): Promise<string> {
-  const parts: Uint8Array[] = []
-  let length = 0
-  for await (const part of body) {
-    length += part.length
-    if (length > maxResponseBytes)
-      throw appError(
-        'serverFault',
-        `The response from ${serviceId} exceeds the ${maxResponseBytes / 1e6} MB limit.`,
-      )
-    parts.push(part)
-  }
-  return Buffer.concat(parts).toString('utf8')
+  const body = await readUpTo(response.body, maxResponseBytes)
+  if (body.length <= maxResponseBytes) return parseJson(body.toString('utf8'))
+  const message = `The response from ${endpointId(service)} exceeds the ${maxResponseBytes / 1e6} MB limit.`
+  throw appError('serverFault', message)
 }

@@ -4,11 +4,18 @@ import { orAborted } from '#main/cluster/session/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Consequence, Plan, Run } from '#shared/ipc/index.ts'
-import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
+import {
+  type ContextId,
+  isMapping,
+  type KubeObject,
+  matchesContextName,
+  numberAt,
+} from '#shared/kube/index.ts'
+import type { ObjectChange, PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { groupEffects } from './consequences.ts'
-import { withPodPreviews } from './pods.ts'
+import { parseRequestBody, parseRequestPath } from './request.ts'
 import { createSchemaLookup } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
 import { toolWarnings } from './toolWarnings.ts'
@@ -194,4 +201,57 @@ function limitPreviewSize(steps: readonly PlannedStep[]): Plan['steps'] {
       remaining -= step.body.length + JSON.stringify([step.live, step.result]).length
     return remaining > 0 ? step : { ...step, body: '', live: null, result: null }
   })
+}
+
+/** Adds the predicted result for the Pods to every step that writes a workload. */
+async function withPodPreviews(
+  steps: readonly PlannedStep[],
+  api: ApiClient,
+  deps: WritesDependencies,
+  signal: AbortSignal,
+): Promise<readonly PlannedStep[]> {
+  const writes = steps.flatMap(planned => {
+    const { ref } = planned.step
+    const object = storedObject(planned)
+    return ref === null || object === null ? [] : [{ planned, ref, object }]
+  })
+  const previews = await deps.previewPods(api, writes, signal)
+  const byStep = new Map(writes.map(({ planned }, index) => [planned, previews[index]]))
+  return steps.map(planned => {
+    const pods = byStep.get(planned)
+    return pods ? { ...planned, step: { ...planned.step, pods } } : planned
+  })
+}
+
+/** The object that a step would store, if it can affect new Pods. */
+function storedObject({ step, request, live, result }: PlannedStep): KubeObject | null {
+  if (step.problem !== undefined || step.isUnchanged || step.isOwnershipOnly) return null
+  if (step.method === 'DELETE' || parseRequestPath(request)?.subresource !== '') return null
+  // New webhooks are applied last, and their Services have no endpoints yet.
+  if (live === null && step.kind.endsWith('WebhookConfiguration')) return null
+  const object = result ?? (live === null ? (parseRequestBody(request) as KubeObject | null) : null)
+  return numberAt(object, 'spec', 'replicas') === 0 ? null : object
+}
+
+export function plannedChanges({ plan, steps }: StoredPlan, indexes: readonly number[]): PlannedChanges {
+  const selected = new Set(indexes)
+  const results = steps
+    .filter(({ step }) => selected.has(step.index) && !step.isUnchanged && !step.isOwnershipOnly)
+    .filter(({ step, request }) => step.method !== 'GET' && parseRequestPath(request)?.subresource === '')
+    .map(planned => ({ step: planned.step, change: toObjectChange(planned) }))
+  return {
+    context: plan.context,
+    changes: results.flatMap(({ change }) => change ?? []),
+    unknown: results.flatMap(({ step: { kind, title }, change }) =>
+      change === null ? [{ kind, title }] : [],
+    ),
+  }
+}
+
+function toObjectChange({ step, request, live, result }: PlannedStep): ObjectChange | null {
+  if (step.method === 'DELETE') return live === null ? null : { before: live, after: null }
+  const after = result ?? (live === null ? parseRequestBody(request) : null)
+  const isObject =
+    typeof after?.kind === 'string' && typeof after.apiVersion === 'string' && isMapping(after.metadata)
+  return isObject ? { before: live, after: after as KubeObject } : null
 }

@@ -1,6 +1,6 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import { kindInfo, kindOf, podTemplatePath } from '#shared/kinds/index.ts'
-import { isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { isMapping, type KubeObject, objectsAt } from '#shared/kube/index.ts'
 import { isSame } from '../plan/changes.ts'
 import { type Effect, groupEffects } from '../plan/consequences.ts'
 import { valueAt } from '../plan/fields.ts'
@@ -49,9 +49,9 @@ function removedVersions(live: KubeObject, object: KubeObject): readonly string[
 }
 
 function servedVersions(crd: KubeObject): readonly string[] {
-  const versions = valueAt(crd, ['spec', 'versions'])
-  if (!Array.isArray(versions)) return []
-  return versions.flatMap(item => (isMapping(item) && item.served === true ? [String(item.name)] : []))
+  return objectsAt(crd, 'spec', 'versions').flatMap(({ served, name }) =>
+    served === true ? String(name) : [],
+  )
 }
 
 function failsClosed({ webhooks }: KubeObject): boolean {

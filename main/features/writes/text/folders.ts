@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
+import { readUpTo } from '#main/cluster/api/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { decodeText, type FileEncoding } from '#shared/manifest/encoding.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
@@ -97,13 +98,10 @@ async function readText(
   stream: AsyncIterable<Buffer>,
   budget: { bytes: number },
 ): Promise<ReturnType<typeof decodeText>> {
-  const chunks: Buffer[] = []
-  for await (const chunk of stream) {
-    budget.bytes -= chunk.length
-    if (budget.bytes < 0) throw tooLarge(name)
-    chunks.push(chunk)
-  }
-  return decodeText(Buffer.concat(chunks))
+  const bytes = await readUpTo(stream, budget.bytes)
+  budget.bytes -= bytes.length
+  if (budget.bytes < 0) throw tooLarge(name)
+  return decodeText(bytes)
 }
 
 const inputError = (reason: string, message: string): AppError =>
