@@ -13,7 +13,7 @@ export { Decoder, isTable } from './decode.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
 export { diagnosisSlicer, Slicer } from './slicer.ts'
-export { collectionPath, getAcceptHeader, listRequest, nameSelector } from './target.ts'
+export { listRequest, nameSelector } from './target.ts'
 export type {
   Changes,
   ObjectWatch,

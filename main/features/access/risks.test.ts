@@ -28,7 +28,7 @@ vi.mock('#main/platform/workers/jobWorker.ts', () => ({
 
 const setup = {
   api: { session: { state: { get: () => ({}) } } },
-  changed: vi.fn(),
+  onChange: vi.fn(),
 } as unknown as KindWatchOptions
 
 const objects = [
