@@ -1,4 +1,4 @@
-import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
 import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import { useProblemBadge } from '#renderer/components/problems/badge.ts'
 import {
@@ -19,6 +19,7 @@ import { moveOnRail, type RailItem, useRail } from './rail.ts'
 import { getContextUrl } from './tabStore.ts'
 import { joinParts } from './tabTitles.ts'
 import { getTileStatus } from './tileStatus.ts'
+import { useDropTarget } from './useDropTarget.ts'
 
 /** Open contexts as tiles, with home above and settings below. */
 export const ContextRail = memo(function ContextRail({ current }: { readonly current: Address }) {
@@ -93,7 +94,6 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
   const name = entry?.label ?? context
   const fullName = entry === null || entry.name === entry.shortName ? '' : entry.name
   const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null)
-  const [isDropTarget, setIsDropTarget] = useState(false)
   const { state, badge } = getTileStatus(session, entry)
   const problems = useProblemBadge(context)
   const move = (to: number) => {
@@ -111,12 +111,9 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
     event.preventDefault()
     event.stopPropagation()
   }
-  const onDrop = (event: DragEvent) => {
-    event.preventDefault()
-    setIsDropTarget(false)
-    const dragged = event.dataTransfer.getData(dragType)
+  const { isDropTarget, dropProps } = useDropTarget(dragType, dragged => {
     if (dragged !== '') moveOnRail(getContextIds(items), dragged, index)
-  }
+  })
   const hint = index < 9 ? keyLabel(`Mod ${index + 1}`) : ''
   return (
     <>
@@ -146,13 +143,7 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
           }}
           onKeyDown={onKeyDown}
           onDragStart={event => event.dataTransfer.setData(dragType, context)}
-          onDragOver={event => {
-            if (!event.dataTransfer.types.includes(dragType)) return
-            event.preventDefault()
-            setIsDropTarget(true)
-          }}
-          onDragLeave={() => setIsDropTarget(false)}
-          onDrop={onDrop}
+          {...dropProps}
         >
           {entry?.initials ?? '?'}
           <TileBadge connection={badge} problems={problems} />

@@ -5,10 +5,10 @@ import {
   DefinitionList,
   MessageDialog,
   Select,
+  useAction,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
-import { errorBody } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import type { LinkOutcome } from './deepLinks.ts'
@@ -32,7 +32,7 @@ export function LinkDialog({ outcome, onOpen, onClose }: LinkDialogProps) {
     onClose()
     navigate(formatAddress('context' in address ? { ...address, context: entry.id } : address))
     if (entry.problem !== undefined || entry.needsConsent) onOpen(entry)
-    else openWithoutPrompt(entry)
+    else engine.call('contexts.open', { context: entry.id }).catch(announceError)
   }
   return (
     <ConfirmDialog
@@ -95,10 +95,6 @@ function describeDestination(address: LinkDialogProps['outcome']['address']): st
   }
 }
 
-function openWithoutPrompt(entry: ContextEntry): void {
-  engine.call('contexts.open', { context: entry.id }).catch(announceError)
-}
-
 /** Shown if a link refers to an unknown view or context. */
 export function BrokenLinkDialog({
   name,
@@ -130,20 +126,12 @@ export function AddFilesDialog({
   readonly paths: readonly string[]
   readonly onClose: () => void
 }) {
-  const [error, setError] = useState<string | null>(null)
-  const add = async () => {
-    try {
-      await addKubeconfigs(paths)
-      onClose()
-    } catch (cause) {
-      setError(errorBody(cause).message)
-    }
-  }
+  const { run, error } = useAction()
   return (
     <ConfirmDialog
       title={paths.length === 1 ? 'Add this kubeconfig?' : `Add ${paths.length} kubeconfigs?`}
       onClose={onClose}
-      primary={{ text: 'Add', onPress: () => void add() }}
+      primary={{ text: 'Add', onPress: () => run(() => addKubeconfigs(paths).then(onClose)) }}
     >
       <div className="column gap-3">
         <ul className={styles.paths}>
@@ -160,24 +148,10 @@ export function AddFilesDialog({
         </p>
         {error !== null && (
           <p role="alert" className={styles.error}>
-            {error}
+            {error.message}
           </p>
         )}
       </div>
     </ConfirmDialog>
-  )
-}
-
-export function OpenFailedDialog({
-  message,
-  onClose,
-}: {
-  readonly message: string
-  readonly onClose: () => void
-}) {
-  return (
-    <MessageDialog title="Could not open the file" onClose={onClose}>
-      <p>{message}</p>
-    </MessageDialog>
   )
 }

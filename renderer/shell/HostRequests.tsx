@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { announceError } from '#renderer/components/ui/index.ts'
+import { announceError, MessageDialog } from '#renderer/components/ui/index.ts'
 import { openSnapshot } from '#renderer/features/contexts/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions, useStream } from '#renderer/platform/live/index.ts'
@@ -7,7 +7,7 @@ import { navigate } from '#renderer/routing/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import type { ContextEntry, HostRequest } from '#shared/ipc/index.ts'
 import { type LinkOutcome, resolveLink } from './deepLinks.ts'
-import { AddFilesDialog, BrokenLinkDialog, LinkDialog, OpenFailedDialog } from './HostDialogs.tsx'
+import { AddFilesDialog, BrokenLinkDialog, LinkDialog } from './HostDialogs.tsx'
 import { type CommandTargets, useCommands } from './useCommands.ts'
 
 export interface HostRequestsProps extends CommandTargets {
@@ -96,5 +96,9 @@ function FilesRequest({ request }: { readonly request: Extract<HostRequest, { re
     openSnapshot(paths).then(close, (error: unknown) => setFailure(errorBody(error).message))
   }, [contentType, paths, close])
   if (contentType === 'kubeconfig') return <AddFilesDialog paths={paths} onClose={close} />
-  return failure === null ? null : <OpenFailedDialog message={failure} onClose={close} />
+  return failure === null ? null : (
+    <MessageDialog title="Could not open the file" onClose={close}>
+      <p>{failure}</p>
+    </MessageDialog>
+  )
 }

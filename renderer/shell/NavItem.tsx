@@ -1,14 +1,14 @@
 import type { LucideIcon } from 'lucide-react'
 import { type ComponentProps, memo, type ReactNode } from 'react'
 import { useProblemBadge } from '#renderer/components/problems/badge.ts'
+import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { StatusIcon } from '#renderer/components/ui/index.ts'
-import { useStream } from '#renderer/platform/live/index.ts'
+import { useFindings, useStream } from '#renderer/platform/live/index.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './ClusterNav.module.css'
-import type { FindingBadge } from './findingBadge.ts'
+import { type FindingBadge, getFindingBadge } from './findingBadge.ts'
 import { getLastUrl, keepTabOpen } from './tabStore.ts'
-import { useFindingBadge } from './useFindingBadge.ts'
 import type { BadgeProps } from './viewRegistry.ts'
 
 interface ViewLinkProps extends ComponentProps<'a'> {
@@ -95,4 +95,10 @@ function StatusBadge({ badge }: { readonly badge: FindingBadge | null }) {
       <span className="visually-hidden">{badge.text}</span>
     </span>
   )
+}
+
+/** The badge of Findings in the sidebar. It starts with the background checks, so that the first view loads first. */
+function useFindingBadge(context: ContextId, isShown: boolean): FindingBadge | null {
+  const { value } = useFindings(useProblems(context) !== null || isShown ? context : null)
+  return value && getFindingBadge(value.findings)
 }

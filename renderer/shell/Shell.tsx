@@ -22,12 +22,9 @@ import { CloseContext } from './CloseContext.tsx'
 import { ClusterNav } from './ClusterNav.tsx'
 import { ContextRail } from './ContextRail.tsx'
 import { DockContainer } from './dock/DockContainer.tsx'
-import { StreamDialogs } from './dock/StreamDialogs.tsx'
 import { DisconnectedBanner, InvalidLinkScreen, SettingsProblem } from './EngineScreens.tsx'
 import { HostRequests } from './HostRequests.tsx'
-import { OperationDialogs } from './OperationDialogs.tsx'
 import { Palette } from './Palette.tsx'
-import { ReviewDialog } from './ReviewDialog.tsx'
 import { usePersistRail } from './rail.ts'
 import { SectionTabs } from './SectionTabs.tsx'
 import styles from './Shell.module.css'
@@ -40,6 +37,7 @@ import { ViewHost } from './ViewHost.tsx'
 import { viewOf } from './viewRegistry.ts'
 import { useWindowIndex } from './windowLayout.ts'
 import './views.tsx'
+import { RequestedDialogs } from './RequestedDialogs.tsx'
 
 /** The app layout: context rail, sidebar, tabs, views and status bar. */
 export function Shell() {
@@ -91,7 +89,7 @@ export function Shell() {
             context={context}
             open={opener.open}
             showShortcuts={showShortcuts}
-            onClose={() => setOverlay(null)}
+            onClose={closeOverlay}
           />
         )}
         {overlay === 'keys' && <CheatSheet onClose={() => setOverlay(null)} />}
@@ -107,9 +105,7 @@ export function Shell() {
         <OpenDialog opener={backgroundOpener} />
         <AddContextDialogs />
         <SignInPrompts />
-        <StreamDialogs />
-        <ReviewDialog />
-        <OperationDialogs />
+        <RequestedDialogs />
         <CloseContext />
         <ProblemWatchers />
       </div>

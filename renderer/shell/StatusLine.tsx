@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { useDock } from '#renderer/components/panels/dock.ts'
 import { formatProgress, type Liveness } from '#renderer/components/table/index.ts'
 import { Age, StatusIcon, useAnnouncement } from '#renderer/components/ui/index.ts'
@@ -114,7 +115,11 @@ function ListStatus({ stats, isSnapshot }: { readonly stats: ListStats; readonly
   const isDisconnected = useEngineConnection().status !== 'ready'
   return (
     <>
-      {isDisconnected ? <NotLiveLabel /> : <LivenessLabel liveness={liveness} isSnapshot={isSnapshot} />}
+      {isDisconnected ? (
+        <Warning>not live</Warning>
+      ) : (
+        <LivenessLabel liveness={liveness} isSnapshot={isSnapshot} />
+      )}
       <span>
         {matching === total
           ? `${formatProgress(total, null)} ${total === 1 ? 'row' : 'rows'}`
@@ -150,15 +155,6 @@ function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }
   }
 }
 
-function NotLiveLabel() {
-  return (
-    <span className={styles.warning}>
-      <StatusIcon tone="warning" />
-      not live
-    </span>
-  )
-}
-
 function formatChangeRate(changesPerSecond: number): string {
   const rounded = Math.max(1, Math.round(changesPerSecond))
   return `${new Intl.NumberFormat().format(rounded)} ${rounded === 1 ? 'change' : 'changes'}/s`
@@ -185,10 +181,9 @@ function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
     case 'stale':
     case 'relisting':
       return (
-        <span className={styles.warning}>
-          <StatusIcon tone="warning" />
+        <Warning>
           {liveness.state === 'stale' ? 'stale' : 'reloading'} · <Age since={liveness.since} />
-        </span>
+        </Warning>
       )
     case 'loading':
       return <span>{`loading ${formatProgress(liveness.received, liveness.total)}`}</span>
@@ -196,22 +191,18 @@ function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
       return <span>waiting for connection</span>
     case 'absent':
       return (
-        <span className={styles.warning}>
-          <StatusIcon tone="warning" /> unavailable{' '}
+        <Warning>
+          unavailable{' '}
           {liveness.since !== undefined && (
             <>
               {' '}
               {' · '} <Age since={liveness.since} />{' '}
             </>
           )}
-        </span>
+        </Warning>
       )
     case 'partial':
-      return (
-        <span className={styles.warning}>
-          <StatusIcon tone="warning" /> some data not live
-        </span>
-      )
+      return <Warning>some data not live</Warning>
   }
 }
 
@@ -228,5 +219,13 @@ function ConnectionSummary({ context }: { readonly context: ContextId }) {
         <span title="Median API response time">{`${Math.round(medianMs)} ms`}</span>
       )}
     </>
+  )
+}
+
+function Warning({ children }: { readonly children: ReactNode }) {
+  return (
+    <span className={styles.warning}>
+      <StatusIcon tone="warning" /> {children}
+    </span>
   )
 }

@@ -1,4 +1,4 @@
-import { type DragEvent, type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react'
 import {
   announce,
   DropdownButton,
@@ -7,13 +7,14 @@ import {
   type MenuEntry,
   PopupMenu,
 } from '#renderer/components/ui/index.ts'
-import { navigate } from '#renderer/routing/index.ts'
+import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
+import { navigate, parseAddress } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './TabBar.module.css'
 import { closeTabAt, closeTabsBeside, keepTabOpen, moveTabTo, reopenClosedTab, useTabs } from './tabStore.ts'
 import { tabIdentity } from './tabs.ts'
-import { useTabTitles } from './useTabTitles.ts'
-import type { TabTitle } from './viewRegistry.ts'
+import { useDropTarget } from './useDropTarget.ts'
+import { type TabTitle, viewOf } from './viewRegistry.ts'
 
 /** The open views of a context. A middle click closes one; dragging or Alt+Shift with the arrows moves it. */
 export const TabBar = memo(function TabBar({ context }: { readonly context: ContextId }) {
@@ -73,7 +74,6 @@ const dragType = 'application/x-gatehouse-tab'
 
 function Tab({ context, address, index, count, isActive, isPreview, title: { title, detail } }: TabProps) {
   const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null)
-  const [isDropTarget, setIsDropTarget] = useState(false)
   const linkRef = useRef<HTMLAnchorElement>(null)
   const move = (to: number) => {
     if (to < 0 || to >= count) return
@@ -91,28 +91,18 @@ function Tab({ context, address, index, count, isActive, isPreview, title: { tit
     event.preventDefault()
     event.stopPropagation()
   }
-  const onDrop = (event: DragEvent) => {
-    event.preventDefault()
-    setIsDropTarget(false)
-    const from = event.dataTransfer.getData(dragType)
+  const { isDropTarget, dropProps } = useDropTarget(dragType, from => {
     if (/^\d+$/.test(from)) moveTabTo(context, Number(from), index)
-  }
+  })
   const onContextMenu = (event: MouseEvent) => {
     event.preventDefault()
     const { left, bottom } = event.currentTarget.getBoundingClientRect()
     setMenuPosition({ x: left, y: bottom })
   }
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: drop target only; the link inside handles the keyboard
     <div
       className={`${styles.tab} ${isActive ? styles.active : ''} ${isDropTarget ? styles.dropTarget : ''}`}
-      onDragOver={event => {
-        if (!event.dataTransfer.types.includes(dragType)) return
-        event.preventDefault()
-        setIsDropTarget(true)
-      }}
-      onDragLeave={() => setIsDropTarget(false)}
-      onDrop={onDrop}
+      {...dropProps}
     >
       <a
         ref={linkRef}
@@ -239,4 +229,16 @@ function AllTabs({ context, addresses, active, getTitle }: AllTabsProps) {
       />
     </div>
   )
+}
+
+/** Returns a function that gives the tab title for an address. */
+function useTabTitles(context: ContextId): (address: string) => TabTitle {
+  const kinds = useDiscovery(context)?.resources ?? []
+  const drafts = useStream('writes.drafts', {}).value ?? []
+  return text => {
+    const address = parseAddress(text)
+    const view = address && viewOf(address)
+    if (!address || !view) return { title: text, detail: '' }
+    return { title: view.title, detail: '', ...view.tabTitle?.(address, { kinds, drafts }) }
+  }
 }

@@ -1,7 +1,11 @@
 import { memo, useState } from 'react'
 import { requestClose } from '#renderer/components/panels/closeRequest.ts'
-import { Chip, Icon, IconButton, KeyHint, keyLabel, Menu, type Tone } from '#renderer/components/ui/index.ts'
-import { ContextOptionsDialog } from '#renderer/features/contexts/index.ts'
+import { Chip, Icon, IconButton, KeyHint, keyLabel, Menu } from '#renderer/components/ui/index.ts'
+import {
+  ContextOptionsDialog,
+  type ContextStatus,
+  getSessionStatus,
+} from '#renderer/features/contexts/index.ts'
 import { useContextEntry, useEngineConnection, useSession } from '#renderer/platform/live/index.ts'
 import { addressOf, goBack, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
@@ -86,11 +90,7 @@ function Connection({ context }: { readonly context: ContextId }) {
   const session = useSession(context)
   const isDisconnected = useEngineConnection().status === 'lost'
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
-  const { text, tone } = isDisconnected
-    ? disconnectedLabel
-    : isSnapshot
-      ? getSnapshotLabel(session)
-      : getConnectionLabel(session)
+  const { text, tone } = isDisconnected ? disconnectedLabel : getStatusLabel(session, isSnapshot)
   return (
     <>
       {session?.userName !== undefined && (
@@ -103,38 +103,10 @@ function Connection({ context }: { readonly context: ContextId }) {
   )
 }
 
-interface StatusLabel {
-  readonly text: string
-  readonly tone: Tone | undefined
-}
+const disconnectedLabel: ContextStatus = { text: 'disconnected from Gatehouse', tone: 'bad' }
 
-const disconnectedLabel: StatusLabel = { text: 'disconnected from Gatehouse', tone: 'bad' }
-
-/** Snapshots have a load status rather than a connection status. */
-function getSnapshotLabel(session: SessionState | null): StatusLabel {
-  switch (session?.phase) {
-    case 'ready':
-      return { text: 'snapshot, read-only', tone: undefined }
-    case 'connecting':
-      return { text: 'loading', tone: undefined }
-    case 'unreachable':
-      return { text: 'failed to load', tone: 'bad' }
-    default:
-      return { text: 'not open', tone: undefined }
-  }
-}
-
-function getConnectionLabel(session: SessionState | null): StatusLabel {
-  switch (session?.phase) {
-    case 'ready':
-      return { text: `connected · ${session.serverVersion ?? 'version unknown'}`, tone: 'good' }
-    case 'connecting':
-      return { text: 'connecting', tone: undefined }
-    case 'loginNeeded':
-      return { text: 'sign-in required', tone: 'warning' }
-    case 'unreachable':
-      return { text: 'unreachable', tone: 'bad' }
-    default:
-      return { text: 'not open', tone: undefined }
-  }
+function getStatusLabel(session: SessionState | null, isSnapshot: boolean): ContextStatus {
+  if (session?.phase !== 'ready') return getSessionStatus(session, isSnapshot) ?? { text: 'not open' }
+  if (isSnapshot) return { text: 'snapshot, read-only' }
+  return { text: `connected · ${session.serverVersion ?? 'version unknown'}`, tone: 'good' }
 }

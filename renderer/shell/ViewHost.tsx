@@ -1,7 +1,7 @@
 import { memo, Suspense, type SyntheticEvent, useMemo, useRef } from 'react'
 import { Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
 import { ConnectionBanner, ConnectionView } from '#renderer/features/contexts/index.ts'
-import { AdmissionSlot } from '#renderer/features/resources/index.ts'
+import { FeatureSlots } from '#renderer/features/resources/index.ts'
 import {
   useContextEntry,
   useContextList,
@@ -12,7 +12,7 @@ import { type Address, addressOf, getTabIdentity, navigate } from '#renderer/rou
 import type { ContextId } from '#shared/kube/index.ts'
 import { closeContext } from './actions.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { lazyView } from './lazyView.tsx'
+import { featureSlots } from './resourceViews.tsx'
 import { closeAllTabs, keepTabOpen, useOpenIdentities } from './tabStore.ts'
 import { useRestoreFocus } from './useRestoreFocus.ts'
 import styles from './ViewHost.module.css'
@@ -71,14 +71,9 @@ const ViewContainer = memo(function ViewContainer({ address, isActive }: ViewCon
   )
 })
 
-const admissionParts = {
-  PodAdmission: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PodAdmission),
-  Coverage: lazyView(async () => (await import('#renderer/features/admission/index.ts')).NamespaceCoverage),
-}
-
 function View({ address }: { readonly address: Address }) {
   const Component = viewOf(address)?.component
-  return <AdmissionSlot value={admissionParts}>{Component && <Component {...address} />}</AdmissionSlot>
+  return <FeatureSlots value={featureSlots}>{Component && <Component {...address} />}</FeatureSlots>
 }
 
 type ContextAddress = Extract<Address, { readonly context: ContextId }>

@@ -3,12 +3,12 @@ import { copyLink } from '#renderer/components/panels/copyLink.ts'
 import { createPolicy } from '#renderer/components/panels/create.ts'
 import { openEditor } from '#renderer/components/panels/review.ts'
 import { announce, announceError } from '#renderer/components/ui/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { showAddDialog } from '#renderer/features/contexts/index.ts'
 import { kindKey, listActions } from '#renderer/features/resources/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
-import { changeSettings, currentSettings } from '#renderer/platform/live/index.ts'
+import { currentSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, currentAddress, formatAddress, navigate } from '#renderer/routing/index.ts'
-import type { Settings } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { policyTemplates } from '#shared/policy/authoring/templates.ts'
 import { toggleDock, toggleDockMaximized } from './dock/dockFocus.ts'
@@ -41,11 +41,11 @@ export function actionItems(context: ContextId | null, showShortcuts: () => void
       navigate(addressOf.diagnostics('support')),
     ),
     action('Keyboard shortcuts', ['help', 'keys'], showShortcuts),
-    action('Use light theme', [], () => save({ theme: 'light' })),
-    action('Use dark theme', [], () => save({ theme: 'dark' })),
-    action('Use system theme', [], () => save({ theme: 'system' })),
-    action('Compact rows', ['density'], () => save({ density: 'compact' })),
-    action('Comfortable rows', ['density'], () => save({ density: 'comfortable' })),
+    action('Use light theme', [], () => saveSettings({ theme: 'light' })),
+    action('Use dark theme', [], () => saveSettings({ theme: 'dark' })),
+    action('Use system theme', [], () => saveSettings({ theme: 'system' })),
+    action('Compact rows', ['density'], () => saveSettings({ density: 'compact' })),
+    action('Comfortable rows', ['density'], () => saveSettings({ density: 'comfortable' })),
     action('Show or hide the dock', ['panel', 'terminals', 'logs'], toggleDock),
     action('Maximize or restore the dock', ['maximise', 'maximize'], toggleDockMaximized),
     action('Port forwards', ['pf', 'port-forwards', 'forward', 'ports'], () => showInDock('forwards')),
@@ -132,7 +132,7 @@ export function callContextMethod(
 
 export function togglePin(key: string): void {
   const pinned = currentSettings()?.pinned ?? []
-  save({ pinned: pinned.includes(key) ? pinned.filter(other => other !== key) : [...pinned, key] })
+  saveSettings({ pinned: pinned.includes(key) ? pinned.filter(other => other !== key) : [...pinned, key] })
 }
 
 function toggleCurrentKindPin(): void {
@@ -149,10 +149,6 @@ function openWindow(): void {
 
 export function copyCurrentLink(): void {
   copyLink(formatAddress(currentAddress()))
-}
-
-function save(change: Partial<Settings>): void {
-  changeSettings(change).catch(announceError)
 }
 
 function action(title: string, aliases: readonly string[], run: () => void): PaletteItem {

@@ -1,4 +1,4 @@
-import { announce, announceError } from '#renderer/components/ui/index.ts'
+import { announce } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 
@@ -10,16 +10,4 @@ export async function addKubeconfigs(paths: readonly string[]): Promise<void> {
   for (const path of paths) await engine.call('contexts.addPath', { path })
   navigate(addressOf.contexts())
   announce(paths.length === 1 ? `Added ${paths[0]}` : `Added ${paths.length} files`)
-}
-
-/** Shows the native file dialog and passes the selection to `onPick`. Errors appear in the status bar. */
-export function pickPaths(
-  title: string,
-  mode: 'files' | 'folder' | 'filesOrFolders',
-  onPick: (paths: readonly string[]) => Promise<void>,
-): void {
-  engine
-    .call('host.pickPaths', { title, mode })
-    .then(paths => (paths === null ? undefined : onPick(paths)))
-    .catch(announceError)
 }

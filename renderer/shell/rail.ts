@@ -1,12 +1,6 @@
 import { useEffect, useMemo, useRef } from 'react'
-import { announceError } from '#renderer/components/ui/index.ts'
-import {
-  changeSettings,
-  currentSettings,
-  useContextList,
-  useSessions,
-  useSettings,
-} from '#renderer/platform/live/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
+import { currentSettings, useContextList, useSessions, useSettings } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { mergeOrder, moveItem, reconcileOrder } from './order.ts'
@@ -53,7 +47,7 @@ export function usePersistRail(): void {
     const open = sessions.filter(({ phase }) => phase !== 'closed').map(({ context }) => context)
     const next = reconcileOrder(settings.rail, previousOpen.current, open)
     previousOpen.current = new Set(open)
-    if (next !== settings.rail) saveRail(next)
+    if (next !== settings.rail) saveSettings({ rail: [...next] })
   }, [sessions, settings])
 }
 
@@ -62,14 +56,10 @@ export function moveOnRail(visible: readonly ContextId[], context: ContextId, to
   const from = visible.indexOf(context)
   const next = moveItem(visible, from, to)
   if (next === visible) return
-  saveRail(mergeOrder(next, currentSettings()?.rail ?? emptyRail))
+  saveSettings({ rail: [...mergeOrder(next, currentSettings()?.rail ?? emptyRail)] })
 }
 
 export function removeFromRail(context: ContextId): void {
   const rail = currentSettings()?.rail ?? emptyRail
-  if (rail.includes(context)) saveRail(rail.filter(other => other !== context))
-}
-
-function saveRail(rail: readonly ContextId[]): void {
-  changeSettings({ rail: [...rail] }).catch(announceError)
+  if (rail.includes(context)) saveSettings({ rail: rail.filter(other => other !== context) })
 }

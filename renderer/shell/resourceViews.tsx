@@ -5,24 +5,12 @@ import type { ContextId, ObjectRef, Resource, ResourceInfo } from '#shared/kube/
 import { lazyView } from './lazyView.tsx'
 
 const LogsPanel = lazyView(async () => (await import('#renderer/features/logs/index.ts')).LogsPanel)
-const AdmissionTab = lazyView(
-  async () => (await import('#renderer/features/admission/index.ts')).AdmissionTab,
-)
 const ObjectView = lazyView(
   async () => (await import('#renderer/features/resources/object/ObjectView.tsx')).ObjectView,
 )
 
 export function ObjectPage({ context, ref, tab, violation }: Extract<Address, { readonly view: 'object' }>) {
-  return (
-    <ObjectView
-      context={context}
-      objectRef={ref}
-      tab={tab}
-      violation={violation}
-      admission={AdmissionTab}
-      logs={LogsTab}
-    />
-  )
+  return <ObjectView context={context} objectRef={ref} tab={tab} violation={violation} />
 }
 
 function LogsTab({ context, objectRef }: { readonly context: ContextId; readonly objectRef: ObjectRef }) {
@@ -48,4 +36,11 @@ function useResourceInfo(contexts: readonly ContextId[], resource: Resource): Re
     (contexts.length > 1 ? versions?.[0] : null) ??
     null
   )
+}
+
+export const featureSlots = {
+  Logs: LogsTab,
+  Admission: lazyView(async () => (await import('#renderer/features/admission/index.ts')).AdmissionTab),
+  PodAdmission: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PodAdmission),
+  Coverage: lazyView(async () => (await import('#renderer/features/admission/index.ts')).NamespaceCoverage),
 }

@@ -18,7 +18,7 @@ import {
   visit,
 } from './tabs.ts'
 import { requestViewFocus } from './useRestoreFocus.ts'
-import { onLayoutRepaired, saveLayout, useSavedLayout } from './windowLayout.ts'
+import { onLayoutRepaired, saveLayout, saveOnChange, useSavedLayout } from './windowLayout.ts'
 
 interface TabState {
   readonly contexts: Readonly<Record<ContextId, ContextTabs>>
@@ -29,8 +29,6 @@ interface TabState {
 
 const store = create<TabState>()(() => ({ contexts: {}, replaced: [], isRestored: false }))
 const maxReplaced = 50
-
-const saveDebounceMs = 800
 
 export function useTabs(context: ContextId | null): ContextTabs {
   return store(state => (context === null ? noTabs : tabsOf(state, context)))
@@ -180,24 +178,7 @@ export function usePersistTabs(address: Address, isPermanent: boolean): boolean 
   }, [isRestored, address, isPermanent])
   useEffect(() => {
     if (!isRestored) return
-    let timer: ReturnType<typeof setTimeout> | undefined
-    const save = () => {
-      clearTimeout(timer)
-      timer = undefined
-      saveTabs(store.getState().contexts)
-    }
-    // Flush a pending save before the window closes.
-    const saveNow = () => timer !== undefined && save()
-    const unsubscribe = store.subscribe(() => {
-      clearTimeout(timer)
-      timer = setTimeout(save, saveDebounceMs)
-    })
-    window.addEventListener('pagehide', saveNow)
-    return () => {
-      clearTimeout(timer)
-      unsubscribe()
-      window.removeEventListener('pagehide', saveNow)
-    }
+    return saveOnChange(store.subscribe, () => saveTabs(store.getState().contexts))
   }, [isRestored])
   return isRestored
 }

@@ -1,13 +1,15 @@
-import { useCallback, useEffect, useRef } from 'react'
-import { announce, announceError } from '#renderer/components/ui/index.ts'
+import { useCallback, useEffect } from 'react'
+import { pickPaths } from '#renderer/components/panels/saving.ts'
+import { announce, announceError, useLatest } from '#renderer/components/ui/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { showAddDialog } from '#renderer/features/contexts/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
-import { changeSettings, useContextEntry } from '#renderer/platform/live/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, getHistoryAvailability, goBack, navigate, useAddress } from '#renderer/routing/index.ts'
-import type { HostCommand, Settings } from '#shared/ipc/index.ts'
+import type { HostCommand } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { copyCurrentLink } from './actions.ts'
-import { addKubeconfigs, pickPaths } from './openFiles.ts'
+import { addKubeconfigs } from './openFiles.ts'
 import { closeActiveTab, cycleTab, useTabs } from './tabStore.ts'
 
 export interface CommandTargets {
@@ -22,8 +24,7 @@ export interface CommandTargets {
 /** Runs native menu commands and keeps the menu's enabled state up to date. */
 export function useCommands(targets: CommandTargets): (command: HostCommand) => void {
   useMenuState(targets.context)
-  const latest = useRef(targets)
-  latest.current = targets
+  const latest = useLatest(targets)
   return useCallback(command => {
     const { hasOverlay } = latest.current
     if (!hasOverlay && document.querySelector(dialogSelector) !== null) announce('Close the dialog first.')
@@ -57,9 +58,9 @@ const actions: Readonly<Record<HostCommand, (targets: CommandTargets) => void>> 
   previousTab: inContext(context => cycleTab(context, -1)),
   back: goBack,
   forward: () => history.forward(),
-  themeSystem: () => setTheme('system'),
-  themeLight: () => setTheme('light'),
-  themeDark: () => setTheme('dark'),
+  themeSystem: () => saveSettings({ theme: 'system' }),
+  themeLight: () => saveSettings({ theme: 'light' }),
+  themeDark: () => saveSettings({ theme: 'dark' }),
   copyLink: copyCurrentLink,
 }
 
@@ -106,8 +107,4 @@ function getEnabledCommands(tabCount: number): HostCommand[] {
   if (canGoBack) commands.push('back')
   if (canGoForward) commands.push('forward')
   return commands
-}
-
-function setTheme(theme: Settings['theme']): void {
-  changeSettings({ theme }).catch(announceError)
 }

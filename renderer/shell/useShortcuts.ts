@@ -1,12 +1,13 @@
-import { useEffect, useRef } from 'react'
+import { useEffect } from 'react'
 import { focusDock } from '#renderer/components/panels/dock.ts'
 import { findActiveRowContainer } from '#renderer/components/table/index.ts'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { hasMod, isMac, shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { ActionId } from '#renderer/platform/keys/shortcuts.ts'
 import { isInTerminal } from '#renderer/platform/keys/terminalKeys.ts'
 import { currentAddress, goBack, navigate } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import {
   cycleDockTab,
   focusView,
@@ -50,8 +51,7 @@ const rowActions: ReadonlySet<string> = new Set([
 /** Global shortcuts. They do not apply in dialogs, or to characters typed in a text field. */
 export function useShortcuts(targets: ShortcutTargets): void {
   const railContexts = useRail().map(({ context }) => context)
-  const latest = useRef({ ...targets, railContexts })
-  latest.current = { ...targets, railContexts }
+  const latest = useLatest({ ...targets, railContexts })
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.defaultPrevented || event.isComposing || isInDialog(event.target) || isTyping(event)) return
@@ -75,37 +75,23 @@ function findHandler(event: KeyboardEvent, { context, showPalette, showShortcuts
   const isDock = isInDock(event.target)
   const inContext = (run: (context: ContextId) => void) => (context === null ? null : () => run(context))
   const command = commandOf(event)
-  switch (command) {
-    case 'palette':
-      return showPalette
-    case 'keys':
-      return showShortcuts
-    case 'filter':
-      return () => focusFilter(isDock ? '[data-dock-front]' : '[data-view-active]')
-    case 'back':
-      return goBack
-    case 'forward':
-      return () => history.forward()
-    case 'previousTab':
-      return inContext(id => cycleTab(id, -1))
-    case 'nextTab':
-      return inContext(id => cycleTab(id, 1))
-    case 'closeTab':
-      return inContext(closeActiveTab)
-    case 'reopenTab':
-      return inContext(reopenClosedTab)
-    case 'dock':
-      return toggleDock
-    case 'maximiseDock':
-      return toggleDockMaximized
-    case 'F6':
-      return isInTerminal(event.target) ? null : () => toggleDockFocus(event.target)
-    case 'Escape':
-      if (isDock) return focusView
-      return currentAddress().view === 'object' ? goBack : null
-    default:
-      return !isDock && (rowMoves.has(command) || rowActions.has(command)) ? sendToRows(event, command) : null
+  if (rowMoves.has(command) || rowActions.has(command)) return isDock ? null : sendToRows(event, command)
+  const handlers: Record<string, Handler> = {
+    palette: showPalette,
+    keys: showShortcuts,
+    filter: () => focusFilter(isDock ? '[data-dock-front]' : '[data-view-active]'),
+    back: goBack,
+    forward: () => history.forward(),
+    previousTab: inContext(id => cycleTab(id, -1)),
+    nextTab: inContext(id => cycleTab(id, 1)),
+    closeTab: inContext(closeActiveTab),
+    reopenTab: inContext(reopenClosedTab),
+    dock: toggleDock,
+    maximiseDock: toggleDockMaximized,
+    F6: isInTerminal(event.target) ? null : () => toggleDockFocus(event.target),
+    Escape: isDock ? focusView : currentAddress().view === 'object' ? goBack : null,
   }
+  return ownValue(handlers, command) ?? null
 }
 
 /** Shortcuts that cannot be rebound. */

@@ -68,3 +68,25 @@ export function saveLayout(layout: Partial<WindowLayout>): void {
   if (index === null || !guard.canSave) return
   engine.call('settings.saveLayout', { window: index, ...layout }).catch(announceError)
 }
+
+const saveDebounceMs = 800
+
+/** Saves shortly after a store changes, and before the window closes. Returns a function that stops. */
+export function saveOnChange(subscribe: (listener: () => void) => () => void, save: () => void): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const flush = () => {
+    clearTimeout(timer)
+    if (timer !== undefined) save()
+    timer = undefined
+  }
+  const unsubscribe = subscribe(() => {
+    clearTimeout(timer)
+    timer = setTimeout(flush, saveDebounceMs)
+  })
+  window.addEventListener('pagehide', flush)
+  return () => {
+    clearTimeout(timer)
+    unsubscribe()
+    window.removeEventListener('pagehide', flush)
+  }
+}

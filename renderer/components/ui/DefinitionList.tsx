@@ -20,3 +20,10 @@ export function DefinitionList({ items }: { readonly items: readonly Definition[
     </dl>
   )
 }
+
+/** Builds definitions from a map of terms. Terms with a falsy description are left out. */
+export function definitions(descriptions: Readonly<Record<string, ReactNode>>): Definition[] {
+  return Object.entries(descriptions).flatMap(([term, description]) =>
+    description ? { term, description } : [],
+  )
+}

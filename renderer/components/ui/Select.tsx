@@ -11,21 +11,21 @@ export interface Option {
   readonly detail?: string
 }
 
-export interface SelectProps {
+export interface SelectProps<Id extends string> {
   readonly label: string
-  readonly options: readonly Option[]
-  readonly value: string
-  readonly onChange: (id: string) => void
+  readonly options: readonly (Option & { readonly id: Id })[]
+  readonly value: Id
+  readonly onChange: (id: NoInfer<Id>) => void
 }
 
 /** A dropdown for a short list. The button shows the label followed by the value. */
-export function Select({ label, options, value, onChange }: SelectProps) {
+export function Select<Id extends string>({ label, options, value, onChange }: SelectProps<Id>) {
   return (
     <AriaSelect
       aria-label={label}
       value={value}
       onChange={key => {
-        if (key !== null) onChange(String(key))
+        if (key !== null) onChange(key as Id)
       }}
     >
       <Button>

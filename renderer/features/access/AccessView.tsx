@@ -11,9 +11,9 @@ import styles from './Access.module.css'
 import { Check } from './Check.tsx'
 import { FlowControl } from './FlowControl.tsx'
 import { Permissions } from './Permissions.tsx'
-import { readVerbs, type TabProps } from './parts.tsx'
 import { QueryBar } from './QueryBar.tsx'
 import { Risks } from './Risks.tsx'
+import { readVerbs, type TabProps } from './tab.ts'
 import { WhoCan } from './WhoCan.tsx'
 
 const tabs: readonly { readonly id: AccessQuery['type']; readonly title: string }[] = [

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { openEditor } from '#renderer/components/panels/review.ts'
 import {
-  announce,
+  announceError,
   Button,
   CodeBlock,
   copyText,
@@ -10,12 +10,12 @@ import {
   type Tone,
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { errorBody } from '#shared/errors/index.ts'
 import type { AccessCheckResult } from '#shared/ipc/index.ts'
 import type { NearGrant } from '#shared/rbac/permissions.ts'
 import { requestText } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
-import { GrantLinks, ruleTargets, ruleVerbs, type TabProps } from './parts.tsx'
+import { GrantLinks, ruleTargets, ruleVerbs } from './grants.tsx'
+import type { TabProps } from './tab.ts'
 
 const differenceLabels: Readonly<Record<NearGrant['differs'], string>> = {
   verb: 'Other verbs',
@@ -69,7 +69,7 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
   const openDraft = (): void => {
     const choices = { name: 'create', fieldValidation: 'Strict', namespace: request.namespace } as const
     openEditor({ context, ref: null, text: draft, choices, title: 'New role and binding' }).catch(
-      (error: unknown) => announce(errorBody(error).message),
+      announceError,
     )
   }
   return (

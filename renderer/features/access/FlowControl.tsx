@@ -1,10 +1,10 @@
 import { type ReactNode, useMemo } from 'react'
-import { type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
+import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { EmptyState } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { FlowResult } from '#shared/ipc/index.ts'
 import styles from './Access.module.css'
-import { column, type TabProps } from './parts.tsx'
+import type { TabProps } from './tab.ts'
 
 const columns = [column('Name'), column('Precedence', 'integer'), column('Priority level'), column('Limit')]
 const resource = { group: 'flowcontrol.apiserver.k8s.io', version: 'v1', resource: 'flowschemas' }

@@ -7,8 +7,9 @@ import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/liv
 import type { AccessQuery, PermissionsResult } from '#shared/ipc/index.ts'
 import { parseSubject, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
-import { GrantLinks, type TabProps } from './parts.tsx'
+import { GrantLinks } from './grants.tsx'
 import { buildPermissionGrid, findAllowingRules, type PermissionRow } from './permissionGrid.ts'
+import type { TabProps } from './tab.ts'
 
 type State = 'both' | 'first' | 'second' | 'neither' | 'unknown'
 

@@ -11,7 +11,7 @@ import type { AccessQuery } from '#shared/ipc/index.ts'
 import { apiVerbs } from '#shared/rbac/scope.ts'
 import { parseSubject, type RbacSubject, resourceText, subjectId } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
-import { readVerbs, type TabProps } from './parts.tsx'
+import { readVerbs, type TabProps } from './tab.ts'
 
 interface QueryBarProps extends Pick<TabProps<null>, 'context' | 'params' | 'onChange'> {
   readonly query: AccessQuery

@@ -8,7 +8,8 @@ import type { EscalationPath, EscalationStep } from '#shared/rbac/escalation.ts'
 import { rbacLabel, resourceText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
-import { RbacLink, type TabProps } from './parts.tsx'
+import { RbacLink } from './grants.tsx'
+import type { TabProps } from './tab.ts'
 
 const maxItems = 100
 

@@ -2,7 +2,7 @@ import { Bot, Link, ListChecks, Shield, User, Users } from 'lucide-react'
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import { GraphView } from '#renderer/components/graph/GraphView.tsx'
 import type { GraphEdge, GraphGroup, GraphNode } from '#renderer/components/graph/model.ts'
-import { type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
+import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, Button, Checkbox, EmptyState, SplitPane, StatusIcon } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AccessQuery, AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
@@ -11,7 +11,8 @@ import type { RbacRef } from '#shared/rbac/model.ts'
 import { rbacLabel, requestText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
-import { column, readVerbs, ruleTargets, ruleVerbs, type TabProps, toRbacObjectRef } from './parts.tsx'
+import { ruleTargets, ruleVerbs, toRbacObjectRef } from './grants.tsx'
+import { readVerbs, type TabProps } from './tab.ts'
 
 const columns = ['Name', 'Kind', 'Verbs', 'Where', 'Access review', 'Role'].map(name => column(name))
 const reviewLabels: Readonly<Record<AccessReview['state'], string>> = {

@@ -1,3 +1,4 @@
+import { formatNameList } from '#shared/admission/model/format.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 
 /** The request described by an API server Forbidden message. */
@@ -48,11 +49,9 @@ export function formatGaps(gaps: readonly AppErrorBody[]): readonly string[] {
     const groupText = group === '' ? '' : ` in API group ${group}`
     lines.set(key, { prefix: `${verb} `, suffix: `${groupText}, ${scope}`, names: [resource] })
   }
-  return [...lines.values()].map(({ prefix, suffix, names }) => `${prefix}${formatList(names)}${suffix}`)
-}
-
-function formatList(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+  return [...lines.values()].map(
+    ({ prefix, suffix, names }) => `${prefix}${formatNameList(names, Infinity)}${suffix}`,
+  )
 }
 
 /** Returns whether an error mentions one of the given plural resource names. */

@@ -17,7 +17,6 @@ import { pluralize } from '#shared/text/index.ts'
 import { ChangeList } from './ChangeList.tsx'
 import styles from './Compare.module.css'
 import { changeRows } from './changeRows.ts'
-import { reportSaveErrors } from './IgnoreOptionsBar.tsx'
 import { setIgnoredPaths, useIgnoreOptions, useIgnoreRules } from './ignoreOptions.ts'
 
 export interface ComparisonProps {
@@ -90,7 +89,7 @@ export function Comparison({
                 .map(field => ({
                   id: field,
                   label: field,
-                  run: () => reportSaveErrors(setIgnoredPaths(kind, [...paths, field])),
+                  run: () => setIgnoredPaths(kind, [...paths, field]),
                 }))}
             />
           </>

@@ -20,14 +20,10 @@ type Format = (typeof formats)[number]['id']
 /** A menu that saves the comparison to a file or copies it to the clipboard. */
 export function DriftSaveMenu({ id }: { readonly id: string }) {
   const [saving, setSaving] = useState<Format | null>(null)
-  const copy = async () => {
-    try {
-      const { text } = await engine.call('compare.exportDrift', { id, format: 'patch' })
-      await copyText(text, 'the diff')
-    } catch (error) {
-      announceError(error)
-    }
-  }
+  const copy = () =>
+    engine
+      .call('compare.exportDrift', { id, format: 'patch' })
+      .then(({ text }) => copyText(text, 'the diff'), announceError)
   return (
     <>
       <Menu

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { announceError, Button, Dialog, TextField } from '#renderer/components/ui/index.ts'
+import { Button, Dialog, TextField } from '#renderer/components/ui/index.ts'
 import { parseIgnorePath } from '#shared/diff/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import styles from './Compare.module.css'
@@ -11,16 +11,10 @@ export function IgnoreOptionsBar({ kind }: { readonly kind: string }) {
   const [isOpen, setIsOpen] = useState(false)
   return (
     <div className="wrapping-row">
-      <Button
-        isPressed={serverFields}
-        onPress={() => reportSaveErrors(setIgnoreToggles({ serverFields: !serverFields }))}
-      >
+      <Button isPressed={serverFields} onPress={() => setIgnoreToggles({ serverFields: !serverFields })}>
         Hide server-set fields
       </Button>
-      <Button
-        isPressed={defaults}
-        onPress={() => reportSaveErrors(setIgnoreToggles({ defaults: !defaults }))}
-      >
+      <Button isPressed={defaults} onPress={() => setIgnoreToggles({ defaults: !defaults })}>
         Hide defaults
       </Button>
       <Button onPress={() => setIsOpen(true)}>
@@ -29,10 +23,6 @@ export function IgnoreOptionsBar({ kind }: { readonly kind: string }) {
       {isOpen && <PathsDialog kind={kind} onClose={() => setIsOpen(false)} />}
     </div>
   )
-}
-
-export function reportSaveErrors(saving: Promise<unknown>): void {
-  saving.catch(announceError)
 }
 
 interface PathsDialogProps {
@@ -73,7 +63,7 @@ function Paths({ kind, title, paths, autoFocus }: PathsProps) {
   const isValidPath = parseIgnorePath(text) !== null
   const add = () => {
     if (!isValidPath) return
-    reportSaveErrors(setIgnoredPaths(kind, [...paths, text.trim()]))
+    setIgnoredPaths(kind, [...paths, text.trim()])
     setText('')
   }
   return (
@@ -106,11 +96,9 @@ function Paths({ kind, title, paths, autoFocus }: PathsProps) {
                 variant="quiet"
                 label={`Stop ignoring ${path}`}
                 onPress={() =>
-                  reportSaveErrors(
-                    setIgnoredPaths(
-                      kind,
-                      paths.filter(other => other !== path),
-                    ),
+                  setIgnoredPaths(
+                    kind,
+                    paths.filter(other => other !== path),
                   )
                 }
               >

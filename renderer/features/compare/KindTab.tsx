@@ -11,24 +11,24 @@ import {
 import { useContextEntry, useDiscovery, useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
 import type { KindComparison, KindDifference } from '#shared/ipc/index.ts'
-import type { ContextId, Resource } from '#shared/kube/index.ts'
+import { type ContextId, parseResource, type Resource, resourceKey } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Compare.module.css'
 import { IgnoreOptionsBar } from './IgnoreOptionsBar.tsx'
 import { useIgnoreOptions } from './ignoreOptions.ts'
 import { RowComparison } from './RowComparison.tsx'
 import { RowsAndDetail } from './RowsAndDetail.tsx'
-import { ContextPicker, KindPicker, resourceId } from './SidePicker.tsx'
+import { ContextPicker, KindPicker } from './SidePicker.tsx'
 import type { CompareTabProps } from './tab.ts'
 
 /** Compares all objects of a kind between two contexts. The result updates only on Refresh. */
 export function KindTab({ context, params, onChange }: CompareTabProps) {
-  const resource = parseResourceId(params.kind)
+  const resource = parseResource(params.kind)
   const [refreshCount, setRefreshCount] = useState(0)
   const [namespaces, setNamespaces] = useState<readonly string[]>([])
   const { names } = useNamespaces([context, params.other])
   const isNamespaced = useDiscovery(context)?.resources.some(
-    info => info.namespaced && resourceId(info) === params.kind,
+    info => info.namespaced && resourceKey(info) === params.kind,
   )
   const isReady = resource !== null && params.other !== ''
   return (
@@ -37,7 +37,7 @@ export function KindTab({ context, params, onChange }: CompareTabProps) {
         <KindPicker
           context={context}
           value={resource}
-          onChange={selected => onChange({ kind: resourceId(selected) })}
+          onChange={selected => onChange({ kind: resourceKey(selected) })}
         />
         <ContextPicker label="Compare with" value={params.other} onChange={other => onChange({ other })} />
         {isNamespaced && (
@@ -70,11 +70,6 @@ export function KindTab({ context, params, onChange }: CompareTabProps) {
       )}
     </div>
   )
-}
-
-function parseResourceId(text: string): Resource | null {
-  const [group = '', version = '', resource = ''] = text.split('/')
-  return version === '' || resource === '' ? null : { group, version, resource }
 }
 
 interface ResultProps {

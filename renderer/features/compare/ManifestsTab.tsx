@@ -1,14 +1,8 @@
 import { useMemo, useState } from 'react'
+import { pickPaths } from '#renderer/components/panels/saving.ts'
 import { column, type LocalRow } from '#renderer/components/table/index.ts'
-import {
-  announceError,
-  Button,
-  EmptyState,
-  FilterField,
-  PathField,
-  useDelay,
-} from '#renderer/components/ui/index.ts'
-import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
+import { Button, EmptyState, FilterField, PathField, useDelay } from '#renderer/components/ui/index.ts'
+import { isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, usePathCompletions, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
 import type { Drift, DriftRow } from '#shared/ipc/index.ts'
@@ -31,14 +25,7 @@ export function ManifestsTab({ context, params, onChange }: CompareTabProps) {
     onChange({ path: pathInput.trim() })
     setRefreshCount(refreshCount + 1)
   }
-  const browse = async () => {
-    try {
-      const paths = await engine.call('host.pickPaths', { title: 'Manifests to compare', mode: 'folder' })
-      if (paths?.[0] !== undefined) setPathInput(paths[0])
-    } catch (error) {
-      announceError(error)
-    }
-  }
+  const browse = () => pickPaths('Manifests to compare', 'folder', ([path = pathInput]) => setPathInput(path))
   return (
     <div className={styles.filled}>
       <div className={styles.toolbar}>
@@ -54,7 +41,7 @@ export function ManifestsTab({ context, params, onChange }: CompareTabProps) {
             onSubmit={submit}
           />
         </div>
-        {isDesktop() && <Button onPress={() => void browse()}>Browse…</Button>}
+        {isDesktop() && <Button onPress={browse}>Browse…</Button>}
         <Button variant="primary" isDisabled={pathInput.trim() === ''} onPress={submit}>
           Compare
         </Button>

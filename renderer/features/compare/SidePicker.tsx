@@ -3,7 +3,7 @@ import { Button, ContextName, SearchSelect, Select } from '#renderer/components/
 import { YamlEditor } from '#renderer/components/yaml/index.ts'
 import { useDiscovery, useOpenEntries, useStream } from '#renderer/platform/live/index.ts'
 import type { ComparedObject } from '#renderer/routing/index.ts'
-import type { ContextId, Resource, ResourceInfo } from '#shared/kube/index.ts'
+import { type ContextId, type Resource, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import styles from './Compare.module.css'
 import type { Side } from './useSide.ts'
@@ -131,15 +131,15 @@ export function KindPicker({ context, value, onChange }: KindPickerProps) {
     <SearchSelect
       label="Kind"
       options={kinds.map(info => ({
-        id: resourceId(info),
+        id: resourceKey(info),
         label: info.kind,
         detail: info.group,
         aliases: [info.resource, ...info.shortNames],
       }))}
-      value={value === null ? '' : resourceId(value)}
+      value={value === null ? '' : resourceKey(value)}
       placeholder="not selected"
       onChange={id => {
-        const found = kinds.find(info => resourceId(info) === id)
+        const found = kinds.find(info => resourceKey(info) === id)
         if (found !== undefined)
           onChange({ group: found.group, version: found.version, resource: found.resource })
       }}
@@ -148,10 +148,6 @@ export function KindPicker({ context, value, onChange }: KindPickerProps) {
 }
 
 const isListable = ({ preferred, verbs }: ResourceInfo): boolean => preferred && verbs.includes('list')
-
-export function resourceId({ group, version, resource }: Resource): string {
-  return [group, version, resource].join('/')
-}
 
 interface NamePickerProps {
   readonly context: ContextId

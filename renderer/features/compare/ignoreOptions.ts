@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
-import { changeSettings, currentSettings, useSettings } from '#renderer/platform/live/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
+import { currentSettings, useSettings } from '#renderer/platform/live/index.ts'
 import { getIgnoreOptions, type IgnoreOptions } from '#shared/diff/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
 
@@ -13,17 +14,15 @@ export function useIgnoreOptions(kind: string): IgnoreOptions {
 
 type IgnoreToggles = Pick<IgnoreOptions, 'serverFields' | 'defaults'>
 
-/** @throws AppError when the settings cannot be written */
-export function setIgnoreToggles(patch: Partial<IgnoreToggles>): Promise<unknown> {
+export function setIgnoreToggles(patch: Partial<IgnoreToggles>): void {
   const current = currentSettings()?.compare ?? defaultSettings.compare
-  return changeSettings({ compare: { ...current, ...patch } })
+  saveSettings({ compare: { ...current, ...patch } })
 }
 
-/** @throws AppError when the settings cannot be written */
-export function setIgnoredPaths(kind: string, paths: readonly string[]): Promise<unknown> {
+export function setIgnoredPaths(kind: string, paths: readonly string[]): void {
   const current = currentSettings()?.compare ?? defaultSettings.compare
   const { [kind]: _old, ...others } = current.paths
-  return changeSettings({
+  saveSettings({
     compare: { ...current, paths: paths.length === 0 ? others : { ...others, [kind]: [...new Set(paths)] } },
   })
 }

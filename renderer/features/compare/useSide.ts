@@ -1,7 +1,6 @@
 import { useDeferredValue, useMemo, useState } from 'react'
-import { useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
+import { type StreamState, useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { ComparedObject } from '#renderer/routing/index.ts'
-import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { expandLists } from '#shared/manifest/lists.ts'
@@ -79,13 +78,7 @@ export function useSide(viewContext: ContextId, compared: ComparedObject, name: 
 }
 
 /** Returns the error message for a watched object, or an empty string if it is loaded or loading. */
-export function getWatchError({
-  value,
-  error,
-}: {
-  readonly value: ObjectState | null
-  readonly error: AppErrorBody | null
-}): string {
+export function getWatchError({ value, error }: StreamState<ObjectState>): string {
   if (value?.status.phase === 'failed') return value.status.error.message
   return error?.message ?? (value?.status.phase === 'deleted' ? 'The object was deleted.' : '')
 }

@@ -55,20 +55,13 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
     case 'connecting':
       return <Connecting entry={entry} session={session} />
     case 'loginNeeded':
-      return (
-        <EmptyState
-          tone="warning"
-          title={`Sign in to ${entry.label}`}
-          detail={session.reason?.message}
-          causes={session.reason?.causes}
-          actions={retryButton}
-        />
-      )
     case 'unreachable':
       return (
         <EmptyState
-          tone="bad"
-          title={`Cannot connect to ${entry.label}`}
+          tone={session.phase === 'loginNeeded' ? 'warning' : 'bad'}
+          title={
+            session.phase === 'loginNeeded' ? `Sign in to ${entry.label}` : `Cannot connect to ${entry.label}`
+          }
           detail={session.reason?.message}
           causes={session.reason?.causes}
           actions={retryButton}

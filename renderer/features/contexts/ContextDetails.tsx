@@ -8,6 +8,7 @@ import {
   type Definition,
   DefinitionList,
   DropdownButton,
+  definitions,
   Icon,
   Menu,
   Section,
@@ -18,7 +19,7 @@ import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import styles from './ContextDetails.module.css'
 import { ContextOptions } from './ContextOptions.tsx'
 import { assumeComplete, contextActions } from './contextActions.ts'
-import { originText, signInText, statusOf } from './rows.ts'
+import { signInText, statusOf } from './rows.ts'
 
 export interface ContextDetailsProps {
   readonly entry: ContextEntry | undefined
@@ -38,7 +39,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
   }
   const isOpen = session !== undefined && session.phase !== 'closed'
   const state = statusOf(entry, session)
-  const origin = originText(entry)
+  const origin = { kubeconfig: null, sample: 'sample', snapshot: 'snapshot, read-only' }[entry.origin]
   return (
     <aside className={styles.details} aria-label="Context details" data-context-color={entry.color}>
       <div className="spaced-column">
@@ -86,27 +87,17 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
 
 function getDetails(entry: ContextEntry): readonly Definition[] {
   const isKubeconfig = entry.origin === 'kubeconfig'
-  const items: readonly (Definition | null)[] = [
-    entry.name === entry.label
-      ? null
-      : { term: 'Full name', description: <CopyableValue text={entry.name} label="context name" /> },
-    entry.server === ''
-      ? null
-      : { term: 'API server', description: <CopyableValue text={entry.server} label="API server URL" /> },
-    isKubeconfig ? { term: 'Cluster', description: <code>{entry.cluster}</code> } : null,
-    isKubeconfig ? { term: 'User', description: <code>{entry.user}</code> } : null,
-    isKubeconfig ? { term: 'Authentication', description: signInText(entry) } : null,
-    entry.namespace === '' ? null : { term: 'Namespace', description: <code>{entry.namespace}</code> },
-    isKubeconfig ? { term: 'File', description: <CopyableValue text={entry.source} label="path" /> } : null,
-    entry.needsConsent && entry.consentPrompt !== undefined
-      ? { term: 'Needs confirmation', description: entry.consentPrompt }
-      : null,
-    {
-      term: 'Last opened',
-      description: entry.lastOpened === undefined ? 'never' : <TimeAgo since={entry.lastOpened} />,
-    },
-  ]
-  return items.filter(item => item !== null)
+  return definitions({
+    'Full name': entry.name !== entry.label && <CopyableValue text={entry.name} label="context name" />,
+    'API server': entry.server && <CopyableValue text={entry.server} label="API server URL" />,
+    Cluster: isKubeconfig && <code>{entry.cluster}</code>,
+    User: isKubeconfig && <code>{entry.user}</code>,
+    Authentication: isKubeconfig && signInText(entry),
+    Namespace: entry.namespace && <code>{entry.namespace}</code>,
+    File: isKubeconfig && <CopyableValue text={entry.source} label="path" />,
+    'Needs confirmation': entry.needsConsent && entry.consentPrompt,
+    'Last opened': entry.lastOpened === undefined ? 'never' : <TimeAgo since={entry.lastOpened} />,
+  })
 }
 
 function SnapshotDetails({ entry, isOpen }: { readonly entry: ContextEntry; readonly isOpen: boolean }) {

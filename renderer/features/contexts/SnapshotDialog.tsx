@@ -7,6 +7,7 @@ import {
   Icon,
   IconButton,
   PathField,
+  useAction,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { usePathCompletions, waitForContext } from '#renderer/platform/live/index.ts'
@@ -24,25 +25,17 @@ export interface SnapshotDialogProps {
 export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogProps) {
   const [paths, setPaths] = useState(initialPaths)
   const [input, setInput] = useState('')
-  const [error, setError] = useState<string>()
-  const [isBusy, setIsBusy] = useState(false)
+  const { run, isBusy, error, fail, clearError } = useAction()
   const completions = usePathCompletions(input)
   const allPaths = withPath(paths, input)
   const add = () => {
     setPaths(allPaths)
     setInput('')
-    setError(undefined)
+    clearError()
   }
   const runAction = async (action: (paths: readonly string[]) => Promise<void>) => {
-    if (allPaths.length === 0) return setError('Enter the path of a file, folder or archive.')
-    setIsBusy(true)
-    try {
-      await action(allPaths)
-      onClose()
-    } catch (cause) {
-      setError(errorBody(cause).message)
-    }
-    setIsBusy(false)
+    if (allPaths.length === 0) return fail('Enter the path of a file, folder or archive.')
+    await run(() => action(allPaths).then(onClose))
   }
   const open = () => runAction(openSnapshot)
   // Pressing Enter in the empty field opens the paths added so far.
@@ -104,11 +97,11 @@ export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogP
                 keys to select a suggestion, and Enter to add the path.
               </>
             }
-            error={error}
+            error={error?.message}
             autoFocus
             onChange={value => {
               setInput(value)
-              setError(undefined)
+              clearError()
             }}
             onSubmit={submit}
           />

@@ -1,8 +1,6 @@
 import { useState } from 'react'
-import { create } from 'zustand'
 import { Banner, Button, copyText, Dialog, FilterField } from '#renderer/components/ui/index.ts'
 import type { Snapshot } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Snapshot.module.css'
 import {
   filterProblems,
@@ -10,15 +8,11 @@ import {
   hasOnlyDuplicates,
   summarizeProblems,
 } from './snapshotText.ts'
-
-/** The contexts whose banner the user has dismissed. */
-const useDismissed = create<{ readonly dismissed: ReadonlySet<ContextId> }>()(() => ({
-  dismissed: new Set(),
-}))
+import { useDismissal } from './useDismissal.tsx'
 
 /** Warns about read errors and duplicate objects in a snapshot. */
 export function SnapshotBanner({ snapshot }: { readonly snapshot: Snapshot }) {
-  const isDismissed = useDismissed(state => state.dismissed.has(snapshot.context))
+  const { isDismissed, hideButton } = useDismissal(`snapshot ${snapshot.context}`)
   const summary = summarizeProblems(snapshot)
   if (summary === null || isDismissed) return null
   return (
@@ -27,16 +21,7 @@ export function SnapshotBanner({ snapshot }: { readonly snapshot: Snapshot }) {
       actions={
         <>
           <SnapshotProblemsButton snapshot={snapshot} />
-          <Button
-            variant="quiet"
-            onPress={() =>
-              useDismissed.setState(({ dismissed }) => ({
-                dismissed: new Set(dismissed).add(snapshot.context),
-              }))
-            }
-          >
-            Hide
-          </Button>
+          {hideButton}
         </>
       }
     >

@@ -23,22 +23,18 @@ export function closeAddDialog(): void {
 
 /** Opens a dialog. For a snapshot, the desktop app first shows the native file picker. */
 export function showAddDialog(dialog: AddDialogType, paths: readonly string[] = []): void {
-  if (dialog === 'snapshot' && paths.length === 0) void pickSnapshotFiles()
+  if (dialog === 'snapshot' && paths.length === 0) pickSnapshotFiles().catch(announceError)
   else useDialogStore.setState({ dialog, paths })
 }
 
 async function pickSnapshotFiles(): Promise<void> {
-  try {
-    const { host } = await engine.call('diagnostics.info', {})
-    if (host === 'serve') {
-      useDialogStore.setState({ dialog: 'snapshot', paths: [] })
-      return
-    }
-    const title = 'Open snapshot or YAML'
-    const paths = await engine.call('host.pickPaths', { title, mode: 'filesOrFolders' })
-    // Show the selection in the dialog, so that the user can add more paths.
-    if (paths !== null && paths.length > 0) useDialogStore.setState({ dialog: 'snapshot', paths })
-  } catch (error) {
-    announceError(error)
+  const { host } = await engine.call('diagnostics.info', {})
+  if (host === 'serve') {
+    useDialogStore.setState({ dialog: 'snapshot', paths: [] })
+    return
   }
+  const title = 'Open snapshot or YAML'
+  const paths = await engine.call('host.pickPaths', { title, mode: 'filesOrFolders' })
+  // Show the selection in the dialog, so that the user can add more paths.
+  if (paths !== null && paths.length > 0) useDialogStore.setState({ dialog: 'snapshot', paths })
 }

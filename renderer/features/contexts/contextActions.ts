@@ -1,10 +1,11 @@
 import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import { copyLink } from '#renderer/components/panels/copyLink.ts'
 import { announce, announceError, copyText, type MenuEntry } from '#renderer/components/ui/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { changeSettings, currentSettings } from '#renderer/platform/live/index.ts'
+import { currentSettings } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import { type ContextEntry, type SessionState, type Settings, withReadOnly } from '#shared/ipc/index.ts'
+import { type ContextEntry, type SessionState, withReadOnly } from '#shared/ipc/index.ts'
 import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
 
 export interface ContextActionOptions {
@@ -110,8 +111,4 @@ export function setContextColor(context: ContextId, color: number | null): void 
 /** An empty list is stored too: it overrides the kubeconfig's namespace with all namespaces. */
 export function setDefaultNamespaces(context: ContextId, namespaces: readonly string[]): void {
   saveSettings({ defaultNamespaces: { ...currentSettings()?.defaultNamespaces, [context]: [...namespaces] } })
-}
-
-export function saveSettings(change: Partial<Settings>): void {
-  changeSettings(change).catch(announceError)
 }

@@ -30,36 +30,18 @@ export const contextColumns: readonly DisplayColumn[] = [
   ),
 ]
 
-/** Returns the label of a context's authentication method. */
-export function signInText({ signIn }: ContextEntry): string {
-  switch (signIn.type) {
-    case 'clientCertificate':
-      return 'client certificate'
-    case 'token':
-      return 'token'
-    case 'tokenFile':
-      return 'token file'
-    case 'exec':
-      return `exec: ${signIn.command}`
-    case 'oidc':
-      return 'OIDC'
-    case 'basic':
-      return 'username and password'
-    case 'none':
-      return 'none'
-  }
+const signInLabels = {
+  clientCertificate: 'client certificate',
+  token: 'token',
+  tokenFile: 'token file',
+  oidc: 'OIDC',
+  basic: 'username and password',
+  none: 'none',
 }
 
-/** Returns the origin label, or null for a kubeconfig context. */
-export function originText({ origin }: ContextEntry): string | null {
-  switch (origin) {
-    case 'kubeconfig':
-      return null
-    case 'sample':
-      return 'sample'
-    case 'snapshot':
-      return 'snapshot, read-only'
-  }
+/** Returns the label of a context's authentication method. */
+export function signInText({ signIn }: ContextEntry): string {
+  return signIn.type === 'exec' ? `exec: ${signIn.command}` : signInLabels[signIn.type]
 }
 
 /** Truncates a path from the start: `…/teams/shop/config`. */
@@ -85,9 +67,20 @@ export function statusOf(entry: ContextEntry, session: SessionState | undefined)
   if (change === 'changed') return { text: 'open · kubeconfig changed', tone: 'warning' }
   if (change === 'gone') return { text: 'open · removed from kubeconfig', tone: 'warning' }
   const isSnapshot = entry.origin === 'snapshot'
+  if (session?.phase === 'ready')
+    return { text: isSnapshot ? 'open' : `open · ${session.serverVersion ?? 'connected'}`, tone: 'good' }
+  return (
+    getSessionStatus(session, isSnapshot) ??
+    (entry.needsConsent ? { text: 'needs confirmation', tone: 'warning' } : null)
+  )
+}
+
+/** The status of a session that is open but not ready. Snapshots load rather than connect. */
+export function getSessionStatus(
+  session: SessionState | null | undefined,
+  isSnapshot: boolean,
+): ContextStatus | null {
   switch (session?.phase) {
-    case 'ready':
-      return { text: isSnapshot ? 'open' : `open · ${session.serverVersion ?? 'connected'}`, tone: 'good' }
     case 'connecting':
       return { text: isSnapshot ? 'loading' : 'connecting' }
     case 'loginNeeded':
@@ -95,7 +88,7 @@ export function statusOf(entry: ContextEntry, session: SessionState | undefined)
     case 'unreachable':
       return { text: isSnapshot ? 'failed to load' : 'unreachable', tone: 'bad' }
     default:
-      return entry.needsConsent ? { text: 'needs confirmation', tone: 'warning' } : null
+      return null
   }
 }
 
@@ -174,18 +167,6 @@ export function statusChips(
   ].filter(chip => chip !== null)
 }
 
-/** Returns the text of the File column. */
-function sourceText({ origin, source }: ContextEntry): string {
-  switch (origin) {
-    case 'kubeconfig':
-      return source
-    case 'sample':
-      return 'built in'
-    case 'snapshot':
-      return `snapshot: ${source}`
-  }
-}
-
 function toRow(entry: ContextEntry, session: SessionState | undefined): Row {
   const opened = entry.lastOpened ?? 0
   return {
@@ -203,7 +184,7 @@ function toRow(entry: ContextEntry, session: SessionState | undefined): Row {
       entry.user,
       signInText(entry),
       entry.namespace,
-      sourceText(entry),
+      { kubeconfig: entry.source, sample: 'built in', snapshot: `snapshot: ${entry.source}` }[entry.origin],
       opened === 0 ? '' : { prefix: '', since: opened, suffix: ' ago' },
     ],
     created: opened,

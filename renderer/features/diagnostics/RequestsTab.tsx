@@ -1,5 +1,12 @@
 import { useState } from 'react'
-import { Banner, EmptyState, formatDuration, Section, Select } from '#renderer/components/ui/index.ts'
+import {
+  Banner,
+  EmptyState,
+  formatDuration,
+  Section,
+  Select,
+  useLastLoaded,
+} from '#renderer/components/ui/index.ts'
 import { useContextLabels, useStream } from '#renderer/platform/live/index.ts'
 import type { ContextTimings, ProcessStats, Timings } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
@@ -11,7 +18,7 @@ import { Operations, Requests, Streams } from './RequestTables.tsx'
 export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
   const [selected, setSelected] = useState<string | null>(null)
   const stream = useStream('diagnostics.timings', isOpen ? { context: selected } : null)
-  const latest = useLatest(stream.value)
+  const latest = useLastLoaded(stream.value)
   if (latest === null) return null
   const { contexts } = latest
   const context = selected ?? (contexts.findLast(({ isOpen }) => isOpen) ?? contexts.at(-1))?.context ?? null
@@ -30,13 +37,6 @@ export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
       </div>
     </div>
   )
-}
-
-/** Keeps the previous value while another context loads. */
-function useLatest(value: Timings | null): Timings | null {
-  const [latest, setLatest] = useState(value)
-  if (value !== null && value !== latest) setLatest(value)
-  return value ?? latest
 }
 
 function ProcessSummary({ stats }: { readonly stats: ProcessStats }) {

@@ -1,7 +1,7 @@
 import { useState } from 'react'
+import { pickPaths } from '#renderer/components/panels/saving.ts'
 import {
   announce,
-  announceError,
   Banner,
   Button,
   Checkbox,
@@ -9,10 +9,10 @@ import {
   EmptyState,
   ScrollRegion,
   TextField,
+  useAction,
 } from '#renderer/components/ui/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import { errorBody } from '#shared/errors/index.ts'
 import type { BundlePreview } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
@@ -53,10 +53,6 @@ export function SupportTab() {
   )
 }
 
-type Outcome =
-  | { readonly type: 'written'; readonly path: string }
-  | { readonly type: 'failed'; readonly message: string }
-
 function SaveForm({
   preview,
   onRefresh,
@@ -65,19 +61,14 @@ function SaveForm({
   readonly onRefresh: () => void
 }) {
   const [folder, setFolder] = useState(preview.folder)
-  const [isWriting, setIsWriting] = useState(false)
-  const [outcome, setOutcome] = useState<Outcome | null>(null)
+  const [savedPath, setSavedPath] = useState<string | null>(null)
+  const { run, isBusy, error } = useAction(() => setSavedPath(null))
   const write = async () => {
-    setIsWriting(true)
-    try {
-      const { path } = await engine.call('diagnostics.writeBundle', { id: preview.id, folder })
-      setOutcome({ type: 'written', path })
-      announce(`Saved ${path}`)
-    } catch (error) {
-      setOutcome({ type: 'failed', message: errorBody(error).message })
-    }
-    setIsWriting(false)
+    const { path } = await engine.call('diagnostics.writeBundle', { id: preview.id, folder })
+    setSavedPath(path)
+    announce(`Saved ${path}`)
   }
+  const browse = () => pickPaths('Save support bundle', 'folder', ([first = folder]) => setFolder(first))
   return (
     <>
       <div className={styles.saveForm}>
@@ -87,41 +78,31 @@ function SaveForm({
             value={folder}
             isMono
             onChange={setFolder}
-            onSubmit={() => void write()}
+            onSubmit={() => run(write)}
             description={`File name: ${preview.fileName}`}
           />
         </div>
-        {isDesktop() && <Button onPress={() => void pickFolder(setFolder)}>Choose…</Button>}
-        <Button variant="primary" isDisabled={isWriting || folder.trim() === ''} onPress={() => void write()}>
+        {isDesktop() && <Button onPress={browse}>Choose…</Button>}
+        <Button variant="primary" isDisabled={isBusy || folder.trim() === ''} onPress={() => run(write)}>
           Save bundle
         </Button>
         <Button onPress={onRefresh}>Refresh</Button>
       </div>
-      {outcome?.type === 'failed' && <Banner tone="bad">{outcome.message}</Banner>}
-      {outcome?.type === 'written' && (
+      {error !== null && <Banner tone="bad">{error.message}</Banner>}
+      {savedPath !== null && (
         <Banner
           tone="good"
           actions={
-            <Button variant="quiet" onPress={() => void copyText(outcome.path, 'the bundle path')}>
+            <Button variant="quiet" onPress={() => void copyText(savedPath, 'the bundle path')}>
               Copy path
             </Button>
           }
         >
-          Saved as <code>{outcome.path}</code>
+          Saved as <code>{savedPath}</code>
         </Banner>
       )}
     </>
   )
-}
-
-async function pickFolder(onPick: (folder: string) => void): Promise<void> {
-  try {
-    const paths = await engine.call('host.pickPaths', { title: 'Save support bundle', mode: 'folder' })
-    const [first] = paths ?? []
-    if (first !== undefined) onPick(first)
-  } catch (error) {
-    announceError(error)
-  }
 }
 
 function Contents({ preview }: { readonly preview: BundlePreview }) {

@@ -1,16 +1,24 @@
 import { useMemo, useState } from 'react'
+import { useIsRecentlyVisible } from '#renderer/components/charts/useVisibleStream.ts'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
-import { Banner, Chip, EmptyState, Loading, SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
+import {
+  Banner,
+  Chip,
+  EmptyState,
+  Loading,
+  SplitPane,
+  useLastLoaded,
+  useMinWidth,
+} from '#renderer/components/ui/index.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
-import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { EventFilter, EventGroup, EventGroups } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { EventDetail } from './EventDetail.tsx'
 import { EventFilters, noFilter } from './EventFilters.tsx'
-import { useEventGroups } from './useEventGroups.ts'
 
 const columns = [
   column('Last seen', 'date'),
@@ -151,4 +159,11 @@ function getEmptyState({ source, total }: EventGroups) {
         detail: 'By default, Kubernetes keeps events for one hour. New events appear here automatically.',
       }
   }
+}
+
+/** Streams the event groups that match a filter. Filter changes update the open stream. */
+function useEventGroups(context: ContextId, filter: EventFilter) {
+  const params = useIsRecentlyVisible() ? { context, filter } : null
+  const { value, error } = useStream('events.groups', params, { updateWith: 'filter' })
+  return { value: useLastLoaded(value), error }
 }

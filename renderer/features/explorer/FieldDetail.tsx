@@ -1,10 +1,10 @@
-import type { ReactNode } from 'react'
 import {
   Chip,
   CodeBlock,
   CopyButton,
   type Definition,
   DefinitionList,
+  definitions,
   EmptyState,
 } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
@@ -50,18 +50,15 @@ export function FieldDetail({
 }
 
 function getFieldDetails(field: SchemaField): readonly Definition[] {
-  const items: (readonly [string, ReactNode])[] = [
-    ['Type', field.type],
-    ['Presence', field.isRequired ? 'required' : field.isNullable ? 'optional, nullable' : 'optional'],
-    ['Default', field.defaultValue === '' ? '' : <code key="default">{field.defaultValue}</code>],
-    ['Allowed values', field.choices.length === 0 ? '' : <Choices key="choices" choices={field.choices} />],
-    ['Constraints', field.constraints.join(', ')],
-    ['List type', describeListType(field)],
-    ['Structure', field.isRecursive ? 'recursive' : ''],
-  ]
-  return items
-    .filter(([, description]) => description !== '')
-    .map(([term, description]) => ({ term, description }))
+  return definitions({
+    Type: field.type,
+    Presence: field.isRequired ? 'required' : field.isNullable ? 'optional, nullable' : 'optional',
+    Default: field.defaultValue === '' ? '' : <code>{field.defaultValue}</code>,
+    'Allowed values': field.choices.length === 0 ? '' : <Choices choices={field.choices} />,
+    Constraints: field.constraints.join(', '),
+    'List type': describeListType(field),
+    Structure: field.isRecursive ? 'recursive' : '',
+  })
 }
 
 function Choices({ choices }: { readonly choices: readonly string[] }) {

@@ -39,7 +39,7 @@ export function RequestHeader({ operation, preview, sender, onSend, reveal, onRe
           <Button onPress={sender.stop}>Stop</Button>
         ) : (
           <Button variant="primary" isDisabled={onSend === null} onPress={() => onSend?.()}>
-            {getSendLabel(route)} <KeyHint keys="Mod ↵" />
+            {sendLabels[route]} <KeyHint keys="Mod ↵" />
           </Button>
         )}
       </div>
@@ -91,21 +91,6 @@ export function RequestText({
   )
 }
 
-function getSendLabel(route: RequestPreview['route']): string {
-  switch (route) {
-    case 'read':
-      return 'Send'
-    case 'stream':
-      return 'Follow'
-    case 'channel':
-      return 'Connect'
-    case 'plan':
-      return 'Review…'
-    default:
-      return assertNever(route)
-  }
-}
-
 function describeRoute({ method }: ApiOperation, route: RequestPreview['route']): string {
   switch (route) {
     case 'read':
@@ -147,4 +132,11 @@ function Line({
       )}
     </div>
   )
+}
+
+const sendLabels = {
+  read: 'Send',
+  stream: 'Follow',
+  channel: 'Connect',
+  plan: 'Review…',
 }

@@ -6,6 +6,7 @@ import {
   copyText,
   DataTable,
   DefinitionList,
+  definitions,
   EmptyState,
   ScrollRegion,
   Section,
@@ -95,24 +96,11 @@ function ResponseDetails({ response }: { readonly response: ApiCallResponse }) {
         </Banner>
       ))}
       <DefinitionList
-        items={[
-          {
-            term: 'Time',
-            description: `${Math.round(totalMs)} ms (headers in ${Math.round(headersMs)} ms)`,
-          },
-          ...(response.error === undefined
-            ? [
-                {
-                  term: 'Size',
-                  description: `${formatBytes(bytes)}${contentType === '' ? '' : `, ${contentType}`}`,
-                },
-              ]
-            : []),
-          {
-            term: 'Audit ID',
-            description: auditId === '' ? 'None' : <code>{auditId}</code>,
-          },
-        ]}
+        items={definitions({
+          Time: `${Math.round(totalMs)} ms (headers in ${Math.round(headersMs)} ms)`,
+          Size: response.error === undefined && `${formatBytes(bytes)}${contentType && `, ${contentType}`}`,
+          'Audit ID': auditId === '' ? 'None' : <code>{auditId}</code>,
+        })}
       />
       <Headers headers={headers} />
     </>

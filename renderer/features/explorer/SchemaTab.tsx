@@ -29,7 +29,8 @@ interface SchemaTabProps {
 }
 
 /** Browses the OpenAPI schema of any kind. */
-export function SchemaTab({ context, kind, path, onNavigate }: SchemaTabProps) {
+export function SchemaTab(props: SchemaTabProps) {
+  const { context, kind, onNavigate } = props
   const discovery = useDiscovery(context)
   const resources = discovery?.resources ?? noResources
   const kindRef = useMemo(() => parseKindId(context, kind), [context, kind])
@@ -67,13 +68,7 @@ export function SchemaTab({ context, kind, path, onNavigate }: SchemaTabProps) {
           detail="Browse the fields of a kind, with descriptions, types, defaults and validation rules."
         />
       ) : (
-        <KindSchemaView
-          key={kind}
-          kindRef={kindRef}
-          versions={versions}
-          path={path}
-          onNavigate={onNavigate}
-        />
+        <KindSchemaView key={kind} {...props} kindRef={kindRef} versions={versions} />
       )}
     </div>
   )

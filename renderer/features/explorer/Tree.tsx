@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Icon } from '#renderer/components/ui/index.ts'
+import { ownValue } from '#shared/kube/index.ts'
 import styles from './Tree.module.css'
 
 export interface TreeRow {
@@ -39,34 +40,21 @@ export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (current === undefined || event.ctrlKey || event.metaKey || event.altKey) return
-    switch (event.key) {
-      case 'ArrowDown':
-        focus(rows[activeIndex + 1])
-        break
-      case 'ArrowUp':
-        focus(rows[activeIndex - 1])
-        break
-      case 'Home':
-        focus(rows[0])
-        break
-      case 'End':
-        focus(rows.at(-1))
-        break
-      case 'ArrowRight':
-        if (current.isExpanded === false) onToggle(current.id)
-        else if (current.isExpanded === true) focus(rows[activeIndex + 1])
-        break
-      case 'ArrowLeft':
-        if (current.isExpanded === true) onToggle(current.id)
-        else focus(rows.slice(0, activeIndex).findLast(row => row.level < current.level))
-        break
-      case 'Enter':
-      case ' ':
-        activate(current)
-        break
-      default:
-        return
+    const parent = rows.slice(0, activeIndex).findLast(row => row.level < current.level)
+    const next = rows[activeIndex + 1]
+    const targets = {
+      ArrowDown: next,
+      ArrowUp: rows[activeIndex - 1],
+      Home: rows[0],
+      End: rows.at(-1),
+      ArrowRight: current.isExpanded ? next : undefined,
+      ArrowLeft: parent,
     }
+    const toggleKey = current.isExpanded ? 'ArrowLeft' : 'ArrowRight'
+    if (event.key === 'Enter' || event.key === ' ') activate(current)
+    else if (event.key === toggleKey && current.isExpanded !== undefined) onToggle(current.id)
+    else if (event.key in targets) focus(ownValue(targets, event.key))
+    else return
     event.preventDefault()
   }
   const activate = (row: TreeRow) => {

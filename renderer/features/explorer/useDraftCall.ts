@@ -1,4 +1,5 @@
-import { useCallback, useMemo, useRef, useState } from 'react'
+import { useState } from 'react'
+import { useLastLoaded } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ApiCall, RequestPreview } from '#shared/ipc/index.ts'
@@ -17,32 +18,19 @@ export interface DraftCall {
 }
 
 export function useDraftCall(context: ContextId, operation: string): DraftCall {
-  const [fields, setFields] = useState<Omit<ApiCall, 'context' | 'operation'>>({
-    ...{ values: [], accept: '', contentType: '', body: '' },
-  })
-  const call = useMemo(() => ({ context, operation, ...fields }), [context, operation, fields])
+  const [call, setCall] = useState<ApiCall>({ context, operation, ...emptyFields })
   const { value, error } = useCall('explorer.preview', call)
-  // Keep the previous preview while the next one loads, to avoid flicker on each keystroke.
-  const lastPreview = useRef<RequestPreview | null>(null)
-  if (value !== null) lastPreview.current = value
-  const set = useCallback(
-    (name: string, values: readonly string[]) =>
-      setFields(previous => ({
-        ...previous,
-        values: [
-          ...previous.values.filter(([key]) => key !== name),
-          ...values.map((item): [string, string] => [name, item]),
-        ],
-      })),
-    [],
-  )
-  const change = useCallback<DraftCall['change']>(
-    patch => setFields(previous => ({ ...previous, ...patch })),
-    [],
-  )
   return {
-    ...{ call, error, set, change },
-    preview: lastPreview.current,
+    call,
+    error,
+    preview: useLastLoaded(value),
     values: name => call.values.filter(([key]) => key === name).map(([, item]) => item),
+    set: (name, values) => {
+      const others = call.values.filter(([key]) => key !== name)
+      setCall({ ...call, values: [...others, ...values.map((item): [string, string] => [name, item])] })
+    },
+    change: patch => setCall(previous => ({ ...previous, ...patch })),
   }
 }
+
+const emptyFields = { values: [], accept: '', contentType: '', body: '' }

@@ -24,10 +24,7 @@ export function useFieldTree(
     () => new Set([fieldKey([]), ...getAncestorKeys(selectedKey)]),
   )
   const [error, setError] = useState<AppErrorBody | null>(null)
-  const pendingKeys = useMemo(
-    () => [...expanded].filter(key => !loaded.has(key)).join('\n'),
-    [expanded, loaded],
-  )
+  const pendingKeys = [...expanded].filter(key => !loaded.has(key)).join('\n')
   useEffect(() => {
     if (pendingKeys === '') return
     const controller = new AbortController()
@@ -47,29 +44,16 @@ export function useFieldTree(
       setLoaded(previous => new Map([...previous, ...succeeded]))
       if (failed === undefined) return
       // Collapse fields that failed to load, so that they are not requested repeatedly.
-      setExpanded(
-        previous =>
-          new Set(
-            [...previous].filter(
-              key =>
-                !pendingKeys.split('\n').includes(key) || succeeded.some(([loadedKey]) => loadedKey === key),
-            ),
-          ),
-      )
+      const failedKeys = new Set(pendingKeys.split('\n')).difference(new Map(succeeded))
+      setExpanded(previous => previous.difference(failedKeys))
       if (pendingKeys.split('\n').includes('(kind)')) setError(errorBody(failed.reason))
       else announce(errorBody(failed.reason).message)
     })
     return () => controller.abort()
   }, [context, group, version, kind, pendingKeys])
   const rows = useMemo(() => buildRows(loaded, expanded, selectedKey), [loaded, expanded, selectedKey])
-  const toggle = (id: string) => setExpanded(previous => toggleKey(previous, id))
+  const toggle = (id: string) => setExpanded(previous => previous.symmetricDifference(new Set([id])))
   return { rows, error, toggle }
-}
-
-function toggleKey(expanded: ReadonlySet<string>, id: string): ReadonlySet<string> {
-  const next = new Set(expanded)
-  if (!next.delete(id)) next.add(id)
-  return next
 }
 
 function getAncestorKeys(selectedKey: string): readonly string[] {

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { openReview } from '#renderer/components/panels/review.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { type AppErrorBody, assertNever, errorBody, isCancelled } from '#shared/errors/index.ts'
+import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
 import type {
   ApiCall,
   ApiCallResponse,
@@ -80,87 +80,43 @@ function startCall(
   onState: StateListener,
   onDone: () => void,
 ): () => void {
-  switch (route) {
-    case 'read':
-      return sendOnce(
-        signal => engine.call('explorer.call', { ...call, reveal }, signal),
-        response => onState({ type: 'answer', response }),
-        onState,
-        onDone,
-      )
-    case 'plan':
-      return sendOnce(
-        signal => engine.call('explorer.plan', call, signal),
-        plan => {
-          onState({ type: 'planned' })
-          openReview(plan)
-        },
-        onState,
-        onDone,
-      )
-    case 'stream':
-      return openStream(call, reveal, onState, onDone)
-    case 'channel':
-      return openChannel(call, onState, onDone)
-    default:
-      return assertNever(route)
+  const end = (error?: AppErrorBody) => {
+    if (error !== undefined) onState({ type: 'failed', error })
+    onDone()
   }
-}
-
-function sendOnce<T>(
-  request: (signal: AbortSignal) => Promise<T>,
-  onSuccess: (value: T) => void,
-  onState: StateListener,
-  onDone: () => void,
-): () => void {
-  const controller = new AbortController()
-  request(controller.signal).then(
-    value => {
-      if (controller.signal.aborted) return
-      onSuccess(value)
-      onDone()
-    },
-    (error: unknown) => {
-      if (controller.signal.aborted || isCancelled(error)) return
-      onState({ type: 'failed', error: errorBody(error) })
-      onDone()
-    },
-  )
-  return () => controller.abort()
-}
-
-function openStream(call: ApiCall, reveal: boolean, onState: StateListener, onDone: () => void): () => void {
-  let buffer: readonly ApiStreamEntry[] = []
-  const stream = engine.openStream(
-    'explorer.stream',
-    { ...call, reveal },
-    {
-      value: ({ entries, ...frame }) => {
-        buffer = [...buffer, ...entries].slice(-maxBufferedEntries)
-        onState({ type: 'stream', frame, entries: buffer })
-        if (frame.phase === 'ended' || frame.phase === 'failed') onDone()
-      },
-      end: error => {
-        if (error !== undefined) onState({ type: 'failed', error })
-        onDone()
-      },
-    },
-  )
-  return () => stream.close()
-}
-
-function openChannel(call: ApiCall, onState: StateListener, onDone: () => void): () => void {
-  let buffer: ChannelFrame['messages'] = []
-  const stream = engine.openStream('explorer.channel', call, {
-    value: ({ messages, ...frame }) => {
+  const onFrame = (state: Extract<ResponseState, { readonly frame: unknown }>) => {
+    onState(state)
+    if (state.frame.phase === 'ended' || state.frame.phase === 'failed') onDone()
+  }
+  if (route === 'stream') {
+    let buffer: readonly ApiStreamEntry[] = []
+    const value = ({ entries, ...frame }: ApiStreamFrame) => {
+      buffer = [...buffer, ...entries].slice(-maxBufferedEntries)
+      onFrame({ type: 'stream', frame, entries: buffer })
+    }
+    return engine.openStream('explorer.stream', { ...call, reveal }, { value, end }).close
+  }
+  if (route === 'channel') {
+    let buffer: ChannelFrame['messages'] = []
+    const value = ({ messages, ...frame }: ChannelFrame) => {
       buffer = [...buffer, ...messages].slice(-maxBufferedEntries)
-      onState({ type: 'channel', frame, messages: buffer, input: text => stream.update({ input: text }) })
-      if (frame.phase === 'ended' || frame.phase === 'failed') onDone()
-    },
-    end: error => {
-      if (error !== undefined) onState({ type: 'failed', error })
-      onDone()
-    },
-  })
-  return () => stream.close()
+      onFrame({ type: 'channel', frame, messages: buffer, input: text => stream.update({ input: text }) })
+    }
+    const stream = engine.openStream('explorer.channel', call, { value, end })
+    return stream.close
+  }
+  const controller = new AbortController()
+  const send = async (): Promise<ResponseState> => {
+    if (route === 'read')
+      return {
+        type: 'answer',
+        response: await engine.call('explorer.call', { ...call, reveal }, controller.signal),
+      }
+    openReview(await engine.call('explorer.plan', call, controller.signal))
+    return { type: 'planned' }
+  }
+  send()
+    .then(onState)
+    .then(onDone, (error: unknown) => isCancelled(error) || end(errorBody(error)))
+  return () => controller.abort()
 }

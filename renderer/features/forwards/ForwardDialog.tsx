@@ -11,10 +11,10 @@ import {
   ErrorState,
   FormError,
   Select,
+  useAction,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
-import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 import type { ForwardChoices } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
 import { initialDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
@@ -68,32 +68,24 @@ interface FormProps extends ForwardDialogProps {
 function Form({ context, objectRef, choices, title, onClose }: FormProps) {
   const [draft, setDraft] = useState(() => initialDraft(choices))
   const [address, setAddress] = useState<Address>('127.0.0.1')
-  const [failure, setFailure] = useState<AppErrorBody | null>(null)
-  const [isStarting, setIsStarting] = useState(false)
+  const { run, isBusy, error, clearError } = useAction()
   const problems = validateDraft(draft)
-  const canStart = isDraftValid(problems) && !isStarting
-  const start = async () => {
-    if (!canStart) return
-    setIsStarting(true)
-    setFailure(null)
-    try {
-      const ports = toPortRequests(draft)
-      const forward = await engine.call('forwards.start', { context, ref: objectRef, ports, address })
-      announce(
-        `Forwarding local port ${forward.ports.map(({ local }) => local).join(', ')} to ${objectRef.name}`,
-      )
-      onClose()
-      openInDock({ kind: 'forwards' })
-    } catch (error) {
-      setFailure(errorBody(error))
-      setIsStarting(false)
-    }
+  const canStart = isDraftValid(problems) && !isBusy
+  const startForward = async () => {
+    const ports = toPortRequests(draft)
+    const forward = await engine.call('forwards.start', { context, ref: objectRef, ports, address })
+    announce(
+      `Forwarding local port ${forward.ports.map(({ local }) => local).join(', ')} to ${objectRef.name}`,
+    )
+    onClose()
+    openInDock({ kind: 'forwards' })
   }
+  const start = () => canStart && run(startForward)
   return (
     <ConfirmDialog
       title={title}
       onClose={onClose}
-      primary={{ text: 'Forward', isDisabled: !canStart, onPress: () => void start() }}
+      primary={{ text: 'Forward', isDisabled: !canStart, onPress: start }}
     >
       <TargetSummary context={context} namespace={objectRef.namespace} choices={choices} />
       <PortFields
@@ -103,17 +95,12 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
         allowsCustomPort={objectRef.resource.resource !== 'services'}
         onChange={next => {
           setDraft(next)
-          setFailure(null)
+          clearError()
         }}
-        onSubmit={() => void start()}
+        onSubmit={start}
       />
       <div>
-        <Select
-          label="Address"
-          options={addresses}
-          value={address}
-          onChange={id => setAddress(addresses.find(option => option.id === id)?.id ?? '127.0.0.1')}
-        />
+        <Select label="Address" options={addresses} value={address} onChange={setAddress} />
       </div>
       {address === '0.0.0.0' && (
         <Banner tone="warning">
@@ -121,7 +108,7 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
           credentials.
         </Banner>
       )}
-      {failure !== null && <FormError error={failure} />}
+      {error !== null && <FormError error={error} />}
     </ConfirmDialog>
   )
 }

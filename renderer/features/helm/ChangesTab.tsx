@@ -5,7 +5,8 @@ import { useCall } from '#renderer/platform/live/index.ts'
 import type { HelmDiff, HelmRevision } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { DiffList } from './DiffList.tsx'
-import { InvalidDocuments, type RevisionProps, RevisionSelect, statusText } from './parts.tsx'
+import { type RevisionProps, RevisionSelect } from './RevisionSelect.tsx'
+import { InvalidDocuments, statusText } from './status.tsx'
 
 interface ChangesTabProps extends RevisionProps {
   readonly revisions: readonly HelmRevision[]

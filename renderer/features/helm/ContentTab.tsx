@@ -4,7 +4,7 @@ import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { useCall } from '#renderer/platform/live/index.ts'
 import styles from './Helm.module.css'
-import type { RevisionProps } from './parts.tsx'
+import type { RevisionProps } from './RevisionSelect.tsx'
 
 const labels = { values: 'Values', manifest: 'Manifest', hooks: 'Hooks', notes: 'Notes' } as const
 

@@ -5,7 +5,7 @@ import { addressOf } from '#renderer/routing/index.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Helm.module.css'
-import { StatusChip } from './parts.tsx'
+import { StatusChip } from './status.tsx'
 
 interface HistoryTabProps {
   readonly context: ContextId

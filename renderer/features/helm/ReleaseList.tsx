@@ -8,7 +8,7 @@ import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Helm.module.css'
-import { gapText, StaleBanner, statusText } from './parts.tsx'
+import { gapText, StaleBanner, statusText } from './status.tsx'
 
 const columns = [
   column('Namespace'),

@@ -13,8 +13,9 @@ import { ChangesTab } from './ChangesTab.tsx'
 import { ContentTab, isContentTab } from './ContentTab.tsx'
 import styles from './Helm.module.css'
 import { HistoryTab } from './HistoryTab.tsx'
-import { gapText, RevisionSelect, StaleBanner, StatusChip } from './parts.tsx'
 import { DriftTab, ResourcesTab } from './ResourceTabs.tsx'
+import { RevisionSelect } from './RevisionSelect.tsx'
+import { gapText, StaleBanner, StatusChip } from './status.tsx'
 
 export interface ReleasePageProps {
   readonly context: ContextId

@@ -16,7 +16,8 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type DiffEntry, DiffList } from './DiffList.tsx'
 import styles from './Helm.module.css'
-import { InvalidDocuments, type RevisionProps, statusText } from './parts.tsx'
+import type { RevisionProps } from './RevisionSelect.tsx'
+import { InvalidDocuments, statusText } from './status.tsx'
 
 interface ResourcesProps extends RevisionProps {
   readonly value: HelmResources | null

@@ -1,17 +1,12 @@
 import { Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getEmptyState } from './emptyState.ts'
 import styles from './Logs.module.css'
 import type { LogViewerProps } from './props.ts'
 
-interface LogStatesProps extends LogViewerProps {
-  readonly context: ContextId
-}
-
 /** The empty state of the log view. */
-export function LogStates({ context, params, targetLabel, logs, actions }: LogStatesProps) {
+export function LogStates({ context, params, targetLabel, logs, actions }: LogViewerProps) {
   const { stats, error } = logs
   const isSlow = useDelay(200)
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
@@ -21,10 +16,7 @@ export function LogStates({ context, params, targetLabel, logs, actions }: LogSt
   return (
     <div className={styles.state}>
       <EmptyState
-        tone={state.tone}
-        title={state.title}
-        detail={state.detail}
-        causes={state.causes}
+        {...state}
         actions={
           state.canClear ? (
             <Button

@@ -47,35 +47,14 @@ export function LogsBody({ context, params, isActive, onChange, moveAction }: Lo
   const { feed, tags } = logs
   // Source IDs are specific to a feed, so reset the hidden sources when the feed changes.
   useEffect(() => (feed === null ? undefined : setHidden(noHiddenSources)), [feed])
-  const actionContext = {
-    feed,
-    grid,
-    onChange,
-    params,
-    hidden,
-    setHidden,
-    setIsSaving,
-    isDetailOpen,
-    setIsDetailOpen,
-  }
-  const actions = useLogActions(actionContext)
+  const view = { params, hidden, isDetailOpen, onChange }
+  const actions = useLogActions({ ...view, feed, grid, setHidden, setIsSaving, setIsDetailOpen })
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.defaultPrevented || !actions.handleKey(event, root.current)) return
     event.preventDefault()
     event.stopPropagation()
   }
-  const sharedProps = {
-    targetLabel,
-    params,
-    logs,
-    hidden,
-    cursor,
-    mode,
-    isDetailOpen,
-    moveAction,
-    onChange,
-    actions,
-  }
+  const sharedProps = { ...view, context, targetLabel, logs, cursor, mode, moveAction, actions }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles shortcuts that bubble up from any child
     <div ref={root} className={styles.logs} onKeyDown={onKeyDown}>
@@ -87,27 +66,12 @@ export function LogsBody({ context, params, isActive, onChange, moveAction }: Lo
         label="Resize details pane"
         initialPercent={34}
         first={
-          <Lines
-            {...sharedProps}
-            context={context}
-            grid={grid}
-            onCursor={setCursor}
-            onModeChange={setMode}
-            onMenu={setMenu}
-          />
+          <Lines {...sharedProps} grid={grid} onCursor={setCursor} onModeChange={setMode} onMenu={setMenu} />
         }
         second={isDetailOpen ? <LineDetail {...sharedProps} /> : null}
       />
       <StatusStrip {...sharedProps} />
-      {menu !== null && (
-        <LineMenu
-          target={menu}
-          columns={params.looks.columns}
-          tags={tags}
-          actions={actions}
-          onClose={() => setMenu(null)}
-        />
-      )}
+      {menu !== null && <LineMenu {...sharedProps} target={menu} onClose={() => setMenu(null)} />}
       {isSaving && (
         <SaveDialog
           session={feed.session}
@@ -121,7 +85,6 @@ export function LogsBody({ context, params, isActive, onChange, moveAction }: Lo
 }
 
 interface LinesProps extends LogViewerProps {
-  readonly context: ContextId
   readonly grid: RefObject<LogGrid | null>
   readonly onCursor: (cursor: CursorState) => void
   readonly onModeChange: (mode: FollowMode) => void
@@ -132,7 +95,7 @@ interface LinesProps extends LogViewerProps {
 const lineHeights = { compact: 20, comfortable: 24 } as const
 
 function Lines(props: LinesProps) {
-  const { context, targetLabel, params, logs, mode, actions } = props
+  const { targetLabel, params, logs, mode, actions } = props
   const { looks } = params
   const { stats, feed, tags, findMatches } = logs
   const columns = useStable(JSON.stringify(looks.columns), looks.columns)
@@ -158,7 +121,7 @@ function Lines(props: LinesProps) {
         onMenu={props.onMenu}
         onColumnMenu={(column, at) => props.onMenu({ column, at })}
       />
-      {isEmpty && <LogStates {...props} context={context} />}
+      {isEmpty && <LogStates {...props} />}
       <ResumeButton mode={mode} newLineCount={stats?.behind ?? 0} onPress={actions.toEnd} />
     </div>
   )

@@ -7,9 +7,9 @@ import {
   copyText,
   MessageDialog,
   TextField,
+  useAction,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 
 export interface SaveDialogProps {
@@ -32,29 +32,16 @@ export function SaveDialog(props: SaveDialogProps) {
   const [hasTimes, setHasTimes] = useState(true)
   const [hasSources, setHasSources] = useState(props.hasSources)
   const [path, setPath] = useState('')
-  const [isBusy, setIsBusy] = useState(false)
   const [saved, setSaved] = useState<SaveResult | null>(null)
-  const [error, setError] = useState<AppErrorBody | null>(null)
-  const save = async () => {
-    setIsBusy(true)
-    setError(null)
-    try {
-      const targetPath = path.trim() === '' ? null : path.trim()
-      setSaved(
-        await engine.call('logs.save', { session, isFiltered, hasTimes, hasSources, path: targetPath }),
-      )
-    } catch (failure) {
-      setError(errorBody(failure))
-    } finally {
-      setIsBusy(false)
-    }
-  }
+  const { run, isBusy, error } = useAction()
+  const params = { session, isFiltered, hasTimes, hasSources, path: path.trim() || null }
+  const save = () => run(() => engine.call('logs.save', params).then(setSaved))
   if (saved !== null) return <SavedDialog saved={saved} onClose={onClose} />
   return (
     <ConfirmDialog
       title="Save logs"
       onClose={onClose}
-      primary={{ text: 'Save', isDisabled: isBusy, onPress: () => void save() }}
+      primary={{ text: 'Save', isDisabled: isBusy, onPress: save }}
     >
       {error !== null && <Banner tone="bad">{error.message}</Banner>}
       <Checkbox
@@ -76,7 +63,7 @@ export function SaveDialog(props: SaveDialogProps) {
         isMono
         value={path}
         onChange={setPath}
-        onSubmit={() => void save()}
+        onSubmit={save}
         placeholder="New file in Downloads"
         description="The file must not exist yet. If older lines were dropped from the buffer, the first line of the file shows how many."
       />

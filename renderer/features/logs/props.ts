@@ -1,3 +1,4 @@
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { LogParams } from '#renderer/routing/index.ts'
 import type { FollowMode } from './lines/follow.ts'
 import type { CursorState } from './lines/LogGrid.ts'
@@ -5,7 +6,7 @@ import type { LogActions } from './useLogActions.ts'
 import type { LogSessionState } from './useLogSession.ts'
 
 /** Props shared by the log viewer's components. */
-export interface LogViewerProps {
+export interface LogViewerProps extends ContextProps {
   /** For example `Deployment web`. */
   readonly targetLabel: string
   readonly params: LogParams

@@ -1,9 +1,10 @@
-import { type KeyboardEvent, type RefObject, useMemo, useRef } from 'react'
-import { announce, announceError, copyText } from '#renderer/components/ui/index.ts'
+import { type KeyboardEvent, type RefObject, useMemo } from 'react'
+import { announce, announceError, copyText, useLatest } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { type LogFilterParams, type LogParams, logTimeFormats } from '#renderer/routing/index.ts'
+import { ownValue } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { LogFeed } from './feed/LogFeed.ts'
 import type { LogGrid } from './lines/LogGrid.ts'
@@ -33,6 +34,7 @@ export interface LogActions {
   addColumn(column: string): void
   clearFilter(): void
   togglePrevious(): void
+  setDisplay(display: Partial<LogParams['looks']>): void
   focusLines(): void
 }
 
@@ -50,8 +52,7 @@ export interface LogActionContext {
 
 /** Returns a stable object whose actions always use the latest props. */
 export function useLogActions(context: LogActionContext): LogActions {
-  const latest = useRef(context)
-  latest.current = context
+  const latest = useLatest(context)
   return useMemo(() => createActions(() => latest.current), [])
 }
 
@@ -67,22 +68,18 @@ function createActions(getContext: () => LogActionContext): LogActions {
   }
   const actions: LogActions = {
     handleKey: (event, root) => {
-      const run = keyAction(event, root, actions, {
-        setDisplay,
-        display: getContext().params.looks,
-        isDetailOpen: getContext().isDetailOpen,
-      })
+      const run = keyAction(event, root, actions, getContext())
       run?.()
       return run !== null
     },
-    find: isBackward => void find(getContext(), isBackward),
+    find: isBackward => find(getContext(), isBackward).catch(announceError),
     toStart: () => getContext().grid.current?.toStart(),
     toEnd: () => getContext().grid.current?.toEnd(),
     toggleFollow: isFollowing =>
       isFollowing ? getContext().grid.current?.stopFollowing() : getContext().grid.current?.toEnd(),
     togglePause: () => getContext().grid.current?.togglePause(),
     clear: () => getContext().grid.current?.clear(),
-    copySelected: () => void copySelected(getContext()),
+    copySelected: () => copySelected(getContext()).catch(announceError),
     save: () => getContext().setIsSaving(true),
     openDetail: () => getContext().setIsDetailOpen(true),
     closeDetail: () => {
@@ -109,15 +106,10 @@ function createActions(getContext: () => LogActionContext): LogActions {
       const { params, onChange } = getContext()
       onChange({ options: { ...params.options, previous: !params.options.previous } })
     },
+    setDisplay,
     focusLines,
   }
   return actions
-}
-
-interface KeyActionOptions {
-  readonly display: LogParams['looks']
-  readonly setDisplay: (display: Partial<LogParams['looks']>) => void
-  readonly isDetailOpen: boolean
 }
 
 /** Returns the action for a shortcut. Keys pressed in inputs, menus and dialogs are ignored. */
@@ -125,7 +117,7 @@ function keyAction(
   event: KeyboardEvent,
   root: HTMLElement | null,
   actions: LogActions,
-  { display, setDisplay, isDetailOpen }: KeyActionOptions,
+  { params: { looks: display }, isDetailOpen }: LogActionContext,
 ): (() => void) | null {
   const { target } = event
   const command = commandOf(event)
@@ -138,33 +130,20 @@ function keyAction(
   }
   const focusField = (name: string) => () =>
     root.querySelector<HTMLElement>(`[data-log-field="${name}"] input`)?.focus()
-  switch (command) {
-    case 'filter':
-      return focusField('search')
-    case 'filterLines':
-      return focusField('filter')
-    case 'nextHit':
-      return () => actions.find(false)
-    case 'previousHit':
-      return () => actions.find(true)
-    case 'copyLines':
-      return actions.copySelected
-    case 'clearLines':
-      return actions.clear
-    case 'previousRun':
-      return actions.togglePrevious
-    case 'wrapLines':
-      return () => setDisplay({ isWrapped: !display.isWrapped })
-    case 'lineTimes':
-      return () =>
-        setDisplay({
-          time: logTimeFormats[(logTimeFormats.indexOf(display.time) + 1) % logTimeFormats.length] ?? 'time',
-        })
-    case 'Escape':
-      return isDetailOpen ? actions.closeDetail : null
-    default:
-      return null
+  const nextTime = logTimeFormats[logTimeFormats.indexOf(display.time) + 1] ?? logTimeFormats[0]
+  const handlers = {
+    filter: focusField('search'),
+    filterLines: focusField('filter'),
+    nextHit: () => actions.find(false),
+    previousHit: () => actions.find(true),
+    copyLines: actions.copySelected,
+    clearLines: actions.clear,
+    previousRun: actions.togglePrevious,
+    wrapLines: () => actions.setDisplay({ isWrapped: !display.isWrapped }),
+    lineTimes: () => actions.setDisplay({ time: nextTime }),
+    Escape: isDetailOpen ? actions.closeDetail : null,
   }
+  return ownValue(handlers, command) ?? null
 }
 
 async function find({ grid, params }: LogActionContext, isBackward: boolean): Promise<void> {
@@ -173,12 +152,8 @@ async function find({ grid, params }: LogActionContext, isBackward: boolean): Pr
     announce('No search text. Press / to search the logs')
     return
   }
-  try {
-    const isFound = await grid.current?.find(isBackward)
-    if (isFound === false) announce(`No ${isBackward ? 'earlier' : 'later'} line with “${text}”`)
-  } catch (error) {
-    announceError(error)
-  }
+  const isFound = await grid.current?.find(isBackward)
+  if (isFound === false) announce(`No ${isBackward ? 'earlier' : 'later'} line with “${text}”`)
 }
 
 async function copySelected({ feed, grid }: LogActionContext): Promise<void> {
@@ -187,11 +162,7 @@ async function copySelected({ feed, grid }: LogActionContext): Promise<void> {
     announce('No lines selected. Click a line, then Shift-click to extend the selection')
     return
   }
-  try {
-    const text =
-      grid.current?.detachedText ?? (await engine.call('logs.copy', { session: feed.session, ...selection }))
-    await copyText(text, pluralize(selection.count, 'line'))
-  } catch (error) {
-    announceError(error)
-  }
+  const text =
+    grid.current?.detachedText ?? (await engine.call('logs.copy', { session: feed.session, ...selection }))
+  await copyText(text, pluralize(selection.count, 'line'))
 }

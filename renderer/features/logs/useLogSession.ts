@@ -1,6 +1,7 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
+import { useLastLoaded } from '#renderer/components/ui/index.ts'
 import type { LogParams } from '#renderer/routing/index.ts'
-import type { LogFilter, LogSource } from '#shared/ipc/index.ts'
+import type { LogSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { type LogFeedState, useLogFeed } from './feed/useLogFeed.ts'
 import { createMatcher, getPatternError } from './lines/hits.ts'
@@ -28,11 +29,9 @@ export function useLogSession(
   hidden: readonly number[],
 ): LogSessionState {
   const problems = { filter: getPatternError(filter), search: getPatternError(looks.search) }
-  const validFilter = useLastValid<LogFilter>({ ...filter, hidden: [...hidden] }, problems.filter === null, {
-    ...filter,
-    text: '',
-    hidden: [],
-  })
+  // The last valid filter stays active while the user is typing an invalid one.
+  const lastValid = useLastLoaded(problems.filter === null ? { ...filter, hidden: [...hidden] } : null)
+  const validFilter = lastValid ?? { ...filter, text: '', hidden: [] }
   const search = problems.search === null && looks.search.text !== '' ? looks.search : null
   const feedState = useLogFeed({ context, target, options, filter: validFilter, search }, isActive)
   const sources = feedState.stats?.sources ?? noSources
@@ -47,11 +46,4 @@ export function useLogSession(
   const { text, levels, fields } = validFilter
   const isFiltered = text !== '' || levels.length + fields.length + hidden.length > 0
   return { ...feedState, problems, isFiltered, tags, findMatches: matcher }
-}
-
-/** Keeps the last valid filter active while the user is typing an invalid one. */
-function useLastValid<T>(value: T, isValid: boolean, initial: T): T {
-  const last = useRef(initial)
-  if (isValid) last.current = value
-  return last.current
 }

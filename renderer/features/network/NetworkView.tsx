@@ -1,11 +1,11 @@
 import { type ReactNode, useRef } from 'react'
-import { Banner, Chip, Tabs } from '#renderer/components/ui/index.ts'
+import { Banner, Chip, Tabs, useLastLoaded } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, type NetworkParams, navigate } from '#renderer/routing/index.ts'
-import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
+import type { NetworkQuery } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { ConnectionResult } from './ConnectionResult.tsx'
 import styles from './Network.module.css'
@@ -37,9 +37,7 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
     error,
   } = useStream('network.view', { context, query }, { updateWith: 'query' })
   // Keep showing the previous result while the next one is computed, except for the connection check.
-  const latest = useRef<NetworkResult | null>(null)
-  latest.current = value?.result ?? latest.current
-  const result = latest.current
+  const result = useLastLoaded(value?.result ?? null)
   // Another cell's grid must not stay on screen under the new cell's title.
   const shownCell = useRef('')
   const isCurrent = value?.result != null && JSON.stringify(streamParams?.query) === JSON.stringify(query)

@@ -1,4 +1,5 @@
 import { EmptyState, TextField } from '#renderer/components/ui/index.ts'
+import { omitKeys } from '#renderer/components/view/omitKeys.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { podSpecOf } from '#shared/kinds/index.ts'
 import { listAt, textAt, textsAt } from '#shared/kube/index.ts'
@@ -105,7 +106,7 @@ type ContainerChange = Containers['containers'][string]
 
 /** Drops an empty change, so that it does not enable the review. */
 function withContainer(operation: Containers, name: string, change: ContainerChange): Containers {
-  const others = Object.fromEntries(Object.entries(operation.containers).filter(([key]) => key !== name))
+  const others = omitKeys(operation.containers, name)
   const isEmpty = Object.keys(change).length === 0
   return { ...operation, containers: isEmpty ? others : { ...others, [name]: change } }
 }

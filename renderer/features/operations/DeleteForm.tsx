@@ -1,9 +1,8 @@
 import { Banner, Button, Consequences, Select } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import type { FormProps } from './form.ts'
-import { NumberField } from './NumberField.tsx'
+import { GracePeriodField, PropagationSelect } from './deletionFields.tsx'
+import { bindFields, type FormProps } from './form.ts'
 import styles from './Operations.module.css'
-import { propagations } from './propagations.ts'
 
 const preconditions = [
   { id: 'uid', label: 'Same UID', detail: 'Fails if the object was recreated.' },
@@ -12,39 +11,20 @@ const preconditions = [
 ] as const
 
 /** Sets the deletion options and previews the dependents that will be deleted. */
-export function DeleteForm({ request, operation, onChange, onProblem, onSubmit }: FormProps<'delete'>) {
+export function DeleteForm(props: FormProps<'delete'>) {
+  const { request, operation, onChange } = props
+  const bind = bindFields(props)
   return (
     <>
       <div className={styles.row}>
-        <Select
-          label="Propagation policy"
-          options={propagations}
-          value={operation.propagation ?? 'Background'}
-          onChange={id =>
-            onChange({ ...operation, propagation: propagations.find(option => option.id === id)?.id ?? null })
-          }
-        />
+        <PropagationSelect {...props} />
         <Select
           label="Precondition"
           options={preconditions}
           value={operation.preconditions}
-          onChange={id =>
-            onChange({
-              ...operation,
-              preconditions: preconditions.find(option => option.id === id)?.id ?? 'uid',
-            })
-          }
+          onChange={id => onChange({ ...operation, preconditions: id })}
         />
-        <NumberField
-          label="Grace period (seconds)"
-          value={operation.grace}
-          min={-1}
-          max={86_400}
-          autoFocus
-          unsetLabel="object default"
-          onChange={grace => onChange({ ...operation, grace })}
-          {...{ onProblem, onSubmit }}
-        />
+        <GracePeriodField {...bind.number('grace')} autoFocus unsetLabel="object default" />
       </div>
       <Dependents request={request} operation={operation} />
     </>

@@ -1,10 +1,13 @@
 import { Checkbox, TextField } from '#renderer/components/ui/index.ts'
-import type { FormProps } from './form.ts'
+import { GracePeriodField } from './deletionFields.tsx'
+import { bindFields, type FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
 import styles from './Operations.module.css'
 
 /** Sets the drain options. The review lists the affected Pods. */
-export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProps<'drain'>) {
+export function DrainForm(props: FormProps<'drain'>) {
+  const { operation, onChange } = props
+  const bind = bindFields(props)
   return (
     <>
       <p className="hint-text">
@@ -26,33 +29,20 @@ export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProp
         Evict Pods without a controller
       </Checkbox>
       <div className={styles.row}>
-        <NumberField
-          label="Grace period (seconds)"
-          value={operation.grace}
-          min={-1}
-          max={86_400}
-          unsetLabel="Pod default"
-          autoFocus
-          onChange={grace => onChange({ ...operation, grace })}
-          {...{ onProblem, onSubmit }}
-        />
+        <GracePeriodField {...bind.number('grace')} unsetLabel="Pod default" autoFocus />
         <NumberField
           label="Timeout (seconds)"
-          value={operation.timeout}
+          {...bind.number('timeout')}
           min={0}
           max={86_400}
           unsetLabel="no limit"
-          onChange={timeout => onChange({ ...operation, timeout })}
-          {...{ onProblem, onSubmit }}
         />
       </div>
       <TextField
         label="Pod selector"
-        value={operation.podSelector}
+        {...bind.text('podSelector')}
         isMono
         description="Evict only Pods that match this label selector. Leave empty for all Pods."
-        onChange={podSelector => onChange({ ...operation, podSelector })}
-        onSubmit={onSubmit}
       />
     </>
   )

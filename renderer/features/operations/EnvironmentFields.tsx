@@ -1,4 +1,5 @@
 import { Button, TextField } from '#renderer/components/ui/index.ts'
+import { omitKeys } from '#renderer/components/view/omitKeys.ts'
 import { at, isMapping, listAt, textAt, visibleText } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import { normalizeLineEndings, restoreLineEndings } from './lineEndings.ts'
@@ -20,8 +21,7 @@ export function EnvironmentFields({ container, changes, onChange, onProblem }: E
   const existingNames = existing.map(entry => textAt(entry, 'name'))
   const added = Object.keys(changes).filter(name => !existingNames.includes(name))
   const set = (name: string, value: string | null) => onChange({ ...changes, [name]: value })
-  const revert = (name: string) =>
-    onChange(Object.fromEntries(Object.entries(changes).filter(([entry]) => entry !== name)))
+  const revert = (name: string) => onChange(omitKeys(changes, name))
   const setValue = (name: string, value: string, original: string | null) =>
     value === original ? revert(name) : set(name, value)
   const envSources = listAt(container, 'envFrom').map(describeEnvFrom)

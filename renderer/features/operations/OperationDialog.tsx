@@ -9,6 +9,8 @@ import {
   Dialog,
   EmptyState,
   FormError,
+  useLatest,
+  useRequestSignal,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
@@ -170,10 +172,8 @@ function useDismissal(operation: Operation, onClose: () => void) {
 function usePlanning(request: OperationDialogRequest, onClose: () => void) {
   const [isPlanning, setIsPlanning] = useState(false)
   const [failure, setFailure] = useState<AppErrorBody | null>(null)
-  const controllerRef = useRef<AbortController | null>(null)
-  const close = useRef(onClose)
-  close.current = onClose
-  useEffect(() => () => controllerRef.current?.abort(), [])
+  const nextSignal = useRequestSignal()
+  const close = useLatest(onClose)
   const run = useSelectedRun()
   const isSent = useRef(run).current !== run
   const isHidden = useReview() !== null || isSent
@@ -190,27 +190,25 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
   }, [isHidden])
   const plan = useCallback(
     (operation: Operation) => {
-      controllerRef.current?.abort()
-      const controller = new AbortController()
-      controllerRef.current = controller
+      const signal = nextSignal()
       setIsPlanning(true)
       setFailure(null)
       const { context, targets } = request
-      engine.call('operations.plan', { context, targets: [...targets], operation }, controller.signal).then(
+      engine.call('operations.plan', { context, targets: [...targets], operation }, signal).then(
         result => {
-          if (controller.signal.aborted) return
+          if (signal.aborted) return
           if (formlessTypes.has(request.type)) close.current()
           setIsPlanning(false)
           openReview(result)
         },
         (problem: unknown) => {
-          if (isCancelled(problem) || controller.signal.aborted) return
+          if (isCancelled(problem) || signal.aborted) return
           setFailure(errorBody(problem))
           setIsPlanning(false)
         },
       )
     },
-    [request],
+    [request, nextSignal],
   )
   return { plan, isPlanning, isHidden, failure }
 }

@@ -1,3 +1,5 @@
+import type { ComponentType, ReactNode } from 'react'
+import type { Operation } from '#shared/ipc/index.ts'
 import { ContainersForm } from './ContainersForm.tsx'
 import { DeleteCollectionForm } from './DeleteCollectionForm.tsx'
 import { DeleteForm } from './DeleteForm.tsx'
@@ -18,42 +20,30 @@ import {
 import { TaintsForm } from './TaintsForm.tsx'
 
 /** Renders the form for an operation type. */
-export function OperationForm({ operation, ...rest }: FormProps) {
-  switch (operation.type) {
-    case 'scale':
-      return <ScaleForm {...rest} operation={operation} />
-    case 'rollBack':
-      return <RevisionsForm {...rest} operation={operation} />
-    case 'drain':
-      return <DrainForm {...rest} operation={operation} />
-    case 'labels':
-    case 'annotations':
-      return <PairsForm {...rest} operation={operation} />
-    case 'taints':
-      return <TaintsForm {...rest} operation={operation} />
-    case 'evict':
-      return <EvictForm {...rest} operation={operation} />
-    case 'resize':
-    case 'containers':
-      return <ContainersForm {...rest} operation={operation} />
-    case 'token':
-      return <TokenForm {...rest} operation={operation} />
-    case 'approve':
-    case 'deny':
-      return <DecisionForm {...rest} operation={operation} />
-    case 'bind':
-      return <BindForm {...rest} operation={operation} />
-    case 'trigger':
-      return <TriggerForm {...rest} operation={operation} />
-    case 'keys':
-      return <KeysForm {...rest} operation={operation} />
-    case 'delete':
-      return <DeleteForm {...rest} operation={operation} />
-    case 'deleteCollection':
-      return <DeleteCollectionForm {...rest} operation={operation} />
-    case 'removeFinalizers':
-      return <FinalizersForm {...rest} operation={operation} />
-    default:
-      return null
-  }
+export function OperationForm(props: FormProps) {
+  const Form = forms[props.operation.type] as ComponentType<FormProps> | undefined
+  return Form && <Form {...props} />
+}
+
+type Form<Type> = (props: FormProps & { readonly operation: { readonly type: Type } }) => ReactNode
+
+const forms: { readonly [Type in Operation['type']]?: Form<Type> } = {
+  scale: ScaleForm,
+  rollBack: RevisionsForm,
+  drain: DrainForm,
+  labels: PairsForm,
+  annotations: PairsForm,
+  taints: TaintsForm,
+  evict: EvictForm,
+  resize: ContainersForm,
+  containers: ContainersForm,
+  token: TokenForm,
+  approve: DecisionForm,
+  deny: DecisionForm,
+  bind: BindForm,
+  trigger: TriggerForm,
+  keys: KeysForm,
+  delete: DeleteForm,
+  deleteCollection: DeleteCollectionForm,
+  removeFinalizers: FinalizersForm,
 }

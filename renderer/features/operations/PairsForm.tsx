@@ -1,4 +1,5 @@
 import { Button } from '#renderer/components/ui/index.ts'
+import { omitKeys } from '#renderer/components/view/omitKeys.ts'
 import { textsAt } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
@@ -21,7 +22,7 @@ export function PairsForm({
   const revert = (key: string) =>
     onChange({
       ...operation,
-      changes: Object.fromEntries(Object.entries(changes).filter(([name]) => name !== key)),
+      changes: omitKeys(changes, key),
     })
   return (
     <>

@@ -1,7 +1,6 @@
 import { useState } from 'react'
-import { Banner, Button, TextField } from '#renderer/components/ui/index.ts'
+import { Banner, Button, TextField, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { errorBody } from '#shared/errors/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import styles from './Operations.module.css'
 
@@ -24,16 +23,11 @@ export function SaveKeyForm({
 }) {
   const [folder, setFolder] = useState(lastFolder)
   const [saved, setSaved] = useState('')
-  const [failure, setFailure] = useState<string | undefined>()
+  const { run, error } = useAction()
   const save = async () => {
-    setFailure(undefined)
-    try {
-      const { path } = await engine.call('operations.saveKey', { ...keyRef, folder })
-      lastFolder = folder
-      setSaved(path)
-    } catch (error) {
-      setFailure(errorBody(error).message)
-    }
+    const { path } = await engine.call('operations.saveKey', { ...keyRef, folder })
+    lastFolder = folder
+    setSaved(path)
   }
   if (saved !== '')
     return (
@@ -47,13 +41,13 @@ export function SaveKeyForm({
         label="Folder"
         value={folder}
         onChange={setFolder}
-        onSubmit={() => void save()}
+        onSubmit={() => run(save)}
         description="A folder on the machine that runs Gatehouse. The value is saved unencrypted. Existing files are not overwritten."
-        error={failure}
+        error={error?.message}
         isMono
         autoFocus
       />
-      <Button isDisabled={folder.trim() === ''} onPress={() => void save()}>
+      <Button isDisabled={folder.trim() === ''} onPress={() => run(save)}>
         Save
       </Button>
       <Button onPress={onClose}>Cancel</Button>

@@ -1,15 +1,18 @@
-import { Banner, Checkbox, DefinitionList, TextField } from '#renderer/components/ui/index.ts'
+import { Banner, Checkbox, DefinitionList, definitions, TextField } from '#renderer/components/ui/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import { listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import type { FormProps } from './form.ts'
+import { GracePeriodField } from './deletionFields.tsx'
+import { bindFields, type FormProps, trim } from './form.ts'
 import { NumberField } from './NumberField.tsx'
 
-export function ScaleForm({ object, request, operation, onChange, onProblem, onSubmit }: FormProps<'scale'>) {
+export function ScaleForm(props: FormProps<'scale'>) {
+  const { object, request } = props
+  const bind = bindFields(props)
   const current = numberAt(object, 'spec', 'replicas')
   return (
     <NumberField
       label="Replicas"
-      value={operation.replicas}
+      {...bind.number('replicas')}
       min={0}
       max={1_000_000}
       autoFocus
@@ -20,56 +23,43 @@ export function ScaleForm({ object, request, operation, onChange, onProblem, onS
             ? 'The next step shows the current replica count.'
             : `Current replicas: ${current}.`
       }
-      onChange={replicas => onChange({ ...operation, replicas })}
-      {...{ onProblem, onSubmit }}
     />
   )
 }
 
-export function EvictForm({ operation, onChange, onProblem, onSubmit }: FormProps<'evict'>) {
+export function EvictForm(props: FormProps<'evict'>) {
+  const bind = bindFields(props)
   return (
-    <NumberField
-      label="Grace period (seconds)"
-      value={operation.grace}
-      min={-1}
-      max={86_400}
+    <GracePeriodField
+      {...bind.number('grace')}
       autoFocus
       unsetLabel="Pod default"
       description="A PodDisruptionBudget can block the eviction."
-      onChange={grace => onChange({ ...operation, grace })}
-      {...{ onProblem, onSubmit }}
     />
   )
 }
 
-export function BindForm({ operation, onChange, onSubmit }: FormProps<'bind'>) {
+export function BindForm(props: FormProps<'bind'>) {
+  const bind = bindFields(props)
   return (
     <TextField
       label="Node"
-      value={operation.node}
+      {...bind.text('node', trim)}
       isMono
       autoFocus
       description="Binding a Pod to a node bypasses the scheduler and cannot be undone."
-      onChange={node => onChange({ ...operation, node: node.trim() })}
-      onSubmit={onSubmit}
     />
   )
 }
 
-export function TriggerForm({ operation, onChange, onSubmit }: FormProps<'trigger'>) {
-  return (
-    <TextField
-      label="Job name"
-      value={operation.jobName}
-      isMono
-      autoFocus
-      onChange={jobName => onChange({ ...operation, jobName: jobName.trim() })}
-      onSubmit={onSubmit}
-    />
-  )
+export function TriggerForm(props: FormProps<'trigger'>) {
+  const bind = bindFields(props)
+  return <TextField label="Job name" {...bind.text('jobName', trim)} isMono autoFocus />
 }
 
-export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProps<'token'>) {
+export function TokenForm(props: FormProps<'token'>) {
+  const { operation, onChange, onSubmit } = props
+  const bind = bindFields(props)
   return (
     <>
       <TextField
@@ -83,63 +73,38 @@ export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProp
       />
       <NumberField
         label="Duration (seconds)"
-        value={operation.seconds}
+        {...bind.number('seconds')}
         min={0}
         max={1_000_000_000}
         unsetLabel="API server default"
         description="Minimum 600 seconds."
-        onChange={seconds => onChange({ ...operation, seconds })}
-        {...{ onProblem, onSubmit }}
       />
       <TextField
         label="Bound Pod"
-        value={operation.boundPod}
+        {...bind.text('boundPod', trim)}
         isMono
         description="Optional. The token becomes invalid when this Pod is deleted."
-        onChange={boundPod => onChange({ ...operation, boundPod: boundPod.trim() })}
-        onSubmit={onSubmit}
       />
     </>
   )
 }
 
-export function DecisionForm({
-  request,
-  object,
-  operation,
-  onChange,
-  onSubmit,
-}: FormProps<'approve' | 'deny'>) {
+export function DecisionForm(props: FormProps<'approve' | 'deny'>) {
+  const { request, object } = props
+  const bind = bindFields(props)
   return (
     <>
       {request.targets.length === 1 && (
         <DefinitionList
-          items={[
-            {
-              term: 'Requested by',
-              description: textAt(object, 'spec', 'username') || 'unknown',
-            },
-            { term: 'Signer', description: textAt(object, 'spec', 'signerName') || 'unknown' },
-            {
-              term: 'Usages',
-              description: listAt(object, 'spec', 'usages').join(', ') || 'none',
-            },
-          ]}
+          items={definitions({
+            'Requested by': textAt(object, 'spec', 'username') || 'unknown',
+            Signer: textAt(object, 'spec', 'signerName') || 'unknown',
+            Usages: listAt(object, 'spec', 'usages').join(', ') || 'none',
+          })}
         />
       )}
-      <TextField
-        label="Reason"
-        value={operation.reason}
-        autoFocus
-        onChange={reason => onChange({ ...operation, reason })}
-        onSubmit={onSubmit}
-      />
-      <TextField
-        label="Message"
-        value={operation.message}
-        onChange={message => onChange({ ...operation, message })}
-        onSubmit={onSubmit}
-      />
+      <TextField label="Reason" {...bind.text('reason')} autoFocus />
+      <TextField label="Message" {...bind.text('message')} />
     </>
   )
 }

@@ -13,3 +13,17 @@ export interface FormProps<Type extends Operation['type'] = Operation['type']> {
   readonly onProblem: (field: string, problem: string | null) => void
   readonly onSubmit: () => void
 }
+
+/** Returns functions that give the props of the input for one field of the operation. */
+export function bindFields<Type extends Operation['type']>(props: FormProps<Type>) {
+  const { operation, onChange, onProblem, onSubmit } = props
+  type Field = keyof typeof operation
+  const text = <F extends Field>(field: F, normalize = (value: (typeof operation)[F]) => value) => ({
+    value: operation[field],
+    onChange: (value: (typeof operation)[F]) => onChange({ ...operation, [field]: normalize(value) }),
+    onSubmit,
+  })
+  return { text, number: <F extends Field>(field: F) => ({ ...text(field), onProblem }) }
+}
+
+export const trim = (text: string): string => text.trim()

@@ -1,5 +1,5 @@
+import { omitKeys } from '#renderer/components/view/omitKeys.ts'
 import type { KeyValue, Operation } from '#shared/ipc/index.ts'
-
 import type { KeyBytes } from './keyBytes.ts'
 
 export type KeyChanges = Extract<Operation, { readonly type: 'keys' }>['set']
@@ -43,7 +43,7 @@ export function withChange(changes: KeyChanges, key: string, bytes: KeyBytes | n
 
 /** Discards a key's pending change. */
 export function withoutChange(changes: KeyChanges, key: string): KeyChanges {
-  return Object.fromEntries(Object.entries(changes).filter(([name]) => name !== key))
+  return omitKeys(changes, key)
 }
 
 /** Moves a value to a new key. If the old key exists on the server, it is marked for removal. */

@@ -6,9 +6,9 @@ import { commonName, formatTimeUntil } from '#shared/admission/model/certificate
 import type { ClusterCertificate, ControlPlane, TlsSecretCertificates } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { Card, CardLink, Remark } from './Card.tsx'
 import { getCertificateLabel, getExpiryTone, getWebhookCaCertificates } from './certificates.ts'
 import styles from './Overview.module.css'
-import { AppLink, Card, Remark } from './parts.tsx'
 
 export interface CertificatesCardProps {
   readonly context: ContextId
@@ -99,7 +99,7 @@ function renderName(context: ContextId, certificate: ClusterCertificate) {
       {ref === null ? (
         commonName(subject)
       ) : (
-        <AppLink to={addressOf.object(context, ref)}>{qualifiedName}</AppLink>
+        <CardLink to={addressOf.object(context, ref)}>{qualifiedName}</CardLink>
       )}
       <div className="secondary-text">{getCertificateLabel(certificate)}</div>
     </>

@@ -1,17 +1,9 @@
 import type { ReactNode } from 'react'
-import type { Overview } from '#shared/ipc/index.ts'
+import type { Overview, Tally } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import { Card, CardLink, formatNumber, isUnavailable, Remark, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
-import {
-  AppLink,
-  Card,
-  formatNumber,
-  getListUrl,
-  isUnavailable,
-  Remark,
-  TallyTag,
-  UnavailableNotice,
-} from './parts.tsx'
+import { getListUrl, TallyTag } from './TallyTag.tsx'
 
 /** Nodes by state, role, version and pressure. */
 export function NodesCard({
@@ -22,10 +14,14 @@ export function NodesCard({
   readonly overview: Overview
 }) {
   const { source, total, statuses, roles, versions, pressures } = overview.nodes
+  const problems = pressures.map(
+    ({ condition, nodes, filter }): Tally => ({ state: condition, count: nodes.length, tone: 'bad', filter }),
+  )
   const parts = [
     { label: 'Status', tallies: statuses },
     { label: 'Role', tallies: roles },
     { label: 'Version', tallies: versions },
+    ...(problems.length > 0 ? [{ label: 'Problems', tallies: problems }] : []),
   ]
   const href = getListUrl(context, source)
   return (
@@ -34,7 +30,7 @@ export function NodesCard({
       sources={[source]}
       aside={
         href !== null && !isUnavailable(source) ? (
-          <AppLink to={href}>{formatNumber(total)}</AppLink>
+          <CardLink to={href}>{formatNumber(total)}</CardLink>
         ) : undefined
       }
     >
@@ -46,24 +42,11 @@ export function NodesCard({
         <dl className={styles.details}>
           {parts.map(({ label, tallies }) => (
             <NodeLine key={label} label={label}>
-              {tallies.map(tally => {
-                const url =
-                  tally.filter === null ? null : getListUrl(context, source, { filter: tally.filter })
-                return <TallyTag key={tally.state} to={url} tally={tally} />
-              })}
-            </NodeLine>
-          ))}
-          {pressures.length > 0 && (
-            <NodeLine label="Problems">
-              {pressures.map(({ condition, nodes, filter }) => (
-                <TallyTag
-                  key={condition}
-                  to={filter === null ? null : getListUrl(context, source, { filter })}
-                  tally={{ state: condition, count: nodes.length, tone: 'bad' }}
-                />
+              {tallies.map(tally => (
+                <TallyTag key={tally.state} context={context} source={source} tally={tally} />
               ))}
             </NodeLine>
-          )}
+          ))}
         </dl>
       )}
     </Card>

@@ -7,8 +7,8 @@ import type { ClusterProblem } from '#shared/ipc/index.ts'
 import { healthTone } from '#shared/kinds/index.ts'
 import { type ContextId, isEqual } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { CardLink, formatNumber } from './Card.tsx'
 import styles from './Problems.module.css'
-import { AppLink, formatNumber } from './parts.tsx'
 
 interface ProblemRowProps {
   readonly context: ContextId
@@ -43,8 +43,8 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
       </button>
       <span className="secondary-text tabular">{since > 0 && <Age since={since} />}</span>
       <span className="action-row">
-        {finding !== '' && <AppLink to={addressOf.findings(context, finding)}>Finding</AppLink>}
-        {mapRef && <AppLink to={addressOf.object(context, mapRef, 'tree')}>Map</AppLink>}
+        {finding !== '' && <CardLink to={addressOf.findings(context, finding)}>Finding</CardLink>}
+        {mapRef && <CardLink to={addressOf.object(context, mapRef, 'tree')}>Map</CardLink>}
       </span>
       {!isExpanded && detail !== '' && (
         <p className={styles.preview}>{detail.slice(0, 400).split('\n')[0]}</p>

@@ -8,9 +8,9 @@ import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ClusterProblems, Coverage } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { Card, CardLink, formatNumber } from './Card.tsx'
 import { ProblemRow } from './ProblemRow.tsx'
 import styles from './Problems.module.css'
-import { AppLink, Card, formatNumber } from './parts.tsx'
 import { ViolationsRow } from './ViolationsRow.tsx'
 
 interface ProblemsCardProps {
@@ -53,15 +53,15 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
           <Button onPress={() => setShowsAll(!showsAll)}>{showsAll ? 'Show fewer' : 'Show all'}</Button>
           {`Showing ${formatNumber(visible.length)} of ${formatNumber(count)}.`}
           {showsAll && count > visible.length && (
-            <AppLink to={addressOf.map(context)}>See the rest on the map</AppLink>
+            <CardLink to={addressOf.map(context)}>See the rest on the map</CardLink>
           )}
         </div>
       )}
       {risks > 0 && (
         <p className="wrapping-row hint-text">
-          <AppLink
+          <CardLink
             to={addressOf.findings(context)}
-          >{`${pluralize(risks, 'risk')} in the admission configuration`}</AppLink>
+          >{`${pluralize(risks, 'risk')} in the admission configuration`}</CardLink>
         </p>
       )}
       <ViolationsRow context={context} />

@@ -1,7 +1,7 @@
 import { Age, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ControlPlane, HealthReport } from '#shared/ipc/index.ts'
+import { Card, formatNumber } from './Card.tsx'
 import styles from './Overview.module.css'
-import { Card, formatNumber } from './parts.tsx'
 
 /** The API server's version and health. The problem list names the checks that fail. */
 export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPlane }) {
@@ -71,32 +71,21 @@ function HealthLine({ report }: { readonly report: HealthReport }) {
 
 function HealthStatus({ report }: { readonly report: HealthReport }) {
   const { state, checks, checkedAt } = report
-  switch (state) {
-    case 'loading':
-      return <span className="secondary-text">Checking…</span>
-    case 'good':
-      return (
-        <span className={styles.line}>
-          <StatusIcon tone="good" />
-          {checks.length === 0 ? 'ok' : `all ${formatNumber(checks.length)} checks pass`}
-          <span className="secondary-text">
-            <Age since={checkedAt} /> ago
-          </span>
-        </span>
-      )
-    case 'bad':
-      return (
-        <span className={styles.line}>
-          <StatusIcon tone="bad" />
-          {`failed (${report.error?.status ?? 'error'})`}
-        </span>
-      )
-    case 'unreadable':
-      return (
-        <span className={styles.line}>
-          <StatusIcon tone="unknown" />
-          {report.error?.kind === 'denied' ? 'forbidden' : 'unknown'}
-        </span>
-      )
+  if (state === 'loading') return <span className="secondary-text">Checking…</span>
+  const labels = {
+    good: checks.length === 0 ? 'ok' : `all ${formatNumber(checks.length)} checks pass`,
+    bad: `failed (${report.error?.status ?? 'error'})`,
+    unreadable: report.error?.kind === 'denied' ? 'forbidden' : 'unknown',
   }
+  return (
+    <span className={styles.line}>
+      <StatusIcon tone={state === 'unreadable' ? 'unknown' : state} />
+      {labels[state]}
+      {state === 'good' && (
+        <span className="secondary-text">
+          <Age since={checkedAt} /> ago
+        </span>
+      )}
+    </span>
+  )
 }

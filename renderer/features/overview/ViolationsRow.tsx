@@ -3,7 +3,7 @@ import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.t
 import { addressOf } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { AppLink } from './parts.tsx'
+import { CardLink } from './Card.tsx'
 
 /** The violations from reports, constraint status and the last audit. Renders nothing without any. */
 export function ViolationsRow({ context }: { readonly context: ContextId }): ReactNode {
@@ -18,9 +18,9 @@ export function ViolationsRow({ context }: { readonly context: ContextId }): Rea
   const text = `${violations} of ${pluralize(policies, 'policy', 'policies')}`
   return (
     <p className="wrapping-row hint-text">
-      <AppLink to={addressOf.audit(context)}>
+      <CardLink to={addressOf.audit(context)}>
         {summary.isLoading || summary.gaps.length + summary.caps.length > 0 ? `At least ${text}` : text}
-      </AppLink>
+      </CardLink>
     </p>
   )
 }

@@ -3,16 +3,9 @@ import { DataTable } from '#renderer/components/ui/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { KindTallies, Overview } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual } from '#shared/kube/index.ts'
+import { Card, CardLink, formatNumber, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
-import {
-  AppLink,
-  Card,
-  formatNumber,
-  getListUrl,
-  isUnavailable,
-  Tallies,
-  UnavailableNotice,
-} from './parts.tsx'
+import { getListUrl, TallyTag } from './TallyTag.tsx'
 
 const columns = [{ title: 'Kind' }, { title: 'Total' }, { title: 'Health' }]
 
@@ -51,11 +44,17 @@ const KindLine = memo(function KindLine({
     isUnavailable(source) || (source.state === 'loading' && total === 0) ? '–' : formatNumber(total)
   return (
     <tr>
-      <th scope="row">{href === null ? plural : <AppLink to={href}>{plural}</AppLink>}</th>
+      <th scope="row">{href === null ? plural : <CardLink to={href}>{plural}</CardLink>}</th>
       <td className={styles.number}>{count}</td>
       <td>
         {tallies.length > 0 ? (
-          <Tallies context={context} source={source} tallies={tallies} label={`${plural} by health`} />
+          <ul className={styles.tallies} aria-label={`${plural} by health`}>
+            {tallies.map(tally => (
+              <li key={tally.state} className="shrinkable">
+                <TallyTag context={context} source={source} tally={tally} />
+              </li>
+            ))}
+          </ul>
         ) : isNotInSnapshot(source.error) ? (
           <span className="secondary-text">not in snapshot</span>
         ) : isUnavailable(source) || source.state === 'loading' ? (

@@ -1,12 +1,13 @@
 import { type ReactNode, use } from 'react'
 import { ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
 import { Section } from '#renderer/components/ui/index.ts'
+import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
 import type { Violation, ViolationsView } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { type AdmissionProps, AdmissionSlot } from './admissionSlot.ts'
+import { FeatureSlots } from './featureSlots.ts'
 
 const query = { start: 0, count: 200 }
 const maxVisibleRows = 2
@@ -25,8 +26,8 @@ function getNotes({ rows, gaps, total }: ViolationsView): readonly string[] {
  * Shows an object's violations and the policies that apply to a workload's Pods. It never reports "no
  * violations", because the object may not have been checked.
  */
-export function ObjectAdmission({ context, objectRef }: AdmissionProps): ReactNode {
-  const { PodAdmission } = use(AdmissionSlot)
+export function ObjectAdmission({ context, objectRef }: ObjectProps): ReactNode {
+  const { PodAdmission } = use(FeatureSlots)
   const { namespace, name } = objectRef
   const { group, resource } = objectRef.resource
   const kind = useDiscovery(context)?.resources.find(

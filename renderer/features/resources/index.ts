@@ -2,7 +2,7 @@
  * The live resource list, its statistics, and the grouping of kinds in the navigation. The object page is
  * loaded lazily and is not exported here.
  */
-export { AdmissionSlot } from './admissionSlot.ts'
+export { FeatureSlots } from './featureSlots.ts'
 export { groupKinds, type KindGroup, kindKey, kindMatches, preferredKinds } from './kinds.ts'
 export { listActions } from './list/listActions.ts'
 export { ResourceListView } from './list/ResourceListView.tsx'

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { Button, CodeBlock, copyText, DefinitionList, Section } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import { Note } from './parts.tsx'
+import { Note } from './SettingsList.tsx'
 import styles from './SettingsView.module.css'
 
 /** Version and platform details, for copying into a bug report. */

@@ -1,8 +1,8 @@
 import { Section } from '#renderer/components/ui/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { RadioGroup } from './RadioGroup.tsx'
-import { save } from './save.ts'
 
 const themes = [
   { id: 'system', label: 'System', detail: 'follows the operating system' },
@@ -26,7 +26,7 @@ export function Appearance() {
           label="Theme"
           options={themes}
           value={settings.theme}
-          onChange={theme => save({ theme: theme as Settings['theme'] })}
+          onChange={theme => saveSettings({ theme: theme as Settings['theme'] })}
         />
       </Section>
       <Section title="Density">
@@ -34,7 +34,7 @@ export function Appearance() {
           label="Density"
           options={densities}
           value={settings.density}
-          onChange={density => save({ density: density as Settings['density'] })}
+          onChange={density => saveSettings({ density: density as Settings['density'] })}
         />
       </Section>
     </>

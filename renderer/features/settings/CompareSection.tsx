@@ -1,15 +1,16 @@
 import { Button, Checkbox, Chip, Section } from '#renderer/components/ui/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { listIgnoredPaths, withoutPath } from './ignoredPaths.ts'
-import { Note, SettingsList, SettingsRow } from './parts.tsx'
-import { save } from './save.ts'
+import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
 
 /** Settings for the fields that comparisons hide or ignore. */
 export function CompareSection() {
   const compare = useSettings()?.compare
   if (compare === undefined) return null
-  const update = (change: Partial<Settings['compare']>) => save({ compare: { ...compare, ...change } })
+  const update = (change: Partial<Settings['compare']>) =>
+    saveSettings({ compare: { ...compare, ...change } })
   const ignoredPaths = listIgnoredPaths(compare.paths)
   return (
     <>

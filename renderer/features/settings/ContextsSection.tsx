@@ -1,11 +1,12 @@
 import { Button, Chip, Section } from '#renderer/components/ui/index.ts'
+import { omitKeys } from '#renderer/components/view/omitKeys.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { useContextList, useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { type ContextEntry, getContextIds, type Settings, withReadOnly } from '#shared/ipc/index.ts'
 import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { Patterns } from './Patterns.tsx'
-import { Note, SettingsList, SettingsRow } from './parts.tsx'
-import { omitKeys, save } from './save.ts'
+import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
 
 /** Read-only patterns, typed-confirmation patterns and per-context settings. */
 export function ContextsSection() {
@@ -19,7 +20,7 @@ export function ContextsSection() {
         labels={{ field: 'Read-only pattern', list: 'Read-only patterns' }}
         patterns={settings.protectedContexts}
         contexts={contexts}
-        onChange={patterns => save({ protectedContexts: patterns })}
+        onChange={patterns => saveSettings({ protectedContexts: patterns })}
       >
         Writes are blocked in contexts whose name matches one of these patterns.
       </Patterns>
@@ -28,7 +29,7 @@ export function ContextsSection() {
         labels={{ field: 'Pattern that requires confirmation', list: 'Patterns that require confirmation' }}
         patterns={settings.confirmTyping}
         contexts={contexts}
-        onChange={confirmTyping => save({ confirmTyping })}
+        onChange={confirmTyping => saveSettings({ confirmTyping })}
       >
         If a context name matches one of these patterns, you must type the name to confirm each change.
       </Patterns>
@@ -82,7 +83,7 @@ function ContextRow({ id, entry, settings }: ContextRowProps) {
   const namespaces = ownValue(defaultNamespaces, id)?.join(', ')
   const name = entry?.label ?? id
   const reset = () =>
-    save({
+    saveSettings({
       contextAliases: omitKeys(settings.contextAliases, id),
       colours: omitKeys(colours, id),
       defaultNamespaces: omitKeys(defaultNamespaces, id),
@@ -96,7 +97,7 @@ function ContextRow({ id, entry, settings }: ContextRowProps) {
           {consents.includes(id) && (
             <Button
               label={`Revoke confirmation for ${name}`}
-              onPress={() => save({ consents: consents.filter(other => other !== id) })}
+              onPress={() => saveSettings({ consents: consents.filter(other => other !== id) })}
             >
               Revoke confirmation
             </Button>

@@ -1,16 +1,16 @@
 import { Checkbox, Section, Select } from '#renderer/components/ui/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import { EditorPreview } from './EditorPreview.tsx'
-import { Note } from './parts.tsx'
-import { save } from './save.ts'
+import { Note } from './SettingsList.tsx'
 
 const fontSizes = [10, 11, 12, 13, 14, 16, 18, 20, 24]
 
 export function EditorSection() {
   const editor = useSettings()?.editor
   if (editor === undefined) return null
-  const update = (change: Partial<EditorSettings>) => save({ editor: { ...editor, ...change } })
+  const update = (change: Partial<EditorSettings>) => saveSettings({ editor: { ...editor, ...change } })
   return (
     <Section title="YAML editor">
       <Note>These settings apply to all YAML views, including open ones.</Note>

@@ -2,7 +2,7 @@ import { announceError, Button, Chip, CopyButton, Icon, Section } from '#rendere
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSettings } from '#renderer/platform/live/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
-import { Note, SettingsList, SettingsRow } from './parts.tsx'
+import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
 
 export type KubeconfigDialogKind = 'path' | 'paste'
 

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import { Button, Section, TextField } from '#renderer/components/ui/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { Note, SettingsList, SettingsRow } from './parts.tsx'
 import { findMatchingNames, formatMatches } from './patternMatches.ts'
+import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
 import styles from './SettingsView.module.css'
 
 interface PatternsProps {

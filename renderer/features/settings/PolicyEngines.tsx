@@ -1,9 +1,9 @@
 import { useState } from 'react'
 import { Button, Section, TextField } from '#renderer/components/ui/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
-import { Note } from './parts.tsx'
+import { Note } from './SettingsList.tsx'
 import styles from './SettingsView.module.css'
-import { save } from './save.ts'
 
 export function PolicyEngines() {
   const saved = useSettings()?.opaPath ?? ''
@@ -13,7 +13,7 @@ export function PolicyEngines() {
   const isRelative = path !== '' && !/^(\/|\\\\|[a-z]:[\\/])/i.test(path)
   const canSave = path !== saved && !isRelative
   const submit = () => {
-    if (canSave) save({ opaPath: path })
+    if (canSave) saveSettings({ opaPath: path })
   }
   return (
     <Section title="opa">

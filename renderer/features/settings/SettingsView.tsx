@@ -1,6 +1,6 @@
-import type { MouseEvent } from 'react'
+import { AppLink } from '#renderer/components/view/AppLink.tsx'
 import { useSettings } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
 import { About } from './About.tsx'
 import { Appearance } from './Appearance.tsx'
 import { CompareSection } from './CompareSection.tsx'
@@ -13,17 +13,16 @@ import { Shortcuts } from './Shortcuts.tsx'
 import { Storage } from './Storage.tsx'
 
 const sections = [
-  { id: 'appearance', title: 'Appearance' },
-  { id: 'kubeconfig', title: 'Kubeconfig files' },
-  { id: 'contexts', title: 'Contexts' },
-  { id: 'editor', title: 'Editor' },
-  { id: 'compare', title: 'Compare' },
-  { id: 'engines', title: 'Policy engines' },
-  { id: 'shortcuts', title: 'Shortcuts' },
-  { id: 'storage', title: 'Storage' },
-  { id: 'about', title: 'About' },
+  { id: 'appearance', title: 'Appearance', Content: Appearance },
+  { id: 'kubeconfig', title: 'Kubeconfig files', Content: KubeconfigFiles },
+  { id: 'contexts', title: 'Contexts', Content: ContextsSection },
+  { id: 'editor', title: 'Editor', Content: EditorSection },
+  { id: 'compare', title: 'Compare', Content: CompareSection },
+  { id: 'engines', title: 'Policy engines', Content: PolicyEngines },
+  { id: 'shortcuts', title: 'Shortcuts', Content: Shortcuts },
+  { id: 'storage', title: 'Storage', Content: Storage },
+  { id: 'about', title: 'About', Content: About },
 ] as const
-type SectionId = (typeof sections)[number]['id']
 
 export interface SettingsViewProps {
   /** The section ID from the URL. Defaults to the first section. */
@@ -44,14 +43,13 @@ export function SettingsView({ section, onOpenDialog }: SettingsViewProps) {
         <ul className={styles.navList}>
           {sections.map(({ id, title }) => (
             <li key={id}>
-              <a
+              <AppLink
                 className={styles.navLink}
-                href={addressOf.settings(id)}
+                to={addressOf.settings(id)}
                 aria-current={id === current.id ? 'page' : undefined}
-                onClick={event => handleLinkClick(event, addressOf.settings(id))}
               >
                 {title}
-              </a>
+              </AppLink>
             </li>
           ))}
         </ul>
@@ -59,44 +57,9 @@ export function SettingsView({ section, onOpenDialog }: SettingsViewProps) {
       <div className={styles.scroller} key={current.id}>
         <div className={styles.page}>
           <h2 className="page-title">{current.title}</h2>
-          <Content id={current.id} onOpenDialog={onOpenDialog} />
+          <current.Content onOpenDialog={onOpenDialog} />
         </div>
       </div>
     </div>
   )
-}
-
-function handleLinkClick(event: MouseEvent, url: string): void {
-  if (event.ctrlKey || event.metaKey || event.shiftKey) return
-  event.preventDefault()
-  navigate(url)
-}
-
-function Content({
-  id,
-  onOpenDialog,
-}: {
-  readonly id: SectionId
-  readonly onOpenDialog: (dialog: KubeconfigDialogKind) => void
-}) {
-  switch (id) {
-    case 'appearance':
-      return <Appearance />
-    case 'kubeconfig':
-      return <KubeconfigFiles onOpenDialog={onOpenDialog} />
-    case 'contexts':
-      return <ContextsSection />
-    case 'editor':
-      return <EditorSection />
-    case 'compare':
-      return <CompareSection />
-    case 'engines':
-      return <PolicyEngines />
-    case 'shortcuts':
-      return <Shortcuts />
-    case 'storage':
-      return <Storage />
-    case 'about':
-      return <About />
-  }
 }

@@ -1,5 +1,7 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { Button, KeyHint, keyLabel, Section } from '#renderer/components/ui/index.ts'
+import { omitKeys } from '#renderer/components/view/omitKeys.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import {
   chordOf,
   findConflict,
@@ -9,9 +11,8 @@ import {
 } from '#renderer/platform/keys/keymap.ts'
 import { type Chord, type Shortcut, shortcutGroups } from '#renderer/platform/keys/shortcuts.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
-import { Note } from './parts.tsx'
+import { Note } from './SettingsList.tsx'
 import styles from './Shortcuts.module.css'
-import { omitKeys, save } from './save.ts'
 
 /** Lists all shortcuts and lets the user rebind the configurable ones. */
 export function Shortcuts() {
@@ -25,7 +26,7 @@ export function Shortcuts() {
         <Note>
           Select Change, then press the new shortcut. If the shortcut is already in use, you can reassign it.
         </Note>
-        <Button isDisabled={overrideCount === 0} onPress={() => save({ shortcuts: {} })}>
+        <Button isDisabled={overrideCount === 0} onPress={() => saveSettings({ shortcuts: {} })}>
           Reset all
         </Button>
       </div>
@@ -95,7 +96,7 @@ function ShortcutRow({ shortcut, overrides, attempt, onRecord }: ShortcutRowProp
             {isChanged && (
               <Button
                 label={`Reset shortcut: ${description}`}
-                onPress={() => save({ shortcuts: toMutable(omitKeys(overrides, id)) })}
+                onPress={() => saveSettings({ shortcuts: toMutable(omitKeys(overrides, id)) })}
               >
                 Reset
               </Button>
@@ -136,7 +137,7 @@ function Recorder({ id, description, overrides, onDone }: RecorderProps) {
       previousOwner === undefined || previousOwner.id === null
         ? {}
         : { [previousOwner.id]: getBoundKeys(previousOwner, overrides).filter(key => key !== chord) }
-    save({ shortcuts: toMutable({ ...overrides, ...others, [id]: [chord] }) })
+    saveSettings({ shortcuts: toMutable({ ...overrides, ...others, [id]: [chord] }) })
     onDone()
   }
   const onKeyDown = (event: KeyboardEvent) => {

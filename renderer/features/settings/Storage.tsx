@@ -1,11 +1,11 @@
 import { announce, announceError, Button, Section } from '#renderer/components/ui/index.ts'
+import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSettings, useSnapshots } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { ImportExport } from './ImportExport.tsx'
-import { Note, SettingsList, SettingsRow } from './parts.tsx'
+import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
 import { StoredFiles } from './StoredFiles.tsx'
-import { save } from './save.ts'
 
 /** Shows the data stored on this machine and lets the user delete it. */
 export function Storage() {
@@ -92,7 +92,7 @@ function SavedData({ settings }: { readonly settings: Settings }) {
                 label={`Clear: ${title}`}
                 isDisabled={itemCount === 0}
                 onPress={() => {
-                  save(empty)
+                  saveSettings(empty)
                   announce(`${title}: cleared`)
                 }}
               >

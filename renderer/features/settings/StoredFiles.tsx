@@ -1,9 +1,16 @@
 import { useState } from 'react'
-import { Button, ConfirmDialog, CopyButton, Section } from '#renderer/components/ui/index.ts'
+import {
+  announce,
+  announceError,
+  Button,
+  ConfirmDialog,
+  CopyButton,
+  Section,
+} from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextList, useSettingsProblem, useStream } from '#renderer/platform/live/index.ts'
 import type { StorageCategory, StoredItem } from '#shared/ipc/index.ts'
-import { SettingsList, SettingsRow } from './parts.tsx'
-import { clear } from './save.ts'
+import { SettingsList, SettingsRow } from './SettingsList.tsx'
 import { formatStorageUsage, type StorageCounts } from './storageUsage.ts'
 
 interface StorageLabels {
@@ -88,7 +95,7 @@ function StoredFileRow({ item, counts, onCleared }: StoredFileRowProps) {
   const { title, clear: verb, confirmTitle, consequence } = storageLabels[category]
   const run = async () => {
     setIsConfirming(false)
-    await clear(category, `${title}: cleared`)
+    await engine.call('settings.clear', { category }).then(() => announce(`${title}: cleared`), announceError)
     onCleared()
   }
   // An empty or unreachable settings file is invalid, and must be resettable.

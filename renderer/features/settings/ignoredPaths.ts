@@ -1,5 +1,5 @@
+import { omitKeys } from '#renderer/components/view/omitKeys.ts'
 import type { Settings } from '#shared/ipc/index.ts'
-import { omitKeys } from './save.ts'
 
 type Paths = Settings['compare']['paths']
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { getStreamDisabledReason } from '#renderer/components/panels/streamAccess.ts'
-import { announceError, Banner, Button, ConfirmDialog } from '#renderer/components/ui/index.ts'
+import { announceError, Banner, Button, ConfirmDialog, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import {
   changeSettings,
@@ -9,7 +9,6 @@ import {
   useSettings,
   useStream,
 } from '#renderer/platform/live/index.ts'
-import { errorBody } from '#shared/errors/index.ts'
 import { type DebugPlan, type DebugTarget, defaultSettings } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { DebugFields, type DebugOptions } from './DebugFields.tsx'
@@ -46,20 +45,8 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
     ...overrides,
   }
   const [plan, setPlan] = useState<DebugPlan | null>(null)
-  const [errorText, setErrorText] = useState<string | null>(null)
-  const [isBusy, setIsBusy] = useState(false)
-  const run = async (task: () => Promise<void>) => {
-    if (isBusy) return
-    setIsBusy(true)
-    setErrorText(null)
-    try {
-      await task()
-    } catch (error) {
-      const { message, causes = [] } = errorBody(error)
-      setErrorText([message, ...causes].join(' '))
-    }
-    setIsBusy(false)
-  }
+  const { error, ...action } = useAction()
+  const run = (task: () => Promise<void>) => action.isBusy || action.run(task)
   const preview = () =>
     run(async () => {
       const { image, profile } = options
@@ -68,11 +55,7 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
         await engine.call('terminals.planDebug', { context, target: toDebugTarget(objectRef, options) }),
       )
     })
-  const applyPlan = (debugPlan: DebugPlan) =>
-    run(async () => {
-      await openDebugTerminal(debugPlan)
-      onClose()
-    })
+  const applyPlan = (debugPlan: DebugPlan) => run(() => openDebugTerminal(debugPlan).then(onClose))
   const name = entry?.label ?? context
   const canWrite = plan !== null && plan.problem === undefined
   return (
@@ -81,33 +64,23 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
       isWide
       onClose={onClose}
       actions={
-        <>
-          {plan !== null && (
-            <Button autoFocus onPress={() => setPlan(null)}>
-              Back
-            </Button>
-          )}
-          {plan === null ? (
-            <Button
-              variant="primary"
-              isDisabled={blockedReason !== null || options.image === ''}
-              onPress={preview}
-            >
-              Preview
-            </Button>
-          ) : (
-            <Button variant="primary" isDisabled={!canWrite} onPress={() => applyPlan(plan)}>
-              {`Create in ${name}`}
-            </Button>
-          )}
-        </>
+        plan !== null && (
+          <Button autoFocus onPress={() => setPlan(null)}>
+            Back
+          </Button>
+        )
+      }
+      primary={
+        plan === null
+          ? { text: 'Preview', isDisabled: blockedReason !== null || options.image === '', onPress: preview }
+          : { text: `Create in ${name}`, isDisabled: !canWrite, onPress: () => applyPlan(plan) }
       }
     >
       <div className="stack gap-3" data-context-color={entry?.color ?? 0}>
         {blockedReason !== null && <Banner tone="warning">{blockedReason}</Banner>}
-        {errorText !== null && (
+        {error !== null && (
           <div role="alert">
-            <Banner tone="bad">{errorText}</Banner>
+            <Banner tone="bad">{[error.message, ...(error.causes ?? [])].join(' ')}</Banner>
           </div>
         )}
         {isNode && plan === null && <LeftoverPods context={context} node={objectRef.name} />}

@@ -1,6 +1,5 @@
-import { useState } from 'react'
 import { openDebug } from '#renderer/components/panels/streams.ts'
-import { announceError, Button, StatusIcon } from '#renderer/components/ui/index.ts'
+import { announceError, Button, StatusIcon, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
 import { canReconnect, describeExit } from './exitStatus.ts'
@@ -14,6 +13,8 @@ export interface ExitBarProps {
 
 /** Shows why a terminal ended, with follow-up actions. */
 export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
+  const { run, isBusy } = useAction(announceError)
+  const deletePod = () => run(() => engine.call('terminals.removeLeftoverPod', { id: terminal.id }))
   const status = describeExit(terminal)
   if (status === null) return null
   const { kind, phase, namespace, pod } = terminal
@@ -31,7 +32,11 @@ export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
         ))}
         {terminal.leftover !== undefined && <span>{terminal.leftover} still exists.</span>}
       </div>
-      {terminal.leftover !== undefined && <DeletePodButton terminal={terminal} />}
+      {terminal.leftover !== undefined && (
+        <Button isDisabled={isBusy} onPress={deletePod}>
+          Delete Pod
+        </Button>
+      )}
       {hasNoShell && <Button onPress={() => openDebug(terminal.context, podRef)}>Debug container…</Button>}
       {canReconnect(terminal) && (
         <span data-reopen="">
@@ -42,23 +47,5 @@ export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
       )}
       <Button onPress={onClose}>Close</Button>
     </div>
-  )
-}
-
-function DeletePodButton({ terminal }: { readonly terminal: Terminal }) {
-  const [isRemoving, setIsRemoving] = useState(false)
-  const remove = async () => {
-    setIsRemoving(true)
-    try {
-      await engine.call('terminals.removeLeftoverPod', { id: terminal.id })
-    } catch (error) {
-      announceError(error)
-    }
-    setIsRemoving(false)
-  }
-  return (
-    <Button isDisabled={isRemoving} onPress={() => void remove()}>
-      Delete Pod
-    </Button>
   )
 }

@@ -1,5 +1,4 @@
-import { useState } from 'react'
-import { announce, announceError, Banner, Button } from '#renderer/components/ui/index.ts'
+import { announce, announceError, Banner, Button, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useLeftoverPods } from '#renderer/platform/live/index.ts'
 import type { LeftoverPod } from '#shared/ipc/index.ts'
@@ -17,23 +16,17 @@ export function LeftoverPods({ context, node }: LeftoverPodsProps) {
 }
 
 function LeftoverPodBanner({ leftover }: { readonly leftover: LeftoverPod }) {
-  const [isRemoving, setIsRemoving] = useState(false)
+  const { run, isBusy } = useAction(announceError)
   const podName = visibleText(`${leftover.namespace}/${leftover.pod}`)
   const remove = async () => {
-    setIsRemoving(true)
-    try {
-      await engine.call('terminals.removeLeftoverPod', { id: leftover.id })
-      announce(`Deleted Pod ${podName}`)
-    } catch (error) {
-      announceError(error)
-      setIsRemoving(false)
-    }
+    await engine.call('terminals.removeLeftoverPod', { id: leftover.id })
+    announce(`Deleted Pod ${podName}`)
   }
   return (
     <Banner
       tone="warning"
       actions={
-        <Button isDisabled={isRemoving} label={`Delete Pod ${podName}`} onPress={() => void remove()}>
+        <Button isDisabled={isBusy} label={`Delete Pod ${podName}`} onPress={() => run(remove)}>
           Delete Pod
         </Button>
       }

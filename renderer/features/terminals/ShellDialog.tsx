@@ -11,6 +11,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import {
   getPodContainers,
+  getWatchFailure,
   type PodContainer,
   useCall,
   useContextEntry,
@@ -120,7 +121,7 @@ function ContainerPicker({
     if (isUnambiguous) open(option)
   }, [isUnambiguous])
   if (isUnambiguous) return null
-  const failure = error ?? (value?.status.phase === 'failed' ? value.status.error : null)
+  const failure = getWatchFailure({ value, error })
   if (failure !== null) return <ErrorDialog title={title} message={failure.message} onClose={onClose} />
   if (containers === null) return <LoadingDialog title={title} onClose={onClose} />
   if (option === undefined)

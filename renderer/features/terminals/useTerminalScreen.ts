@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { markUnread } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
-import { announceError, copyText } from '#renderer/components/ui/index.ts'
+import { announceError, copyText, useLatest } from '#renderer/components/ui/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings, type Terminal } from '#shared/ipc/index.ts'
@@ -52,8 +52,7 @@ export function useTerminalScreen(
 ): ScreenHandle {
   const [state, setState] = useState(initialState)
   const session = useRef<ScreenSession | null>(null)
-  const latest = useRef(terminal)
-  latest.current = terminal
+  const latest = useLatest(terminal)
   const fontSize = useSettings()?.editor.fontSize ?? defaultSettings.editor.fontSize
   const { id, isTty } = terminal
   const update = useMemo(

@@ -11,6 +11,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import {
   getPodContainers,
+  getWatchFailure,
   type PodContainer,
   useContextEntry,
   useStream,
@@ -35,7 +36,7 @@ export function FilesDialog({ context, objectRef, container, onClose }: FilesDia
     'objects.watch',
     blockedReason === null ? { context, ref: objectRef } : null,
   )
-  const failure = error ?? (value?.status.phase === 'failed' ? value.status.error : null)
+  const failure = getWatchFailure({ value, error })
   const title = `Files in ${objectRef.name}`
   const pod = value?.object ?? null
   if (pod !== null && blockedReason === null)

@@ -1,5 +1,4 @@
-import { useState } from 'react'
-import { announce, announceError, Button, copyText } from '#renderer/components/ui/index.ts'
+import { announce, announceError, Button, copyText, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
 import { basename } from './paths.ts'
@@ -11,55 +10,33 @@ export interface TransferActionsProps {
 /** Shows Cancel for a running transfer. Otherwise, offers to retry, copy the path or remove it. */
 export function TransferActions({ transfer }: TransferActionsProps) {
   const { id, phase, source, destination, reason } = transfer
-  const [isBusy, setIsBusy] = useState(false)
+  const { run, isBusy } = useAction(announceError)
   const name = basename(source) || source
-  const run = async (task: () => Promise<unknown>, successMessage: string) => {
-    setIsBusy(true)
-    try {
-      await task()
-      announce(successMessage)
-    } catch (error) {
-      announceError(error)
-    } finally {
-      setIsBusy(false)
-    }
-  }
-  if (phase === 'running')
+  const button = (text: string, label: string, task: () => Promise<unknown>, successMessage: string) => {
+    const onPress = () => run(() => task().then(() => announce(successMessage)))
     return (
-      <Button
-        variant="quiet"
-        label={`Cancel transfer of ${name}`}
-        isDisabled={isBusy}
-        onPress={() =>
-          void run(() => engine.call('transfers.cancel', { id }), `Canceled transfer of ${name}`)
-        }
-      >
-        Cancel
+      <Button variant="quiet" label={label} isDisabled={isBusy} onPress={onPress}>
+        {text}
       </Button>
     )
+  }
+  const cancel = () => engine.call('transfers.cancel', { id })
+  const remove = () => engine.call('transfers.remove', { id })
+  if (phase === 'running')
+    return button('Cancel', `Cancel transfer of ${name}`, cancel, `Canceled transfer of ${name}`)
   const alreadyExists = reason?.reason === 'AlreadyExists'
   const retry = async () => {
     const { context, namespace, pod, container, direction } = transfer
-    const paths = { source, destination }
-    await engine.call('transfers.start', {
-      ...{ context, namespace, pod, container, direction },
-      ...paths,
-      overwrite: alreadyExists,
-    })
-    await engine.call('transfers.remove', { id })
+    const target = { context, namespace, pod, container, direction }
+    await engine.call('transfers.start', { ...target, source, destination, overwrite: alreadyExists })
+    await remove()
   }
   return (
     <>
-      {phase !== 'done' && (
-        <Button
-          variant="quiet"
-          label={alreadyExists ? `Overwrite ${destination}` : `Copy ${name} again`}
-          isDisabled={isBusy}
-          onPress={() => void run(retry, `Copying ${name}`)}
-        >
-          {alreadyExists ? 'Overwrite' : 'Copy again'}
-        </Button>
-      )}
+      {phase !== 'done' &&
+        (alreadyExists
+          ? button('Overwrite', `Overwrite ${destination}`, retry, `Copying ${name}`)
+          : button('Copy again', `Copy ${name} again`, retry, `Copying ${name}`))}
       <Button
         variant="quiet"
         label={`Copy path ${destination}`}
@@ -67,14 +44,7 @@ export function TransferActions({ transfer }: TransferActionsProps) {
       >
         Copy path
       </Button>
-      <Button
-        variant="quiet"
-        label={`Remove transfer of ${name}`}
-        isDisabled={isBusy}
-        onPress={() => void run(() => engine.call('transfers.remove', { id }), `Removed transfer of ${name}`)}
-      >
-        Remove
-      </Button>
+      {button('Remove', `Remove transfer of ${name}`, remove, `Removed transfer of ${name}`)}
     </>
   )
 }

@@ -23,12 +23,6 @@ import {
 
 type Tab = 'nodes' | 'namespaces' | 'incomplete'
 
-const resourcesByTab = {
-  nodes: { group: '', version: 'v1', resource: 'nodes' },
-  namespaces: { group: '', version: 'v1', resource: 'namespaces' },
-  incomplete: { group: '', version: 'v1', resource: 'pods' },
-} as const
-
 /** Live requests, limits and usage by node and namespace. */
 export function UsageView({ context }: { readonly context: ContextId }) {
   const { value, error } = useVisibleStream('usage.cluster', { context })
@@ -52,16 +46,11 @@ interface PageProps {
 function Page({ context, usage }: PageProps) {
   const [tab, setTab] = useState<Tab>('nodes')
   const name = useContextEntry(context)?.label ?? context
-  const { nodes, namespaces, incomplete, omitted } = usage
-  const items = [
-    { id: 'nodes', title: 'Nodes', count: nodes.length + omitted.nodes },
-    { id: 'namespaces', title: 'Namespaces', count: namespaces.length + omitted.namespaces },
-    {
-      id: 'incomplete',
-      title: 'Pods without requests or limits',
-      count: incomplete.length + omitted.incomplete,
-    },
-  ]
+  const items = (['nodes', 'namespaces', 'incomplete'] as const).map(id => ({
+    id,
+    title: tables[id].title,
+    badge: <Chip>{(usage[id].length + usage.omitted[id]).toLocaleString()}</Chip>,
+  }))
   return (
     <div className={styles.view}>
       <h1 className="visually-hidden">{`Usage of ${name}`}</h1>
@@ -70,16 +59,7 @@ function Page({ context, usage }: PageProps) {
         <MetricsNote metrics={usage.metrics} />
         <SourceNotes sources={usage.sources} />
       </div>
-      <Tabs
-        label="Usage views"
-        items={items.map(({ id, title, count }) => ({
-          id,
-          title,
-          badge: <Chip>{count.toLocaleString()}</Chip>,
-        }))}
-        selected={tab}
-        onSelect={id => setTab(id as Tab)}
-      >
+      <Tabs label="Usage views" items={items} selected={tab} onSelect={id => setTab(id as Tab)}>
         <UsageTable key={tab} context={context} usage={usage} tab={tab} />
       </Tabs>
     </div>
@@ -88,10 +68,10 @@ function Page({ context, usage }: PageProps) {
 
 function UsageTable({ context, usage, tab }: PageProps & { readonly tab: Tab }) {
   const [filter, setFilter] = useState('')
-  const rows = useMemo(() => getRows(usage, tab), [usage, tab])
+  const rows = useMemo(() => tables[tab].getRows(usage), [usage, tab])
   const visibleRows = useMemo(() => filterRows(rows, filter), [rows, filter])
   const open = ({ namespace, name }: LocalRow) =>
-    navigate(addressOf.object(context, { resource: resourcesByTab[tab], namespace, name }))
+    navigate(addressOf.object(context, { resource: tables[tab].resource, namespace, name }))
   const table = tables[tab]
   return (
     <div className="pane">
@@ -122,47 +102,39 @@ const byName = { column: 'Name', descending: false }
 
 const tables = {
   nodes: {
-    ...{
-      title: 'Nodes',
-      label: 'nodes',
-      columns: nodeColumns,
-      metricColumns: allMetricColumns,
-      sort: byName,
-    },
+    title: 'Nodes',
+    label: 'nodes',
+    resource: { group: '', version: 'v1', resource: 'nodes' },
+    getRows: (usage: ClusterUsage) => nodeRows(usage.nodes),
+    columns: nodeColumns,
+    metricColumns: allMetricColumns,
+    sort: byName,
+
     hint: "Bars are relative to each node's allocatable resources. Limits can exceed 100%.",
   },
   namespaces: {
-    ...{
-      title: 'Namespaces',
-      label: 'namespaces',
-      columns: namespaceColumns,
-      metricColumns: allMetricColumns,
-    },
+    title: 'Namespaces',
+    label: 'namespaces',
+    resource: { group: '', version: 'v1', resource: 'namespaces' },
+    getRows: (usage: ClusterUsage) => namespaceRows(usage.namespaces),
+    columns: namespaceColumns,
+    metricColumns: allMetricColumns,
+
     sort: { column: 'Memory requests', descending: true },
     hint: 'Request and limit bars are relative to the ResourceQuota of the namespace, if it has one.',
   },
   incomplete: {
-    ...{
-      title: 'Pods without requests or limits',
-      label: 'Pods',
-      columns: podColumns,
-      metricColumns: usageColumns,
-    },
+    title: 'Pods without requests or limits',
+    label: 'Pods',
+    resource: { group: '', version: 'v1', resource: 'pods' },
+    getRows: (usage: ClusterUsage) => podRows(usage.incomplete),
+    columns: podColumns,
+    metricColumns: usageColumns,
+
     sort: { column: 'Memory', descending: true },
     hint: 'These Pods have a container without a CPU request, a memory request or a memory limit.',
   },
 } as const
-
-function getRows(usage: ClusterUsage, tab: Tab): readonly LocalRow[] {
-  switch (tab) {
-    case 'nodes':
-      return nodeRows(usage.nodes)
-    case 'namespaces':
-      return namespaceRows(usage.namespaces)
-    case 'incomplete':
-      return podRows(usage.incomplete)
-  }
-}
 
 function getEmptyState(tab: Tab, totalRows: number, { sources }: ClusterUsage) {
   if (totalRows > 0) return { title: 'No rows match the filter', detail: 'Change or clear the filter.' }

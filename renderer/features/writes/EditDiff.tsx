@@ -26,23 +26,16 @@ export interface EditDiffProps {
 }
 
 /** Shows the user's edits as a diff, or the dry run result once there is one. */
-export function EditDiff({
-  draftState,
-  plan,
-  isPatch,
-  isReviewing,
-  onRecreate,
-  onUpdateStatus,
-}: EditDiffProps) {
+export function EditDiff(props: EditDiffProps) {
+  const { draftState, plan, isPatch, onRecreate } = props
   return (
     <section className="pane" aria-label="Preview">
       {plan !== null && (
         <DryRunResult
           key={plan.id}
+          {...props}
           plan={plan}
-          isReviewing={isReviewing}
           onRecreate={draftState.draft?.ref === null ? null : onRecreate}
-          onUpdateStatus={onUpdateStatus}
         />
       )}
       {plan === null && !isPatch && <LocalDiff draftState={draftState} />}

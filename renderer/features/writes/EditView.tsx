@@ -1,5 +1,12 @@
 import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react'
-import { announce, announceError, Button, EmptyState, SplitPane } from '#renderer/components/ui/index.ts'
+import {
+  announce,
+  announceError,
+  Button,
+  EmptyState,
+  SplitPane,
+  useLatest,
+} from '#renderer/components/ui/index.ts'
 import { ManifestEditor, type ManifestEditorHandle } from '#renderer/components/yaml/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
@@ -164,8 +171,7 @@ function describeEmptyPlan({ steps }: Plan): string {
 /** Captures the plan for a delete-and-recreate, so that it survives later changes to the text. */
 function useRecreate(current: Plan | null, onCreate: () => void) {
   const [plan, setPlan] = useState<Plan | null>(null)
-  const latest = useRef(onCreate)
-  latest.current = onCreate
+  const latest = useLatest(onCreate)
   const close = useCallback(() => setPlan(null), [])
   const create = useCallback(() => latest.current(), [])
   return { plan, start: () => setPlan(current), create, close }

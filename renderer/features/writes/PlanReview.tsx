@@ -7,10 +7,10 @@ import {
   ContextName,
   Dialog,
   TextField,
+  useAction,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { errorBody } from '#shared/errors/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { ImpactSection } from './ImpactSection.tsx'
 import { Steps } from './StepTable.tsx'
@@ -29,11 +29,15 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
   const entry = useContextEntry(plan.context)
   const [confirmation, setConfirmation] = useState('')
   const [selected, setSelected] = useState<ReadonlySet<number>>(() => new Set(getSendableSteps(plan.steps)))
-  const { send, error, isBusy } = useSend(plan, confirmation, selected, run => {
-    showRun(run)
-    onSent?.(run)
-    onClose()
-  })
+  const { error, isBusy, ...action } = useAction()
+  const send = () =>
+    action.run(async () => {
+      const only = [...getRunSteps(plan.steps, selected)]
+      const { run } = await engine.call('writes.send', { plan: plan.id, typed: confirmation, only })
+      showRun(run)
+      onSent?.(run)
+      onClose()
+    })
   const name = entry?.label ?? plan.context
   const isDeletion = plan.steps.every(({ method }) => method === 'DELETE')
   const isConfirmed = plan.confirmation === null || confirmation === plan.confirmation.text
@@ -84,7 +88,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
               `${name} is read-only. To apply changes, turn off read-only mode in the context settings.`}
           </Banner>
         )}
-        {error !== null && <Banner tone="bad">{error}</Banner>}
+        {error !== null && <Banner tone="bad">{error.message}</Banner>}
         <ImpactSection plan={plan} steps={selected} onLeave={onClose} />
         <Consequences consequences={plan.consequences} />
         <Steps
@@ -105,31 +109,4 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       )}
     </Dialog>
   )
-}
-
-function useSend(
-  plan: Plan,
-  confirmation: string,
-  selected: ReadonlySet<number>,
-  onRun: (run: string) => void,
-) {
-  const [error, setError] = useState<string | null>(null)
-  const [isBusy, setIsBusy] = useState(false)
-  const send = async () => {
-    setIsBusy(true)
-    setError(null)
-    try {
-      const stepIndexes = getRunSteps(plan.steps, selected)
-      const { run } = await engine.call('writes.send', {
-        plan: plan.id,
-        typed: confirmation,
-        only: [...stepIndexes],
-      })
-      onRun(run)
-    } catch (cause) {
-      setError(errorBody(cause).message)
-    }
-    setIsBusy(false)
-  }
-  return { send, error, isBusy }
 }

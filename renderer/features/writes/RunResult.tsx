@@ -39,9 +39,5 @@ export function undo(entries: readonly string[]): Promise<void> {
 
 /** Opens the review when the plan is ready, or shows the error. */
 export async function review(plan: Promise<Plan>): Promise<void> {
-  try {
-    openReview(await plan)
-  } catch (error) {
-    announceError(error)
-  }
+  await plan.then(openReview, announceError)
 }

@@ -1,7 +1,6 @@
 import type { ComponentProps } from 'react'
 import type { Select } from '#renderer/components/ui/index.ts'
 import type { TextForm } from '#renderer/components/yaml/index.ts'
-import { assertNever } from '#shared/errors/index.ts'
 import type { DraftChoices, WriteMethod } from '#shared/ipc/index.ts'
 
 type Option = ComponentProps<typeof Select>['options'][number]
@@ -47,17 +46,6 @@ export function methodOptions(hasObject: boolean): readonly Option[] {
  * Applies are planned with `force` so that a preview is available. Review waits until conflicts are resolved.
  */
 export function toWriteMethod(name: MethodName): WriteMethod {
-  switch (name) {
-    case 'apply':
-      return { type: 'apply', manager: 'gatehouse', force: true }
-    case 'create':
-    case 'replace':
-      return { type: name }
-    case 'json':
-    case 'merge':
-    case 'strategic':
-      return { type: 'patch', patchType: name }
-    default:
-      return assertNever(name)
-  }
+  if (name === 'apply') return { type: 'apply', manager: 'gatehouse', force: true }
+  return name === 'create' || name === 'replace' ? { type: name } : { type: 'patch', patchType: name }
 }

@@ -1,4 +1,5 @@
-import { type RefObject, useEffect, useRef, useState } from 'react'
+import { type RefObject, useEffect, useState } from 'react'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import type { ManifestEditorHandle } from '#renderer/components/yaml/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
@@ -84,8 +85,7 @@ export function useLiveMerge(
 
 /** While enabled, runs `task` whenever `key` changes. Each run finishes before the next starts. */
 function useSerialTask(isEnabled: boolean, key: string, task: (signal: AbortSignal) => Promise<void>): void {
-  const latest = useRef({ key, task })
-  latest.current = { key, task }
+  const latest = useLatest({ key, task })
   useEffect(() => {
     if (!isEnabled) return
     const controller = new AbortController()

@@ -38,4 +38,12 @@ export {
   useTransfers,
   waitForContext,
 } from './stores.ts'
-export { useIsViewActive, useStable, useStream, ViewActiveContext } from './stream.ts'
+export {
+  getWatchFailure,
+  type StreamState,
+  useIsViewActive,
+  useStable,
+  useStream,
+  useStreams,
+  ViewActiveContext,
+} from './stream.ts'

@@ -1,7 +1,7 @@
 import { createContext, use, useEffect, useMemo, useRef, useState } from 'react'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { Contract, ParamsOf, StreamName, UpdateOf, ValueOf } from '#shared/ipc/index.ts'
+import type { Contract, ObjectState, ParamsOf, StreamName, UpdateOf, ValueOf } from '#shared/ipc/index.ts'
 
 /** A stream's latest value, which is null until the first one arrives. */
 export interface StreamState<Value> {
@@ -76,4 +76,36 @@ export function useStream<S extends StreamName>(
 export function useStable<T>(key: string | null, value: T): T {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key identifies the value
   return useMemo(() => value, [key])
+}
+
+/** Opens one stream for each set of params. A stream keeps its last value when it ends or is closed. */
+export function useStreams<S extends StreamName>(
+  name: S,
+  paramsList: readonly ParamsOf<Contract[S]>[],
+  isEnabled = true,
+): readonly StreamState<ValueOf<Contract[S]>>[] {
+  type State = StreamState<ValueOf<Contract[S]>>
+  const list = useStable(JSON.stringify(paramsList), paramsList)
+  const [states, setStates] = useState<Readonly<Record<string, State>>>({})
+  useEffect(() => {
+    if (!isEnabled) return
+    const streams = list.map(params => {
+      const key = JSON.stringify(params)
+      const update = (patch: Partial<State>) =>
+        setStates(previous => ({ ...previous, [key]: { ...initialState, ...previous[key], ...patch } }))
+      return engine.openStream(name, params, {
+        value: value => update({ value, error: null }),
+        end: error => error && update({ error }),
+      })
+    })
+    return () => {
+      for (const stream of streams) stream.close()
+    }
+  }, [name, list, isEnabled])
+  return useMemo(() => list.map(params => states[JSON.stringify(params)] ?? initialState), [list, states])
+}
+
+/** Why a watched object could not be loaded, or null. */
+export function getWatchFailure({ value, error }: StreamState<ObjectState>): AppErrorBody | null {
+  return error ?? (value?.status.phase === 'failed' ? value.status.error : null)
 }

@@ -1,10 +1,9 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
 import { closeInDock } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
-import { announceError, Banner, Button, ConfirmDialog } from '#renderer/components/ui/index.ts'
+import { announceError, Banner, Button, ConfirmDialog, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { errorBody } from '#shared/errors/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
 
 export interface CloseTerminalProps {
@@ -19,8 +18,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
   const isRunning = terminal.phase === 'open' || terminal.phase === 'connecting'
   const isFinished = !isRunning && leftover === undefined
   const isClosed = useRef(false)
-  const [isRemoving, setIsRemoving] = useState(false)
-  const [errorText, setErrorText] = useState('')
+  const { run, isBusy, error } = useAction()
   const close = () => {
     if (isClosed.current) return
     isClosed.current = true
@@ -28,17 +26,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
     closeInDock(dockKey({ kind: 'terminal', terminal: id }))
     engine.call('terminals.close', { id }).catch(announceError)
   }
-  const closeAndDelete = async () => {
-    setIsRemoving(true)
-    setErrorText('')
-    try {
-      await engine.call('terminals.removeLeftoverPod', { id })
-      close()
-    } catch (error) {
-      setErrorText(errorBody(error).message)
-      setIsRemoving(false)
-    }
-  }
+  const closeAndDelete = () => run(() => engine.call('terminals.removeLeftoverPod', { id }).then(close))
   // biome-ignore lint/correctness/useExhaustiveDependencies: close as soon as the terminal finishes, even during the prompt
   useEffect(() => {
     if (isFinished) close()
@@ -51,24 +39,20 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
       focusCancel
       actions={
         <>
-          <Button
-            variant={leftover === undefined ? 'primary' : 'plain'}
-            isDisabled={isRemoving}
-            onPress={close}
-          >
+          <Button variant={leftover === undefined ? 'primary' : 'plain'} isDisabled={isBusy} onPress={close}>
             {leftover === undefined ? 'Close terminal' : 'Keep Pod'}
           </Button>
           {leftover !== undefined && (
-            <Button variant="primary" isDisabled={isRemoving} onPress={() => void closeAndDelete()}>
+            <Button variant="primary" isDisabled={isBusy} onPress={closeAndDelete}>
               Delete Pod
             </Button>
           )}
         </>
       }
     >
-      {errorText !== '' && (
+      {error !== null && (
         <div role="alert">
-          <Banner tone="bad">{errorText}</Banner>
+          <Banner tone="bad">{error.message}</Banner>
         </div>
       )}
       {isRunning && (

@@ -65,9 +65,16 @@ interface ContentProps {
 }
 
 function Content({ item, isActive, onClose }: ContentProps) {
+  const terminals = useTerminals()
   switch (item.kind) {
-    case 'terminal':
-      return <TerminalById id={item.terminal} isActive={isActive} onClose={onClose} />
+    case 'terminal': {
+      const terminal = terminals?.find(({ id }) => id === item.terminal)
+      return terminal ? (
+        <TerminalPanel terminal={terminal} isActive={isActive} onClose={onClose} />
+      ) : (
+        <Loading />
+      )
+    }
     case 'logs':
       return (
         <WhenConnected context={item.context}>
@@ -81,23 +88,6 @@ function Content({ item, isActive, onClose }: ContentProps) {
     case 'runs':
       return <RunsPanel />
   }
-}
-
-function TerminalById({
-  id,
-  isActive,
-  onClose,
-}: {
-  readonly id: string
-  readonly isActive: boolean
-  readonly onClose: () => void
-}) {
-  const terminal = useTerminals()?.find(candidate => candidate.id === id)
-  return terminal === undefined ? (
-    <Loading />
-  ) : (
-    <TerminalPanel terminal={terminal} isActive={isActive} onClose={onClose} />
-  )
 }
 
 /** A context may have been closed since, or not be open yet after a restart. */

@@ -17,7 +17,8 @@ export interface DockTabsProps {
 }
 
 /** Follows the ARIA APG tabs pattern: arrow keys switch tabs and Delete closes one. */
-export function DockTabs({ tabs, activeKey, onSelect, onClose }: DockTabsProps) {
+export function DockTabs(props: DockTabsProps) {
+  const { tabs, activeKey, onSelect, onClose } = props
   const list = useRef<HTMLDivElement>(null)
   const titlesKey = tabs.map(({ title, detail }) => `${title} ${detail}`).join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: reveal the active tab when it or any title changes
@@ -40,13 +41,7 @@ export function DockTabs({ tabs, activeKey, onSelect, onClose }: DockTabsProps) 
   return (
     <div className="tab-list" role="tablist" aria-label="Dock" ref={list} onKeyDown={onKeyDown}>
       {tabs.map(tab => (
-        <Tab
-          key={tab.key}
-          tab={tab}
-          isSelected={tab.key === activeKey}
-          onSelect={onSelect}
-          onClose={onClose}
-        />
+        <Tab key={tab.key} {...props} tab={tab} isSelected={tab.key === activeKey} />
       ))}
     </div>
   )

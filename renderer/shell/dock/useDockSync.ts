@@ -13,10 +13,8 @@ import { type DockItem, dockKey } from '#renderer/components/panels/dockItems.ts
 import { useForwards, useTerminals, useTransfers } from '#renderer/platform/live/index.ts'
 import { addressOf, parseAddress } from '#renderer/routing/index.ts'
 import type { WindowLayout } from '#shared/ipc/index.ts'
-import { onLayoutRepaired, saveLayout, useSavedLayout } from '../windowLayout.ts'
+import { onLayoutRepaired, saveLayout, saveOnChange, useSavedLayout } from '../windowLayout.ts'
 import { type DockStreams, findTabsWithActivity } from './dockActivity.ts'
-
-const saveDebounceMs = 800
 
 /** Syncs the dock with the main process's sessions and with the saved layout. */
 export function useDockSync(): void {
@@ -54,34 +52,21 @@ function usePersistDock(): void {
   }, [isLoaded, hasTerminals])
   useEffect(() => {
     if (!isLoaded) return
-    let timer: ReturnType<typeof setTimeout> | undefined
     let lastSaved = JSON.stringify(toSavedDock(currentDock()))
-    const save = () => {
-      timer = undefined
+    const unsubscribeDock = saveOnChange(subscribeToDock, () => {
       const dock = toSavedDock(currentDock())
       const text = JSON.stringify(dock)
       if (text === lastSaved) return
       lastSaved = text
       saveLayout({ dock })
-    }
-    const saveNow = () => {
-      clearTimeout(timer)
-      if (timer !== undefined) save()
-    }
-    const unsubscribeDock = subscribeToDock(() => {
-      clearTimeout(timer)
-      timer = setTimeout(save, saveDebounceMs)
     })
     const unsubscribeRepair = onLayoutRepaired(({ dock }) => {
       lastSaved = JSON.stringify(dock)
       addSavedDock(dock, currentDock().isOpen)
     })
-    window.addEventListener('pagehide', saveNow)
     return () => {
-      clearTimeout(timer)
       unsubscribeDock()
       unsubscribeRepair()
-      window.removeEventListener('pagehide', saveNow)
     }
   }, [isLoaded])
 }

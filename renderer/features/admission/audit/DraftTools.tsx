@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { announce, Button, SearchSelect } from '#renderer/components/ui/index.ts'
+import { announce, Button, SearchSelect, useLatest } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { printYaml, withoutServerFields } from '#shared/diff/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
@@ -67,8 +67,7 @@ function ImportFromCluster({ context, onImport }: ImportFromClusterProps) {
     'objects.watch',
     pendingRef === null ? null : { context, ref: pendingRef },
   )
-  const onImportRef = useRef(onImport)
-  onImportRef.current = onImport
+  const onImportRef = useLatest(onImport)
   const object = value?.object ?? null
   useEffect(() => {
     if (pendingRef === null || (object === null && error === null && value?.status.phase !== 'failed')) return

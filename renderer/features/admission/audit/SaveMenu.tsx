@@ -58,10 +58,5 @@ export function SaveMenu({ table, run }: SaveMenuProps) {
 }
 
 async function copy(id: string): Promise<void> {
-  try {
-    const text = await engine.call('violations.export', { id })
-    await copyText(text, 'the results')
-  } catch (error) {
-    announceError(error)
-  }
+  await engine.call('violations.export', { id }).then(text => copyText(text, 'the results'), announceError)
 }

@@ -2,23 +2,27 @@ import { useMemo } from 'react'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { EmptyState, IconButton } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
+import {
+  getWatchFailure,
+  type StreamState,
+  useContextLabels,
+  useStreams,
+} from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { compare, diffLines, withoutServerFields } from '#shared/diff/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Clusters.module.css'
 import type { ComparisonCell, ComparisonRow } from './matrix.ts'
-import { useObjects } from './useObjects.ts'
 
 export interface CellDetailProps {
   readonly row: ComparisonRow
   readonly context: ContextId
-  readonly getContextName: (context: ContextId) => string
   readonly onClose: () => void
 }
 
 /** Compares an object in two contexts side by side, with links to both. */
-export function CellDetail({ row, context, getContextName, onClose }: CellDetailProps) {
+export function CellDetail({ row, context, onClose }: CellDetailProps) {
   const { cells } = row
   const selectedCell = cells.find(cell => cell.context === context)
   const reference = cells.find(({ state }) => state === 'reference')
@@ -35,12 +39,12 @@ export function CellDetail({ row, context, getContextName, onClose }: CellDetail
         <span className="mono-text strong">
           <BreakableName name={row.configuration === '' ? row.name : row.configuration} />
         </span>
-        <SideLink cell={reference} getContextName={getContextName} />
-        <SideLink cell={other} getContextName={getContextName} />
+        <SideLink cell={reference} />
+        <SideLink cell={other} />
         <span className="spacer" />
         <IconButton icon="close" label="Close comparison" onPress={onClose} />
       </div>
-      <Comparison reference={reference} other={other} getContextName={getContextName} />
+      <Comparison reference={reference} other={other} />
     </section>
   )
 }
@@ -48,26 +52,26 @@ export function CellDetail({ row, context, getContextName, onClose }: CellDetail
 interface ComparisonProps {
   readonly reference: ComparisonCell | undefined
   readonly other: ComparisonCell | undefined
-  readonly getContextName: (context: ContextId) => string
 }
 
-function SideLink({
-  cell,
-  getContextName,
-}: {
-  readonly cell: ComparisonCell | undefined
-  readonly getContextName: ComparisonProps['getContextName']
-}) {
+function SideLink({ cell }: { readonly cell: ComparisonCell | undefined }) {
+  const getContextName = useContextLabels()
   if (cell === undefined || cell.ref === null) return null
   return <a href={addressOf.object(cell.context, cell.ref)}>{`Open in ${getContextName(cell.context)}`}</a>
 }
 
-function Comparison({ reference, other, getContextName }: ComparisonProps) {
+function Comparison({ reference, other }: ComparisonProps) {
+  const getContextName = useContextLabels()
   const hasRelated = reference?.related !== undefined && other?.related !== undefined
-  const refsOf = (cell: ComparisonCell | undefined): readonly ObjectRef[] =>
-    cell?.ref ? [cell.ref, ...(hasRelated ? (cell.related ?? []) : [])] : []
-  const before = useObjects(reference?.context ?? '', refsOf(reference))
-  const after = useObjects(other?.context ?? '', refsOf(other))
+  const paramsOf = (cell: ComparisonCell | undefined) => {
+    if (!cell?.ref) return []
+    return [cell.ref, ...(hasRelated ? (cell.related ?? []) : [])].map(ref => ({
+      context: cell.context,
+      ref,
+    }))
+  }
+  const before = useStreams('objects.watch', paramsOf(reference))
+  const after = useStreams('objects.watch', paramsOf(other))
   const rows = useMemo(() => {
     const [left, right] = [toDiffDocument(before), toDiffDocument(after)]
     return left && right && diffLines(compare(left, right))
@@ -93,9 +97,8 @@ function Comparison({ reference, other, getContextName }: ComparisonProps) {
       />
     )
   if (other.ref === null) return <EmptyState {...describeMissingCell(other, getContextName(other.context))} />
-  const failed = [...before, ...after].find(state => state?.status.phase === 'failed')
-  if (failed?.status.phase === 'failed')
-    return <EmptyState tone="bad" title="Could not load the object" detail={failed.status.error.message} />
+  const failure = [...before, ...after].map(getWatchFailure).find(Boolean)
+  if (failure) return <EmptyState tone="bad" title="Could not load the object" detail={failure.message} />
   return <EmptyState title="Loading both objects…" />
 }
 
@@ -122,8 +125,8 @@ function describeMissingCell(
 }
 
 /** The objects of one side by kind and name, so that the diff pairs them. Null until all are loaded. */
-function toDiffDocument(states: readonly (ObjectState | undefined)[]): object | null {
-  const objects = states.flatMap(state => state?.object ?? [])
+function toDiffDocument(states: readonly StreamState<ObjectState>[]): object | null {
+  const objects = states.flatMap(({ value, error }) => (error ? [] : (value?.object ?? [])))
   if (objects.length === 0 || objects.length < states.length) return null
   return Object.fromEntries(
     objects.map(object => [

@@ -1,20 +1,15 @@
 import { Banner, EmptyState } from '#renderer/components/ui/index.ts'
-import type { AppErrorBody } from '#shared/errors/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { useContextLabels } from '#renderer/platform/live/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import type { ComparedCluster } from './matrix.ts'
 import { describeMissingKinds, isClusterLoading, staleSince } from './sources.ts'
-
-export interface ClusterBannersProps {
-  readonly members: readonly ComparedCluster[]
-  readonly failures: ReadonlyMap<ContextId, AppErrorBody>
-  readonly getContextName: (context: ContextId) => string
-}
+import type { ClusterInventories } from './useClusterInventories.ts'
 
 const timeFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 
 /** Shows banners for contexts whose data is incomplete or stale. */
-export function ClusterBanners({ members, failures, getContextName }: ClusterBannersProps) {
+export function ClusterBanners({ members, failures }: ClusterInventories) {
+  const getContextName = useContextLabels()
   return (
     <>
       {members.map(member => {
@@ -48,7 +43,8 @@ export function ClusterBanners({ members, failures, getContextName }: ClusterBan
 }
 
 /** The empty state, which distinguishes loading, load errors and having no policies. */
-export function NoRows({ members, failures, getContextName }: ClusterBannersProps) {
+export function NoRows({ members, failures }: ClusterInventories) {
+  const getContextName = useContextLabels()
   if (members.some(member => isClusterLoading(member) && !failures.has(member.context)))
     return <EmptyState title="Loading policies and webhooks…" />
   const causes = members.flatMap(member => {

@@ -4,8 +4,7 @@ import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { DataTable, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
-import { findContextEntry } from '#renderer/platform/live/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { findContextEntry, useContextLabels } from '#renderer/platform/live/index.ts'
 import styles from './Clusters.module.css'
 import {
   type ComparedCluster,
@@ -19,7 +18,6 @@ import {
 export interface ClustersGridProps {
   readonly rows: readonly ComparisonRow[]
   readonly members: readonly ComparedCluster[]
-  readonly getContextName: (context: ContextId) => string
   readonly selected: SelectedCell | null
   readonly onSelect: (cell: SelectedCell | null) => void
 }
@@ -37,7 +35,8 @@ const titles: Readonly<Record<RowKind, string>> = {
  * A grid with one row per policy or webhook and one column per context. Arrow keys move the cursor, and Enter
  * opens the comparison.
  */
-export function ClustersGrid({ rows, members, getContextName, selected, onSelect }: ClustersGridProps) {
+export function ClustersGrid({ rows, members, selected, onSelect }: ClustersGridProps) {
+  const getContextName = useContextLabels()
   const [cursor, setCursor] = useState({ row: 0, column: 0 })
   const tableRef = useRef<HTMLTableElement>(null)
   const hasMoved = useRef(false)

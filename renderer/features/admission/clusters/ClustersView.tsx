@@ -15,7 +15,8 @@ import { useClusterInventories } from './useClusterInventories.ts'
 
 /** Compares the policies and webhooks of all open contexts, using the current one as the reference. */
 export function ClustersView({ context }: { readonly context: ContextId }) {
-  const { members, failures } = useClusterInventories(context)
+  const inventories = useClusterInventories(context)
+  const { members } = inventories
   const entries = useContextList()?.contexts ?? []
   const sessions = useSessions() ?? []
   const getContextName = useContextLabels()
@@ -26,8 +27,7 @@ export function ClustersView({ context }: { readonly context: ContextId }) {
   const row = visibleRows.find(({ id }) => id === selected?.row) ?? null
   const skipped = skippedContexts(entries, sessions)
   const differenceCount = rows.filter(({ hasDifferences }) => hasDifferences).length
-  const bannerProps = { members, failures, getContextName }
-  if (rows.length === 0) return <NoRows {...bannerProps} />
+  if (rows.length === 0) return <NoRows {...inventories} />
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
@@ -52,7 +52,7 @@ export function ClustersView({ context }: { readonly context: ContextId }) {
         </span>
         {skipped.length > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
       </div>
-      <ClusterBanners {...bannerProps} />
+      <ClusterBanners {...inventories} />
       {members.length === 1 && (
         <Banner tone="unknown">
           {`Only ${getContextName(context)} is connected. Open another context to compare policies and webhooks.`}
@@ -69,13 +69,7 @@ export function ClustersView({ context }: { readonly context: ContextId }) {
           label="Resize comparison pane"
           initialPercent={45}
           first={
-            <ClustersGrid
-              rows={visibleRows}
-              members={members}
-              getContextName={getContextName}
-              selected={selected}
-              onSelect={setSelected}
-            />
+            <ClustersGrid rows={visibleRows} members={members} selected={selected} onSelect={setSelected} />
           }
           second={
             row === null || selected === null ? null : (
@@ -83,7 +77,6 @@ export function ClustersView({ context }: { readonly context: ContextId }) {
                 key={`${selected.row} ${selected.context}`}
                 row={row}
                 context={selected.context}
-                getContextName={getContextName}
                 onClose={() => setSelected(null)}
               />
             )

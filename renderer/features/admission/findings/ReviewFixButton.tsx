@@ -1,10 +1,9 @@
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { openReview } from '#renderer/components/panels/review.ts'
-import { announce, Button } from '#renderer/components/ui/index.ts'
+import { announceError, Button, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { FixDiff } from '#shared/admission/findings/types.ts'
-import { errorBody } from '#shared/errors/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
@@ -16,15 +15,9 @@ export function ReviewFixButton({
   readonly context: ContextId
   readonly diff: FixDiff
 }): ReactNode {
-  const [isBusy, setIsBusy] = useState(false)
+  const { run, isBusy } = useAction(announceError)
   if (useContextEntry(context)?.origin === 'snapshot') return null
-  const review = (): void => {
-    if (isBusy) return
-    setIsBusy(true)
-    planFix(context, diff)
-      .then(openReview, (error: unknown) => announce(errorBody(error).message))
-      .finally(() => setIsBusy(false))
-  }
+  const review = () => isBusy || run(() => planFix(context, diff).then(openReview))
   return (
     <Button variant="primary" onPress={review}>
       {isBusy ? 'Running dry run…' : 'Review fix…'}

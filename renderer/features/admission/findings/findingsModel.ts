@@ -1,5 +1,6 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Finding, FindingSeverity } from '#shared/admission/findings/types.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
@@ -93,9 +94,7 @@ export function formatExtraChecks({ metrics, sources, trials, ...consent }: Find
     ...(trials.done > 0 ? ['expressions against existing objects'] : []),
     ...(consent.readsSecrets || consent.probesServers ? ['serving certificates'] : []),
   ]
-  const [first = '', ...others] = parts
-  const last = others.pop()
-  const list = `${[first, ...others].join(', ')}${last === undefined ? '' : ` and ${last}`}`
+  const list = formatNameList(parts, Infinity)
   const missing = metrics.state === 'unreadable' ? ` Metrics unavailable: ${metrics.error.message}` : ''
   return `Also checked: ${list}.${missing}`
 }

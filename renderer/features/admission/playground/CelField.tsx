@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { findExpressions, wholeTextLocation } from '#renderer/components/cel/locations.ts'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { useCall, useSettings } from '#renderer/platform/live/index.ts'
 import {
   defaultSettings,
@@ -35,8 +36,7 @@ export function CelField(props: CelFieldProps) {
   const [value, setValue] = useState<CursorValue | null>(null)
   const functions = useCall('admission.functions', { minor: props.minor }).value ?? noFunctions
   const variables = useMemo(() => (type === 'policy' ? parseVariableNames(text) : []), [type, text])
-  const latest = useRef({ ...props, functions, variables })
-  latest.current = { ...props, functions, variables }
+  const latest = useLatest({ ...props, functions, variables })
   const editorSettings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
     if (container.current === null) return

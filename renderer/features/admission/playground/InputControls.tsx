@@ -35,9 +35,7 @@ export function InputControls({ context, input, onInputChange, onQueryChange }: 
         label="Input"
         options={types}
         value={input.type}
-        onChange={id =>
-          onInputChange({ type: id === 'policy' ? 'policy' : 'expression', text: '', from: '' })
-        }
+        onChange={type => onInputChange({ type, text: '', from: '' })}
       />
       <SearchSelect
         label="Import"

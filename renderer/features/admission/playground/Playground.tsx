@@ -75,12 +75,7 @@ export function Playground(props: PlaygroundProps) {
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
-        <InputControls
-          context={context}
-          input={input}
-          onInputChange={onInputChange}
-          onQueryChange={onQueryChange}
-        />
+        <InputControls {...props} />
         {stored.problem !== null && <span className={viewStyles.hint}>{stored.problem}</span>}
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>{`Kubernetes 1.${minor}`}</span>
@@ -93,11 +88,8 @@ export function Playground(props: PlaygroundProps) {
         request={resolved.type === 'question' ? resolved.request : null}
         kind={kind}
         onChange={onQueryChange}
-        hasObject
         hasWebhooks={false}
-      >
-        {null}
-      </RequestBar>
+      />
       <SplitPane
         direction="columns"
         label="Resize results pane"

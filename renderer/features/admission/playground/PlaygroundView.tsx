@@ -1,4 +1,4 @@
-import { useRef } from 'react'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { type AdmissionQuery, addressOf, navigate, type PlaygroundParams } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { Playground } from './Playground.tsx'
@@ -14,8 +14,7 @@ export function PlaygroundView({ context, scratch, question }: PlaygroundViewPro
   const effectiveQuery: AdmissionQuery =
     question.object.type === 'unknown' ? { ...question, object: { type: 'stored' } } : question
   // One click can make two changes before the URL updates, so accumulate them in a ref.
-  const latest = useRef({ input: scratch, query: effectiveQuery })
-  latest.current = { input: scratch, query: effectiveQuery }
+  const latest = useLatest({ input: scratch, query: effectiveQuery })
   const updateUrl = (replace: boolean) => {
     const { input: nextInput, query: nextQuery } = latest.current
     navigate(addressOf.playground(context, nextInput, nextQuery), { replace })

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Chip, type Definition, DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import { Chip, type Definition, DefinitionList, definitions, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { ruleMatrix } from '#shared/admission/model/format.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
@@ -55,23 +55,15 @@ function bindingFacts(
   names: readonly string[] | null,
 ): Definition[] {
   const { namespaces, parameter, limits } = binding
-  const facts: Definition[] = [{ term: 'Scope', description: scopeTitle(binding) }]
-  if (namespaces?.length)
-    facts.push({
-      term: 'Namespaces',
-      description: names === null ? 'Unknown' : <Links context={context} refs={names.map(namespaceRef)} />,
-    })
-  if (limits.length > 0) facts.push({ term: 'Limits', description: limits.join(' ') })
-  if (parameter !== null)
-    facts.push({
-      term: 'Parameter',
-      description:
-        parameter.refs.length > 0 ? (
-          <Links context={context} refs={parameter.refs} />
-        ) : (
-          `${parameter.kind} ${parameter.name} (${parameter.state})`
-        ),
-    })
+  const links = (refs: readonly ObjectRef[]) => <Links context={context} refs={refs} />
+  const facts = definitions({
+    Scope: scopeTitle(binding),
+    Namespaces: namespaces?.length && (names === null ? 'Unknown' : links(names.map(namespaceRef))),
+    Limits: limits.join(' '),
+    Parameter: parameter?.refs.length
+      ? links(parameter.refs)
+      : parameter && `${parameter.kind} ${parameter.name} (${parameter.state})`,
+  })
   return [...facts, ...toDefinitions(binding.facts)]
 }
 

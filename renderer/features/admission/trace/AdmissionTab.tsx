@@ -1,16 +1,11 @@
 import { useState } from 'react'
 import { Select } from '#renderer/components/ui/index.ts'
+import type { ObjectProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { type AdmissionQuery, addressOf, defaultAdmissionQuery } from '#renderer/routing/index.ts'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
 import { useRequest } from './useRequest.ts'
-
-export interface AdmissionTabProps {
-  readonly context: ContextId
-  readonly objectRef: ObjectRef
-}
 
 const operations = [
   { id: 'UPDATE', label: 'update (unchanged)', detail: 'Against the current policies' },
@@ -19,7 +14,7 @@ const operations = [
 ] as const
 
 /** The trace of an existing object, on the object's page. */
-export function AdmissionTab({ context, objectRef }: AdmissionTabProps) {
+export function AdmissionTab({ context, objectRef }: ObjectProps) {
   const [operation, setOperation] = useState<AdmissionQuery['operation']>('UPDATE')
   const query: AdmissionQuery = {
     ...defaultAdmissionQuery,

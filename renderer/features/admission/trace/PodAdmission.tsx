@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react'
 import { Button, Chip } from '#renderer/components/ui/index.ts'
+import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { originType } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { textAt } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
 import { namespaceRef } from '../namespaceRef.ts'
-import type { AdmissionTabProps } from './AdmissionTab.tsx'
 import { outcomeLabel, severityOf, stateTones, stepState, stepTitle } from './steps.ts'
 import { getStepUrl } from './stepTarget.ts'
 import { matchingSteps, stepIdentity } from './verdict.ts'
@@ -15,7 +15,7 @@ const maxCollapsedItems = 5
 const request = { operation: 'UPDATE', subresource: '', user: null, assumeWebhooks: 'unknown' } as const
 
 /** The policies and webhooks that match a workload and a new Pod of it, according to their traces. */
-export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNode {
+export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
   const query = { ...request, ...objectRef, object: { type: 'stored' } } as const
   const workload = useStream('admission.trace', { context, query })
   const workloadTrace = workload.value?.state === 'traced' ? workload.value.trace : null

@@ -16,12 +16,10 @@ export interface RequestBarProps {
   readonly request: TraceQuery | null
   readonly kind: ResourceInfo | null
   readonly onChange: (patch: Partial<AdmissionQuery>) => void
-  /** Shows the controls that select an object. */
-  readonly hasObject: boolean
   /** Shows the "Assume webhooks" menu. */
   readonly hasWebhooks?: boolean
   /** Action buttons, aligned to the right. */
-  readonly children: ReactNode
+  readonly children?: ReactNode
 }
 
 const operations = [
@@ -49,17 +47,7 @@ const assumptions = [
 
 /** The controls that define a request. */
 export function RequestBar(props: RequestBarProps) {
-  const {
-    context,
-    discovery,
-    query,
-    request,
-    kind,
-    onChange,
-    hasObject,
-    hasWebhooks = true,
-    children,
-  } = props
+  const { context, query, kind, onChange, hasWebhooks = true, children } = props
   const operation = query.isPatch === true ? 'PATCH' : query.operation
   return (
     <div className="toolbar tight-row">
@@ -71,23 +59,17 @@ export function RequestBar(props: RequestBarProps) {
           value={operation}
           onChange={id => onChange(withOperation(query, kind, id))}
         />
-        {hasObject && <ObjectSelect query={query} onChange={onChange} />}
-        <KindSelect discovery={discovery} kind={kind} request={request} query={query} onChange={onChange} />
-        {kind?.namespaced !== false && (
-          <NamespaceSelect context={context} request={request} query={query} onChange={onChange} />
-        )}
-        {hasObject && query.object.type === 'stored' && (
-          <NameSelect context={context} kind={kind} request={request} query={query} onChange={onChange} />
-        )}
+        <ObjectSelect {...props} />
+        <KindSelect {...props} />
+        {kind?.namespaced !== false && <NamespaceSelect {...props} />}
+        {query.object.type === 'stored' && <NameSelect {...props} />}
         <UserSelect context={context} user={query.user} onChange={user => onChange({ user })} />
         {hasWebhooks && (
           <Select
             label="Assume webhooks"
             options={assumptions}
             value={query.assumeWebhooks}
-            onChange={id =>
-              onChange({ assumeWebhooks: assumptions.find(option => option.id === id)?.id ?? 'unknown' })
-            }
+            onChange={id => onChange({ assumeWebhooks: id })}
           />
         )}
       </div>
@@ -114,17 +96,7 @@ function withOperation(
   return isConnectSubresource ? { operation, isPatch } : { operation, isPatch, subresource: first ?? '' }
 }
 
-interface ControlProps {
-  readonly onChange: (patch: Partial<AdmissionQuery>) => void
-}
-
-function KindSelect({
-  discovery,
-  kind,
-  request,
-  query,
-  onChange,
-}: ControlProps & Pick<RequestBarProps, 'discovery' | 'kind' | 'request' | 'query'>) {
+function KindSelect({ discovery, kind, request, query, onChange }: RequestBarProps) {
   const options = useMemo(() => kindOptions(discovery?.resources ?? []), [discovery])
   const value = kind ?? request?.resource ?? null
   const selectKind = (id: string) => {
@@ -180,13 +152,7 @@ function kindOption(info: ResourceInfo, subresource: string): SearchOption {
   }
 }
 
-interface NamespaceSelectProps extends ControlProps {
-  readonly context: ContextId
-  readonly query: AdmissionQuery
-  readonly request: TraceQuery | null
-}
-
-function NamespaceSelect({ context, query, request, onChange }: NamespaceSelectProps) {
+function NamespaceSelect({ context, query, request, onChange }: RequestBarProps) {
   const { names, incomplete } = useNamespaces([context])
   return (
     <SearchSelect

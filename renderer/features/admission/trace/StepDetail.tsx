@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { getStatusDisplay, useWebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { Chip, DefinitionList } from '#renderer/components/ui/index.ts'
+import { Chip, DefinitionList, definitions } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -64,35 +64,26 @@ function getStepDetails(step: TraceStep, links: StepLinks) {
   const { timeoutSeconds, binding, actions = [], origin } = step
   const isGenerated = origin !== undefined && origin.kind !== step.kind
   const isFailureRelevant = step.webhook !== undefined || step.outcome === 'error'
-  const facts: readonly (readonly [string, ReactNode])[] = [
-    [
-      'Result',
-      step.certainty === 'unknown' ? outcomeLabel(step) : `${outcomeLabel(step)} (${step.certainty})`,
-    ],
-    ['Policy', origin && `${origin.kind} ${[origin.namespace, origin.name].filter(Boolean).join('/')}`],
-    ['Enforced by', isGenerated && `${step.kind} ${step.name} (generated)`],
-    ['Actions', origin && actions.join(', ')],
-    [
-      'Binding',
-      origin === undefined && binding && (
-        <>
-          <a href={getStepUrl(step, links)}>{binding}</a>
-          {actions.length > 0 && ` (${actions.join(', ')})`}
-        </>
-      ),
-    ],
-    ['Parameter', step.param],
-    ['Configuration', step.webhook && step.name],
-    ['User', step.access?.user],
-    ['Source', accessSource(step)],
-    ['Rule', step.expressions?.some(({ field }) => field === step.field) ? '' : step.field],
-    ['Matched as', step.matchedAs],
-    ['failurePolicy', isFailureRelevant && step.failurePolicy],
-    ['Timeout', timeoutSeconds && `${timeoutSeconds} s`],
-  ]
-  return facts.flatMap(([term, value]) =>
-    value ? [{ term, description: typeof value === 'string' ? value : value }] : [],
-  )
+  return definitions({
+    Result: step.certainty === 'unknown' ? outcomeLabel(step) : `${outcomeLabel(step)} (${step.certainty})`,
+    Policy: origin && `${origin.kind} ${[origin.namespace, origin.name].filter(Boolean).join('/')}`,
+    'Enforced by': isGenerated && `${step.kind} ${step.name} (generated)`,
+    Actions: origin && actions.join(', '),
+    Binding: origin === undefined && binding && (
+      <>
+        <a href={getStepUrl(step, links)}>{binding}</a>
+        {actions.length > 0 && ` (${actions.join(', ')})`}
+      </>
+    ),
+    Parameter: step.param,
+    Configuration: step.webhook && step.name,
+    User: step.access?.user,
+    Source: accessSource(step),
+    Rule: step.expressions?.some(({ field }) => field === step.field) ? '' : step.field,
+    'Matched as': step.matchedAs,
+    failurePolicy: isFailureRelevant && step.failurePolicy,
+    Timeout: timeoutSeconds && `${timeoutSeconds} s`,
+  })
 }
 
 function WebhookHealth({ context, step }: { readonly context: ContextId; readonly step: TraceStep }) {

@@ -45,7 +45,6 @@ export function TraceView({ context, question }: TraceViewProps) {
         request={isResolved && resolved.kindError === undefined ? resolved.request : null}
         kind={isResolved ? resolved.kind : findResourceInfo(discovery, resource)}
         onChange={updateQuery}
-        hasObject
       >
         <SaveTestButton context={context} request={request} />
         <DryRunButton context={context} request={request} />

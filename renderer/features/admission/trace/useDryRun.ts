@@ -1,6 +1,6 @@
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { useMemo, useState } from 'react'
+import { useRequestSignal } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { useStable } from '#renderer/platform/live/index.ts'
 import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -25,13 +25,8 @@ export interface DryRunState {
   readonly decline: () => void
 }
 
-interface DryRun {
+interface DryRun extends Pick<DryRunState, 'result' | 'error' | 'isRunning' | 'startedAt' | 'predicted'> {
   readonly key: string
-  readonly result: DryRunCheckResult | null
-  readonly error: AppErrorBody | null
-  readonly isRunning: boolean
-  readonly startedAt: number
-  readonly predicted: CompletedTrace | null
 }
 
 /**
@@ -45,32 +40,20 @@ export function useDryRun(
 ): DryRunState {
   const key = JSON.stringify([context, input])
   const [state, setState] = useState<DryRun | null>(null)
-  const controller = useRef<AbortController | null>(null)
-  const request = useStable(key, input)
-  const latest = useRef(traced)
-  latest.current = traced
-  useEffect(() => () => controller.current?.abort(), [])
-  const send = useCallback(
-    (consented: boolean) => {
-      if (request === null) return
-      controller.current?.abort()
-      const runController = new AbortController()
-      controller.current = runController
-      const started = { key, result: null, error: null, startedAt: Date.now(), predicted: latest.current }
-      setState({ ...started, isRunning: true })
-      const params = { context, query: request, ...(consented ? { consented } : {}) }
-      engine.call('admission.check', params, runController.signal).then(
-        result => setState({ ...started, result, isRunning: false }),
-        (error: unknown) => {
-          if (!isCancelled(error)) setState({ ...started, error: errorBody(error), isRunning: false })
-        },
-      )
-    },
-    [context, key, request],
-  )
-  const run = useCallback(() => send(false), [send])
-  const consent = useCallback(() => send(true), [send])
-  const decline = useCallback(() => setState(null), [])
+  const nextSignal = useRequestSignal()
+  const send = (consented: boolean) => {
+    if (input === null) return
+    const started = { key, result: null, error: null, startedAt: Date.now(), predicted: traced }
+    setState({ ...started, isRunning: true })
+    const params = { context, query: input, ...(consented ? { consented } : {}) }
+    engine.call('admission.check', params, nextSignal()).then(
+      result => setState({ ...started, result, isRunning: false }),
+      (error: unknown) => {
+        if (!isCancelled(error)) setState({ ...started, error: errorBody(error), isRunning: false })
+      },
+    )
+  }
+
   const current = state?.key === key ? state : null
   const isStale = useMemo(
     () => current?.result != null && hasTraceChanged(current.predicted?.trace ?? null, traced?.trace ?? null),
@@ -85,8 +68,8 @@ export function useDryRun(
     error: needsConsent ? null : (current?.error ?? null),
     isRunning: current?.isRunning ?? false,
     needsConsent,
-    run,
-    consent,
-    decline,
+    run: () => send(false),
+    consent: () => send(true),
+    decline: () => setState(null),
   }
 }

@@ -1,4 +1,5 @@
-import { useEffect, useRef } from 'react'
+import { useEffect } from 'react'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 
 export interface PasteTarget {
@@ -9,8 +10,7 @@ export interface PasteTarget {
 /** Receives text that is pasted while no field has the focus. Disabled if `target` is null. */
 export function usePaste(target: PasteTarget | null): void {
   const isActive = useIsViewActive()
-  const latest = useRef(target)
-  latest.current = target
+  const latest = useLatest(target)
   useEffect(() => {
     if (!isActive) return
     const onPaste = (event: ClipboardEvent) => {

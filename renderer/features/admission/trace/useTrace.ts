@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useIsViewActive, useStable } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
@@ -47,8 +48,7 @@ export function useTrace(context: ContextId, input: TraceQuery | null): TraceSta
   const lastSent = useRef<TraceQuery | null>(null)
   const [state, setState] = useState<TraceState>(initialState)
   const hasRequest = request !== null
-  const latest = useRef(request)
-  latest.current = request
+  const latest = useLatest(request)
   const [attempt, setAttempt] = useState(0)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new attempt reopens a stream that has ended
   useEffect(() => {

@@ -1,4 +1,4 @@
-import { type Definition, DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import { type Definition, DefinitionList, definitions, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { ruleMatrix } from '#shared/admission/model/format.ts'
@@ -50,34 +50,19 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
 function getDetails(context: ContextId, entry: WebhookEntry): readonly Definition[] {
   const { webhook, reach, covers } = entry
   const emptySelectorNote = ' (empty selector)'
-  const details: Definition[] = [
-    { term: 'Configuration', description: <ObjectLink context={context} target={entry.ref} /> },
-    { term: 'Failure policy', description: <SettingValue setting={webhook.failurePolicy} /> },
-    { term: 'Timeout', description: <SettingValue setting={webhook.timeoutSeconds} unit=" s" /> },
-    { term: 'Match policy', description: <SettingValue setting={webhook.matchPolicy} /> },
-    {
-      term: 'Namespaces',
-      description: `${describeNamespaceSelector(webhook.namespaceSelector)}${isEmptySelector(webhook.namespaceSelector) ? emptySelectorNote : ''}`,
-    },
-    {
-      term: 'Objects',
-      description: `${describeObjectSelector(webhook.objectSelector)}${isEmptySelector(webhook.objectSelector) ? emptySelectorNote : ''}`,
-    },
-  ]
-  if (
-    /^kyverno-resource-|^(validation|mutation)\.gatekeeper\.sh$/m.test(
-      `${webhook.configuration}\n${webhook.name}`,
-    )
+  const servesPolicies = /^kyverno-resource-|^(validation|mutation)\.gatekeeper\.sh$/m.test(
+    `${webhook.configuration}\n${webhook.name}`,
   )
-    details.unshift({
-      term: 'Policies',
-      description: <ServedPolicies context={context} webhook={entry.id} />,
-    })
-  if (covers.length > 0)
-    details.push({ term: 'Matching resources', description: <NameList names={covers} /> })
-  details.push({
-    term: 'Applies to',
-    description: (
+  return definitions({
+    Policies: servesPolicies && <ServedPolicies context={context} webhook={entry.id} />,
+    Configuration: <ObjectLink context={context} target={entry.ref} />,
+    'Failure policy': <SettingValue setting={webhook.failurePolicy} />,
+    Timeout: <SettingValue setting={webhook.timeoutSeconds} unit=" s" />,
+    'Match policy': <SettingValue setting={webhook.matchPolicy} />,
+    Namespaces: `${describeNamespaceSelector(webhook.namespaceSelector)}${isEmptySelector(webhook.namespaceSelector) ? emptySelectorNote : ''}`,
+    Objects: `${describeObjectSelector(webhook.objectSelector)}${isEmptySelector(webhook.objectSelector) ? emptySelectorNote : ''}`,
+    'Matching resources': covers.length > 0 && <NameList names={covers} />,
+    'Applies to': (
       <>
         {reach.currentSummary}
         {reach.namespaces !== null && !reach.everyNamespace && reach.namespaces.length > 0 && (
@@ -87,19 +72,11 @@ function getDetails(context: ContextId, entry: WebhookEntry): readonly Definitio
         )}
       </>
     ),
+    Conditions: webhook.matchConditions.length === 0 && 'none',
+    Reinvocation: webhook.reinvocationPolicy && <SettingValue setting={webhook.reinvocationPolicy} />,
+    'Side effects': <SettingValue setting={webhook.sideEffects} />,
+    'AdmissionReview versions': webhook.reviewVersions.value.join(', ') || 'not set',
+    Trace: <RequestLinks context={context} rules={webhook.rules} />,
+    'Field managers': <Writers writers={webhook.writers} />,
   })
-  if (webhook.matchConditions.length === 0) details.push({ term: 'Conditions', description: 'none' })
-  if (webhook.reinvocationPolicy !== null) {
-    details.push({ term: 'Reinvocation', description: <SettingValue setting={webhook.reinvocationPolicy} /> })
-  }
-  details.push(
-    { term: 'Side effects', description: <SettingValue setting={webhook.sideEffects} /> },
-    { term: 'AdmissionReview versions', description: webhook.reviewVersions.value.join(', ') || 'not set' },
-    {
-      term: 'Trace',
-      description: <RequestLinks context={context} rules={webhook.rules} />,
-    },
-    { term: 'Field managers', description: <Writers writers={webhook.writers} /> },
-  )
-  return details
 }

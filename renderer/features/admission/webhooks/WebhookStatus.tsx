@@ -2,7 +2,15 @@ import { type ReactNode, useState } from 'react'
 import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { getStatusDisplay } from '#renderer/components/problems/webhookStatus.ts'
-import { Age, Button, Chip, DefinitionList, Dialog, Section } from '#renderer/components/ui/index.ts'
+import {
+  Age,
+  Button,
+  Chip,
+  ConfirmDialog,
+  DefinitionList,
+  definitions,
+  Section,
+} from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { probeServersForFindings, useContextEntry, useFindings } from '#renderer/platform/live/index.ts'
 import type { ServingCertificate, WebhookTest } from '#shared/admission/health/types.ts'
@@ -32,7 +40,7 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
   const health = view?.webhooks.find(({ id }) => id === entry.id)
   if (view === null || health === undefined) return null
   const { tone, label } = getStatusDisplay(health)
-  const facts = Object.entries({
+  const facts = definitions({
     [outcomes[test?.outcome ?? 'unknown']]: test?.message,
     'Dry run': test?.request && `${test.request} · ${test.durationMs}\u00a0ms`,
     'Denied calls': health.counts.denied ? health.counts.denied.toLocaleString('en') : '',
@@ -40,7 +48,7 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
     'Latest warning': health.events[0]?.message,
     'Metrics unavailable':
       origin === 'kubeconfig' && view.metrics.state === 'unreadable' && view.metrics.error.message,
-  }).flatMap(([term, text]) => (text ? [{ term, description: text }] : []))
+  })
   return (
     <Section title="Status">
       <p className={styles.text}>
@@ -96,21 +104,14 @@ function TestButton({
         {state === 'running' ? 'Testing…' : 'Test'}
       </Button>
       {state === 'confirming' && (
-        <Dialog
+        <ConfirmDialog
           title="Test a webhook in a read-only context?"
           onClose={reset}
-          actions={
-            <>
-              <Button onPress={reset}>Cancel</Button>
-              <Button variant="primary" autoFocus onPress={run}>
-                Run dry run
-              </Button>
-            </>
-          }
+          primary={{ text: 'Run dry run', autoFocus: true, onPress: run }}
         >
           Gatehouse sends up to four dry-run create, update or delete requests to {cluster?.name ?? ''}. A dry
           run stores nothing, but it calls the cluster’s webhooks.
-        </Dialog>
+        </ConfirmDialog>
       )}
     </>
   )

@@ -1,7 +1,7 @@
 import type { WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
 import { requestLimitSeconds, sumTimeouts, webhookMatches } from '#shared/admission/inventory/chains.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { pluralize } from '#shared/text/index.ts'
+import { pluralize, splitFilterTerms } from '#shared/text/index.ts'
 
 export interface WebhookFilter {
   readonly text: string
@@ -56,7 +56,7 @@ export function filterWebhooks(
   filter: WebhookFilter,
   statuses: WebhookStatuses = new Map(),
 ): readonly WebhookEntry[] {
-  const terms = splitTerms(filter.text)
+  const terms = splitFilterTerms(filter.text)
   return webhooks.filter(entry => {
     const text = `${getRowText(entry)} ${wildcardText(entry, webhooks)}`
     return (
@@ -66,10 +66,6 @@ export function filterWebhooks(
       (filter.only === 'all' || severityOf(entry, statuses) === filter.only)
     )
   })
-}
-
-function splitTerms(text: string): readonly string[] {
-  return text.toLowerCase().split(/\s+/).filter(Boolean)
 }
 
 /** Returns the searchable text of a webhook's row, including its problems. */
@@ -92,7 +88,7 @@ function wildcardText({ webhook, covers }: WebhookEntry, webhooks: readonly Webh
 
 /** Reports how many webhooks match the search text only through a wildcard. Empty if none do. */
 export function formatWildcardHint(webhooks: readonly WebhookEntry[], filter: WebhookFilter): string {
-  const terms = splitTerms(filter.text)
+  const terms = splitFilterTerms(filter.text)
   const count = webhooks.filter(entry => !terms.every(term => getRowText(entry).includes(term))).length
   return count === 0 ? '' : `${count} matched by a wildcard rule`
 }

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
 import { useStable } from '#renderer/platform/live/index.ts'
 import { systemClock } from '#shared/async/index.ts'
@@ -31,8 +32,7 @@ export function useLogFeed(request: LogRequest, isActive: boolean): LogFeedState
   const { context, target, options, filter, search } = request
   const key = JSON.stringify([context, target, options])
   const streamParams = useStable(key, { context, target, options })
-  const latest = useRef({ filter, search })
-  latest.current = { filter, search }
+  const latest = useLatest({ filter, search })
   const [state, setState] = useState<{ readonly feed: LogFeed } & LogState>()
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the context, target and options
   const feed = useMemo(() => {

@@ -1,48 +1,37 @@
 import { copyText, type MenuEntry, PopupMenu } from '#renderer/components/ui/index.ts'
-import type { LogEntry, PodLogLine } from '#shared/ipc/index.ts'
+import type { PodLogLine } from '#shared/ipc/index.ts'
 import { ownValue, visibleText } from '#shared/kube/index.ts'
 import type { LineMenuTarget } from '../lines/LogLines.tsx'
-import type { SourceTag } from '../lines/sources.ts'
+import type { LogViewerProps } from '../props.ts'
 import type { FieldTerm, LogActions } from '../useLogActions.ts'
 
 /** The target of the menu: a log line or a column header. */
 export type MenuTarget = LineMenuTarget | { readonly column: string; readonly at: LineMenuTarget['at'] }
 
-export interface LineMenuProps {
+export interface LineMenuProps extends LogViewerProps {
   readonly target: MenuTarget
-  readonly columns: readonly string[]
-  readonly tags: ReadonlyMap<number, SourceTag>
-  readonly actions: LogActions
   readonly onClose: () => void
 }
 
 /** The context menu for a log line or a column. */
-export function LineMenu({ target, columns, tags, actions, onClose }: LineMenuProps) {
-  const entries =
-    'entry' in target
-      ? lineEntries(target.entry, target.column, columns, tags, actions)
-      : columnEntries(target.column, columns, actions)
+export function LineMenu({ target, onClose, ...viewer }: LineMenuProps) {
+  const entries = 'entry' in target ? lineEntries(target, viewer) : columnEntries(target.column, viewer)
   const label = 'entry' in target ? 'Log line actions' : `Menu for column ${target.column}`
   return <PopupMenu label={label} position={target.at} entries={entries} onClose={onClose} />
 }
 
-function lineEntries(
-  entry: LogEntry,
-  column: string | null,
-  columns: readonly string[],
-  tags: ReadonlyMap<number, SourceTag>,
-  actions: LogActions,
-): readonly MenuEntry[] {
+function lineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProps): readonly MenuEntry[] {
+  const { params, actions } = viewer
   const common: readonly MenuEntry[] = [
     { id: 'copy', label: 'Copy selected lines', keys: 'c', run: actions.copySelected },
     { id: 'detail', label: 'Line details', keys: 'Enter', run: actions.openDetail },
   ]
   if (entry.type === 'mark') return common
-  const keys = column === null ? columns : [column]
+  const keys = column === null ? params.looks.columns : [column]
   return [
     ...common,
     ...keys.flatMap(key => fieldEntries(entry, key, actions)),
-    ...sourceEntries(entry, tags, actions),
+    ...sourceEntries(entry, viewer),
     { id: 'around', label: 'Show surrounding lines', run: actions.clearFilter },
   ]
 }
@@ -79,8 +68,7 @@ export function suggestTerms(
 
 function sourceEntries(
   { source }: PodLogLine,
-  tags: ReadonlyMap<number, SourceTag>,
-  actions: LogActions,
+  { logs: { tags }, actions }: LogViewerProps,
 ): readonly MenuEntry[] {
   if (tags.size < 2) return []
   const name = visibleText(tags.get(source)?.label ?? '')
@@ -90,11 +78,8 @@ function sourceEntries(
   ]
 }
 
-function columnEntries(
-  column: string,
-  columns: readonly string[],
-  actions: LogActions,
-): readonly MenuEntry[] {
+function columnEntries(column: string, { params, actions }: LogViewerProps): readonly MenuEntry[] {
+  const { columns } = params.looks
   const index = columns.indexOf(column)
   const rest = columns.toSpliced(index, 1)
   const moveTo = (position: number) => actions.setColumns(rest.toSpliced(position, 0, column))

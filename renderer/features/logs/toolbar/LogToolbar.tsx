@@ -57,6 +57,10 @@ function buildOptions(presets: readonly (readonly [number, string])[], current: 
 function Filter({ params, logs, onChange, actions }: LogViewerProps) {
   const { filter } = params
   const set = (patch: Partial<LogFilterParams>) => onChange({ filter: { ...filter, ...patch } })
+  const toggle = (flag: 'isCaseSensitive' | 'isPattern' | 'isInverted') => ({
+    isOn: filter[flag],
+    onPress: () => set({ [flag]: !filter[flag] }),
+  })
   return (
     <div className={styles.field} data-log-field="filter">
       <TextField
@@ -83,25 +87,13 @@ function Filter({ params, logs, onChange, actions }: LogViewerProps) {
                 onChange={lines => set({ around: Number(lines) })}
               />
             )}
-            <Flag
-              label="Match case in filter"
-              isOn={filter.isCaseSensitive}
-              onPress={() => set({ isCaseSensitive: !filter.isCaseSensitive })}
-            >
+            <Flag label="Match case in filter" {...toggle('isCaseSensitive')}>
               Aa
             </Flag>
-            <Flag
-              label="Regex filter"
-              isOn={filter.isPattern}
-              onPress={() => set({ isPattern: !filter.isPattern })}
-            >
+            <Flag label="Regex filter" {...toggle('isPattern')}>
               .*
             </Flag>
-            <Flag
-              label="Invert filter"
-              isOn={filter.isInverted}
-              onPress={() => set({ isInverted: !filter.isInverted })}
-            >
+            <Flag label="Invert filter" {...toggle('isInverted')}>
               ≠
             </Flag>
           </>
@@ -120,6 +112,10 @@ function Search({ params, logs, onChange, actions }: LogViewerProps) {
   const { search } = looks
   const set = (patch: Partial<typeof search>) =>
     onChange({ looks: { ...looks, search: { ...search, ...patch } } })
+  const toggle = (flag: 'isCaseSensitive' | 'isPattern') => ({
+    isOn: search[flag],
+    onPress: () => set({ [flag]: !search[flag] }),
+  })
   const submit = () => {
     actions.focusLines()
     actions.find(true)
@@ -147,18 +143,10 @@ function Search({ params, logs, onChange, actions }: LogViewerProps) {
                 {formatMatchCount(logs.stats?.hits ?? null)}
               </span>
             )}
-            <Flag
-              label="Match case in search"
-              isOn={search.isCaseSensitive}
-              onPress={() => set({ isCaseSensitive: !search.isCaseSensitive })}
-            >
+            <Flag label="Match case in search" {...toggle('isCaseSensitive')}>
               Aa
             </Flag>
-            <Flag
-              label="Regex search"
-              isOn={search.isPattern}
-              onPress={() => set({ isPattern: !search.isPattern })}
-            >
+            <Flag label="Regex search" {...toggle('isPattern')}>
               .*
             </Flag>
             {search.text !== '' && (

@@ -1,24 +1,15 @@
-import { formatProgress, type ViewParams } from '#renderer/components/table/index.ts'
+import { formatProgress } from '#renderer/components/table/index.ts'
 import { Button, copyText, Dialog, Icon, IconButton, Menu } from '#renderer/components/ui/index.ts'
 import { maxYamlObjects, type Row } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { copyTable, describeCopyScope } from './copying.ts'
+import type { ListModel } from './listModel.ts'
 import styles from './ResourceList.module.css'
 import type { YamlCopyController } from './useYamlCopy.ts'
 
-export interface CopyMenuProps {
-  readonly params: ViewParams
-  /** The keys of the selected rows. If empty, all matching rows are copied. */
-  readonly selected: ReadonlySet<string>
-  /** The rows to copy as YAML: the selected rows, or else the active row. */
-  readonly targetRows: readonly Row[]
-  readonly matching: number
-  readonly yaml: YamlCopyController
-  readonly contextName: (row: Row) => string
-}
-
 /** Copies the selected rows, or all that match, as names, CSV or YAML. */
-export function CopyMenu({ params, selected, targetRows, matching, yaml, contextName }: CopyMenuProps) {
+export function CopyMenu({ params, selected, targetRows, snapshot, yaml, contextDisplay }: ListModel) {
+  const { matching } = snapshot
   const scope = describeCopyScope(selected.size, matching)
   return (
     <>
@@ -50,7 +41,7 @@ export function CopyMenu({ params, selected, targetRows, matching, yaml, context
           },
         ]}
       />
-      {!yaml.isRunning && yaml.state !== null && <Failures yaml={yaml} contextName={contextName} />}
+      {!yaml.isRunning && yaml.state !== null && <Failures yaml={yaml} contextDisplay={contextDisplay} />}
     </>
   )
 }
@@ -72,7 +63,7 @@ function Progress({ yaml }: { readonly yaml: YamlCopyController }) {
   )
 }
 
-function Failures({ yaml, contextName }: Pick<CopyMenuProps, 'yaml' | 'contextName'>) {
+function Failures({ yaml, contextDisplay }: Pick<ListModel, 'yaml' | 'contextDisplay'>) {
   const { state } = yaml
   if (state === null) return null
   const copied = state.total - state.failures.length
@@ -90,7 +81,7 @@ function Failures({ yaml, contextName }: Pick<CopyMenuProps, 'yaml' | 'contextNa
         {state.failures.map(({ context, ref, error }) => (
           <li key={`${context} ${ref.namespace} ${ref.name}`}>
             <code>{ref.namespace === '' ? ref.name : `${ref.namespace}/${ref.name}`}</code>
-            {` in ${contextName({ context } as Row)}: ${error.message}`}
+            {` in ${contextDisplay.name(context)}: ${error.message}`}
           </li>
         ))}
       </ul>

@@ -1,32 +1,32 @@
 import { CellContent } from '#renderer/components/table/index.ts'
 import { Age, Button, Chip, DefinitionList, useDelay } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
-import type { Column, Row } from '#shared/ipc/index.ts'
+import type { Row } from '#shared/ipc/index.ts'
 import { healthLabel, healthTone } from '#shared/kinds/index.ts'
-import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import { ContainerFailureList } from '../object/summary/ContainerFailureList.tsx'
 import { getContainerFailures } from '../object/summary/containerFailures.ts'
 import { usePermissions } from '../permissions.ts'
 import { InspectorUsage } from './InspectorUsage.tsx'
+import type { ListModel } from './listModel.ts'
 import styles from './ResourceList.module.css'
 import { inapplicableToRows } from './rowOperations.ts'
-import type { ContextDisplay } from './useContextDisplay.ts'
 import { getRowStreamActions } from './useListActions.ts'
-import type { ListUsage } from './useListUsage.ts'
 
-export interface InspectorProps {
-  readonly row: Row
-  readonly columns: readonly Column[]
-  readonly kind: ResourceInfo | null
-  readonly usage: ListUsage
-  /** Set only for a merged list, to show the row's context. */
-  readonly contextDisplay: ContextDisplay | null
-  readonly onOpen: (row: Row, tab?: string) => void
-  readonly refOf: (row: Row) => ObjectRef
-}
+type InspectorProps = ListModel & { readonly row: Row }
 
 /** A preview of the active row, based on the data that the list has already loaded. */
-export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, refOf }: InspectorProps) {
+export function Inspector({
+  row,
+  snapshot,
+  query,
+  kind,
+  usage,
+  contextDisplay,
+  open,
+  refOf,
+}: InspectorProps) {
+  const { columns } = snapshot
+  const isMerged = query.merged.length > 0
   const { health } = row
   const inapplicable = inapplicableToRows([row], kind, columns)
   const streams = getRowStreamActions(row, refOf).filter(({ id }) => id === 'logs' || id === 'shell')
@@ -44,15 +44,12 @@ export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, r
   )
   const fields = columns
     .map((column, index) => ({ column, cell: row.cells[index] }))
-    .filter(
-      ({ column }) =>
-        !['Name', 'Namespace', ...(contextDisplay === null ? [] : ['Context'])].includes(column.name),
-    )
+    .filter(({ column }) => !['Name', 'Namespace', ...(isMerged ? ['Context'] : [])].includes(column.name))
     .filter(({ cell }) => !['', '<none>', '<unset>'].includes(String(cell ?? '')))
   return (
     <aside className="scroll-page surface" aria-label="Row details">
       <div className="column gap-1">
-        {contextDisplay !== null && (
+        {isMerged && (
           <p className={styles.inspectorContext} data-context-color={contextDisplay.colorOf(row)}>
             {contextDisplay.nameOf(row)}
           </p>
@@ -85,13 +82,13 @@ export function Inspector({ row, columns, kind, usage, contextDisplay, onOpen, r
         ]}
       />
       <div className={styles.inspectorActions}>
-        <Button variant="primary" keys="↵" onPress={() => onOpen(row)}>
+        <Button variant="primary" keys="↵" onPress={() => open(row)}>
           Open
         </Button>
-        <Button keys="y" onPress={() => onOpen(row, 'yaml')}>
+        <Button keys="y" onPress={() => open(row, 'yaml')}>
           YAML
         </Button>
-        <Button keys="h" onPress={() => onOpen(row, 'history')}>
+        <Button keys="h" onPress={() => open(row, 'history')}>
           History
         </Button>
         {streams

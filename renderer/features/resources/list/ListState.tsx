@@ -18,6 +18,7 @@ import {
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry, useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { addressOf, type ListQuery, navigate } from '#renderer/routing/index.ts'
+import type { SourceStatus } from '#shared/ipc/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { getEmptyReason } from './emptyReason.ts'
 
@@ -103,9 +104,7 @@ export function ListEmptyState({
     return (
       <ErrorState
         title={`Could not load ${plural}`}
-        actions={
-          <Button onPress={() => onChange({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
-        }
+        actions={<ClearSelectors onChange={onChange} />}
         error={snapshot.error}
       />
     )
@@ -141,9 +140,7 @@ export function ListEmptyState({
           <>
             {query.filter !== '' && <Button onPress={() => onChange({ filter: '' })}>Clear filter</Button>}
             {(query.labelSelector !== '' || query.fieldSelector !== '') && (
-              <Button onPress={() => onChange({ labelSelector: '', fieldSelector: '' })}>
-                Clear selectors
-              </Button>
+              <ClearSelectors onChange={onChange} />
             )}
             {query.namespaces.length > 0 && (
               <Button onPress={() => onChange({ namespaces: [] })}>All namespaces</Button>
@@ -169,6 +166,8 @@ function NoticeActions({
   readonly onChange: ListStateProps['onChange']
 }) {
   const { readableNamespaces } = notice
+  const showPermissions = ({ context, namespace }: SourceStatus) =>
+    navigate(addressOf.forbidden(context, 'list', { resource, namespace, name: '' }))
   const denied = notice.sources.find(({ status }) => status.phase === 'denied')
   return (
     <>
@@ -182,25 +181,9 @@ function NoticeActions({
           {`Namespace ${namespace}`}
         </Button>
       ))}
-      {denied && (
-        <Button
-          onPress={() =>
-            navigate(
-              addressOf.forbidden(denied.context, 'list', {
-                resource,
-                namespace: denied.namespace,
-                name: '',
-              }),
-            )
-          }
-        >
-          Check permissions
-        </Button>
-      )}
+      {denied && <Button onPress={() => showPermissions(denied)}>Check permissions</Button>}
       {notice.canRetry && <RetryButton contexts={contextsOf(notice)} />}
-      {notice.isInvalidRequest && (
-        <Button onPress={() => onChange({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
-      )}
+      {notice.isInvalidRequest && <ClearSelectors onChange={onChange} />}
     </>
   )
 }
@@ -224,4 +207,8 @@ function contextsOf(notice: Notice): readonly ContextId[] {
 function sourceNames(notice: Notice, contextName: (context: ContextId) => string): string {
   const names = new Set(notice.sources.map(({ context }) => contextName(context)))
   return names.size > 1 ? `(${[...names].join(', ')})` : ''
+}
+
+function ClearSelectors({ onChange }: Pick<ListStateProps, 'onChange'>) {
+  return <Button onPress={() => onChange({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
 }

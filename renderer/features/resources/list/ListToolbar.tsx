@@ -1,11 +1,6 @@
 import { useState } from 'react'
 import { createObject } from '#renderer/components/panels/create.ts'
-import {
-  focusRows,
-  getHideableColumns,
-  type TableSnapshot,
-  type ViewParams,
-} from '#renderer/components/table/index.ts'
+import { focusRows, getHideableColumns } from '#renderer/components/table/index.ts'
 import {
   Button,
   Chip,
@@ -15,49 +10,22 @@ import {
   MultiSelect,
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useNamespaces } from '#renderer/platform/live/index.ts'
-import type { ListQuery } from '#renderer/routing/index.ts'
-import type { Row } from '#shared/ipc/index.ts'
-import type { ContextId, ObjectRef, Resource, ResourceInfo } from '#shared/kube/index.ts'
 import { kindKey } from '../kinds.ts'
 import { operationEntries } from '../OperationButtons.tsx'
-import type { OperationAction } from '../operationActions.ts'
 import { useIsCreateDenied, usePermissions } from '../permissions.ts'
 import { ContextsSelect } from './ContextsSelect.tsx'
 import { CopyMenu } from './CopyMenu.tsx'
 import { filterHint } from './filterHint.ts'
+import type { ListModel } from './listModel.ts'
 import { NamespaceSelect } from './NamespaceSelect.tsx'
 import styles from './ResourceList.module.css'
 import { SelectorFields } from './SelectorFields.tsx'
 import { UsageNote } from './UsageNote.tsx'
-import { type ColumnPreferences, saveColumnPreferences } from './useColumnPreferences.ts'
-import { type ListUsage, usageColumns } from './useListUsage.ts'
-import type { YamlCopyController } from './useYamlCopy.ts'
-
-export interface ListToolbarProps {
-  readonly context: ContextId
-  readonly resource: Resource
-  readonly kind: ResourceInfo | null
-  readonly plural: string
-  readonly query: ListQuery
-  readonly params: ViewParams
-  readonly snapshot: TableSnapshot
-  readonly selected: ReadonlySet<string>
-  /** The selected rows, or else the active row. */
-  readonly targetRows: readonly Row[]
-  readonly yaml: YamlCopyController
-  /** The operations available for `targetRows`. */
-  readonly operations: readonly OperationAction[]
-  readonly refOf: (row: Row) => ObjectRef
-  readonly contextName: (row: Row) => string
-  readonly columns: ColumnPreferences
-  readonly usage: ListUsage
-  readonly hasInspector: boolean
-  readonly onToggleInspector: () => void
-  readonly onChange: (patch: Partial<ListQuery>) => void
-}
+import { saveColumnPreferences } from './useColumnPreferences.ts'
+import { usageColumns } from './useListUsage.ts'
 
 /** The list's context, namespace, filter, selector, column and copy controls. */
-export function ListToolbar(props: ListToolbarProps) {
+export function ListToolbar(props: ListModel) {
   const { context, kind, plural, query, snapshot, selected, onChange } = props
   const [showsSelectors, setShowsSelectors] = useState(false)
   const hasSelectors = showsSelectors || query.labelSelector !== '' || query.fieldSelector !== ''
@@ -88,14 +56,7 @@ export function ListToolbar(props: ListToolbarProps) {
       {selected.size > 0 && <Chip>{`${selected.size} selected`}</Chip>}
       <ListOperations {...props} />
       <CreateButton {...props} />
-      <CopyMenu
-        params={props.params}
-        selected={selected}
-        targetRows={props.targetRows}
-        matching={snapshot.matching}
-        yaml={props.yaml}
-        contextName={props.contextName}
-      />
+      <CopyMenu {...props} />
       <ColumnChooser {...props} />
       <span className={styles.details}>
         <Button isPressed={props.hasInspector} keys="i" onPress={props.onToggleInspector}>
@@ -113,7 +74,7 @@ export function ListToolbar(props: ListToolbarProps) {
 }
 
 /** Runs access reviews only when the menu is hovered or focused, rather than for every active row. */
-function ListOperations({ context, operations, targetRows, snapshot, refOf }: ListToolbarProps) {
+function ListOperations({ context, operations, targetRows, snapshot, refOf }: ListModel) {
   const row = targetRows[0] ?? snapshot.rows[0]
   const [checkedKey, setCheckedKey] = useState<string | undefined>()
   const ref = row !== undefined && row.key === checkedKey ? refOf(row) : null
@@ -139,7 +100,7 @@ function ListOperations({ context, operations, targetRows, snapshot, refOf }: Li
 }
 
 /** Checks the namespace that a new draft starts in, and the list's other namespaces only if that is denied. */
-function CreateButton({ context, resource, kind, query }: ListToolbarProps) {
+function CreateButton({ context, resource, kind, query }: ListModel) {
   const entry = useContextEntry(context)
   const { names, incomplete } = useNamespaces([context])
   const isOffered =
@@ -154,7 +115,7 @@ function CreateButton({ context, resource, kind, query }: ListToolbarProps) {
   return <Button onPress={() => createObject(context, kind, query.namespaces[0])}>Create</Button>
 }
 
-function ColumnChooser({ snapshot, resource, query, columns: choice, usage, onChange }: ListToolbarProps) {
+function ColumnChooser({ snapshot, resource, query, columns: choice, usage, onChange }: ListModel) {
   const columns = [...getHideableColumns(snapshot.columns), ...(usage.hasUsage ? usageColumns : [])]
   const isShown = (name: string, priority: number) =>
     !choice.hidden.includes(name) && (choice.isWide || priority === 0)

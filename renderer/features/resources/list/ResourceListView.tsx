@@ -4,9 +4,7 @@ import {
   type Cursor,
   getDisplayColumns,
   type RowMenuRequest,
-  type Table,
   useTable,
-  type ViewParams,
   VirtualTable,
   type VirtualTableProps,
 } from '#renderer/components/table/index.ts'
@@ -21,6 +19,7 @@ import { kindKey } from '../kinds.ts'
 import { Inspector } from './Inspector.tsx'
 import { ListEmptyState, ListNotices } from './ListState.tsx'
 import { ListToolbar } from './ListToolbar.tsx'
+import type { ListModel } from './listModel.ts'
 import { getListOperations } from './listOperations.ts'
 import { objectRefOf, servedResource, viewParams } from './params.ts'
 import styles from './ResourceList.module.css'
@@ -28,10 +27,10 @@ import { type RowActions, RowMenu } from './RowMenu.tsx'
 import { deleteRows, getRowOperations, getTargetRows, inapplicableToRows } from './rowOperations.ts'
 import { SourceStrip } from './SourceStrip.tsx'
 import { rememberTypedFilters } from './typedFilters.ts'
-import { type ColumnPreferences, useColumnPreferences, useWidths } from './useColumnPreferences.ts'
-import { type ContextDisplay, useContextDisplay } from './useContextDisplay.ts'
+import { useColumnPreferences, useWidths } from './useColumnPreferences.ts'
+import { useContextDisplay } from './useContextDisplay.ts'
 import { runRowKey, useListActions } from './useListActions.ts'
-import { type ListUsage, useListUsage, withUsageColumns } from './useListUsage.ts'
+import { useListUsage, withUsageColumns } from './useListUsage.ts'
 import { usePublishListStats } from './usePublishListStats.ts'
 import { useScrollPosition } from './useScrollPosition.ts'
 import { useSettledRow } from './useSettledRow.ts'
@@ -54,8 +53,7 @@ const minInspectorWidth = 1200
 /** A live list of one kind across one or more contexts. */
 export function ResourceListView({ context, resource, kind, query }: ResourceListViewProps) {
   const params = viewParams(context, resource, query)
-  const table = useTable(params)
-  const { snapshot } = table
+  const { snapshot, setWindow } = useTable(params)
   const [focus, setFocus] = useState<Focus>(noFocus)
   const [inspectorOverride, setInspectorOverride] = useState<boolean | null>(null)
   const [menu, setMenu] = useState<RowMenuRequest | null>(null)
@@ -83,7 +81,6 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const yaml = useYamlCopy(refOf)
   const operations = getListOperations({ context, kind, query, snapshot, targetRows, refOf }, selected.size)
   const inspectedRow = useSettledRow(active)
-  useListActions({ params, snapshot, targetRows, selected, active, yaml, open, refOf, operations })
   // Use the table's current selection, because React state may lag behind it.
   const getOperations = ({ row, selected }: Pick<Focus, 'row' | 'selected'>) =>
     getRowOperations(
@@ -94,20 +91,18 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
       snapshot.columns,
     )
   const onKey = createRowKeyHandler({ getOperations, open, refOf }, toggleInspector)
-  const list = { table, plural, query, params, onChange, contextDisplay, columns, context, resource, usage }
+  const list: ListModel = {
+    ...{ context, resource, kind, plural, query, params, snapshot, onChange },
+    ...{ selected, active, targetRows, operations, yaml, open, refOf },
+    ...{ contextDisplay, columns, usage, hasInspector, onToggleInspector: toggleInspector },
+  }
+  useListActions(list)
   const isMerged = query.merged.length > 0
   return (
     <div className={styles.view}>
-      <ListToolbar
-        {...list}
-        {...{ kind, snapshot, targetRows, yaml, operations, refOf }}
-        selected={selected}
-        contextName={contextDisplay.nameOf}
-        hasInspector={hasInspector}
-        onToggleInspector={toggleInspector}
-      />
+      <ListToolbar {...list} />
       <ClockSkewNotice context={context} />
-      {isMerged && <SourceStrip {...list} snapshot={snapshot} contexts={contexts} />}
+      {isMerged && <SourceStrip {...list} />}
       {menu !== null && (
         <RowMenu
           {...menu}
@@ -122,60 +117,28 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
         initialPercent={26}
         first={
           <ListRows
-            {...list}
-            kind={kind}
-            onOpen={open}
+            list={list}
+            setWindow={setWindow}
             onCursorChange={setFocus}
             onKey={onKey}
             onMenu={setMenu}
           />
         }
         second={
-          hasInspector && inspectedRow !== undefined ? (
-            <Inspector
-              row={inspectedRow}
-              columns={snapshot.columns}
-              kind={kind}
-              usage={usage}
-              contextDisplay={isMerged ? contextDisplay : null}
-              onOpen={open}
-              refOf={refOf}
-            />
-          ) : null
+          hasInspector && inspectedRow !== undefined ? <Inspector {...list} row={inspectedRow} /> : null
         }
       />
     </div>
   )
 }
 
-interface ListRowsProps extends Pick<VirtualTableProps, 'onOpen' | 'onCursorChange' | 'onKey' | 'onMenu'> {
-  readonly table: Table
-  readonly kind: ResourceInfo | null
-  readonly plural: string
-  readonly resource: Resource
-  readonly query: ListQuery
-  readonly params: ViewParams
-  readonly contextDisplay: ContextDisplay
-  readonly columns: ColumnPreferences
-  readonly usage: ListUsage
-  readonly onChange: (patch: Partial<ListQuery>) => void
+interface ListRowsProps extends Pick<VirtualTableProps, 'setWindow' | 'onCursorChange' | 'onKey' | 'onMenu'> {
+  readonly list: ListModel
 }
 
 /** The table with its banners, or the empty state. */
-function ListRows({
-  table,
-  kind,
-  plural,
-  resource,
-  query,
-  params,
-  contextDisplay,
-  columns,
-  usage,
-  onChange,
-  ...handlers
-}: ListRowsProps) {
-  const { snapshot, setWindow } = table
+function ListRows({ list, ...handlers }: ListRowsProps) {
+  const { snapshot, kind, plural, resource, query, params, contextDisplay, columns, usage, onChange } = list
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const container = useRef<HTMLDivElement>(null)
   const { isWide, hidden } = columns
@@ -216,7 +179,7 @@ function ListRows({
           columns={visibleColumns}
           sort={params.sort}
           rowHeight={rowHeight}
-          setWindow={setWindow}
+          onOpen={list.open}
           onSort={sort => onChange({ sort })}
           contextName={contextDisplay.cellOf}
           contextColor={contextDisplay.colorOf}

@@ -2,25 +2,15 @@ import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import type { TableSnapshot } from '#renderer/components/table/index.ts'
 import { TextField } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import type { ListQuery } from '#renderer/routing/index.ts'
 import type { LabelTerms } from '#shared/ipc/index.ts'
-import type { ContextId, Resource, ResourceInfo } from '#shared/kube/index.ts'
+import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { type Completion, completeSelector, getFieldTerms, getLabelTerms, type Term } from './completion.ts'
+import type { ListModel } from './listModel.ts'
 import styles from './SelectorFields.module.css'
 import { selectorErrors } from './selectorErrors.ts'
 
-export interface SelectorFieldsProps {
-  readonly context: ContextId
-  readonly resource: Resource
-  readonly kind: ResourceInfo | null
-  readonly query: ListQuery
-  readonly snapshot: TableSnapshot
-  readonly onChange: (patch: Partial<ListQuery>) => void
-  readonly autoFocus: boolean
-}
-
 /** Inputs for the server-side label and field selectors, with autocompletion. */
-export function SelectorFields(props: SelectorFieldsProps) {
+export function SelectorFields(props: ListModel & { readonly autoFocus: boolean }) {
   const { context, resource, kind, query, snapshot, onChange, autoFocus } = props
   const serverError = snapshot.error?.kind === 'invalid' ? snapshot.error.message : findInvalidError(snapshot)
   const errors = selectorErrors(query, serverError)

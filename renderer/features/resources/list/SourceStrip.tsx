@@ -1,22 +1,12 @@
 import { useState } from 'react'
-import type { TableSnapshot } from '#renderer/components/table/index.ts'
 import { announceError, Button, Icon, IconButton, StatusIcon } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { type ListQuery, useContextOpener } from '#renderer/routing/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 import { type ContextListStatus, getContextListStatus, summaryText } from './contextStatus.ts'
+import type { ListModel } from './listModel.ts'
 import styles from './SourceStrip.module.css'
-import type { ContextDisplay } from './useContextDisplay.ts'
-
-export interface SourceStripProps {
-  readonly contexts: readonly ContextId[]
-  readonly snapshot: TableSnapshot
-  readonly plural: string
-  readonly query: ListQuery
-  readonly onChange: (patch: Partial<ListQuery>) => void
-  readonly contextDisplay: ContextDisplay
-}
 
 /** The details expand automatically if at most this many contexts have problems. */
 const maxAutoExpanded = 3
@@ -24,18 +14,11 @@ const maxAutoExpanded = 3
 const maxInlineContexts = 4
 
 /** Summarizes the status of each context in a merged list, with expandable details. */
-export function SourceStrip({
-  contexts,
-  snapshot,
-  plural,
-  query,
-  onChange,
-  contextDisplay,
-}: SourceStripProps) {
+export function SourceStrip({ params, snapshot, plural, query, onChange, contextDisplay }: ListModel) {
   const list = useContextList()
   const sessions = useSessions()
   const [expandedOverride, setExpandedOverride] = useState<boolean | null>(null)
-  const statuses = contexts.map(context => ({
+  const statuses = params.sources.map(({ context }) => ({
     ...getContextListStatus({
       context,
       entry: list?.contexts.find(({ id }) => id === context) ?? null,

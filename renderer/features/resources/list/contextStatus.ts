@@ -4,6 +4,8 @@ import { assertNever, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ContextEntry, SessionState, SourceStatus } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
+type Action = 'open' | 'retry' | null
+
 /** The display status of one context in a merged list. */
 export interface ContextListStatus {
   readonly context: ContextId
@@ -16,9 +18,7 @@ export interface ContextListStatus {
   readonly state: string
   /** An explanation of the state. May be empty. */
   readonly detail: string
-  readonly action: 'open' | 'retry' | null
-  /** The namespaces that are readable if a cluster-wide list is forbidden. */
-  readonly readableNamespaces: readonly string[]
+  readonly action: Action
   /** True while connecting or loading. */
   readonly isPending: boolean
 }
@@ -39,13 +39,12 @@ export function getContextListStatus(input: ContextStatusInput): ContextListStat
   return { context, name: entry?.label ?? context, color: entry?.color ?? 0, ...describeSession(input) }
 }
 
-const defaults: StatusFields = {
-  tone: undefined,
-  state: '',
-  detail: '',
-  action: null,
-  readableNamespaces: [],
-  isPending: false,
+function settled(tone: Tone, state: string, detail: string, action: Action = null): StatusFields {
+  return { tone, state, detail, action, isPending: false }
+}
+
+function pending(state: string, detail = ''): StatusFields {
+  return { tone: undefined, state, detail, action: null, isPending: true }
 }
 
 function describeSession({ entry, session, statuses, plural }: ContextStatusInput): StatusFields {
@@ -56,23 +55,11 @@ function describeSession({ entry, session, statuses, plural }: ContextStatusInpu
     : ''
   switch (session.phase) {
     case 'loginNeeded':
-      return {
-        ...defaults,
-        tone: 'warning',
-        state: 'login required',
-        detail: reason + staleNote,
-        action: 'retry',
-      }
+      return settled('warning', 'login required', reason + staleNote, 'retry')
     case 'unreachable':
-      return {
-        ...defaults,
-        tone: 'bad',
-        state: 'unreachable',
-        detail: reason + staleNote,
-        action: 'retry',
-      }
+      return settled('bad', 'unreachable', reason + staleNote, 'retry')
     case 'connecting':
-      return { ...defaults, state: 'connecting', detail: reason + staleNote, isPending: true }
+      return pending('connecting', reason + staleNote)
     case 'ready':
       return relabelSnapshot(entry, pickWorst(statuses.map(status => describeSource(status, plural))))
     default:
@@ -87,100 +74,60 @@ function relabelSnapshot(entry: ContextEntry | null, status: StatusFields): Stat
 
 function describeClosed(entry: ContextEntry | null): StatusFields {
   if (entry === null)
-    return {
-      ...defaults,
-      tone: 'warning',
-      state: 'context not found',
-      detail: 'The context is no longer in any kubeconfig file.',
-    }
-  if (entry.problem !== undefined)
-    return { ...defaults, tone: 'bad', state: 'cannot open', detail: entry.problem.message }
-  return {
-    ...defaults,
-    tone: 'unknown',
-    state: 'not open',
-    detail: `Gatehouse is not connected to ${entry.server === '' ? 'the API server' : entry.server}.`,
-    action: 'open',
-  }
+    return settled('warning', 'context not found', 'The context is no longer in any kubeconfig file.')
+  if (entry.problem !== undefined) return settled('bad', 'cannot open', entry.problem.message)
+  return settled(
+    'unknown',
+    'not open',
+    `Gatehouse is not connected to ${entry.server === '' ? 'the API server' : entry.server}.`,
+    'open',
+  )
 }
 
 function describeSource({ status, resource, namespace }: SourceStatus, plural: string): StatusFields {
   const namespaceSuffix = namespace === '' ? '' : ` in namespace ${namespace}`
   switch (status.phase) {
     case 'live':
-      if (status.partial)
-        return { ...defaults, tone: 'unknown', state: 'incomplete', detail: status.partial.message }
-      if (status.fallback === 'unconfirmed') return { ...defaults, state: 'starting watch', isPending: true }
+      if (status.partial) return settled('unknown', 'incomplete', status.partial.message)
+      if (status.fallback === 'unconfirmed') return pending('starting watch')
       if (status.fallback === 'polling')
-        return {
-          ...defaults,
-          tone: 'warning',
-          state: 'polling',
-          detail: 'Changes can take up to 30 seconds to appear.',
-        }
-      return {
-        ...defaults,
-        tone: 'good',
-        state: 'live',
-        detail:
-          resource === undefined ? '' : `Using ${resource.version}, the version that this cluster serves.`,
-      }
+        return settled('warning', 'polling', 'Changes can take up to 30 seconds to appear.')
+      return settled(
+        'good',
+        'live',
+        resource ? `Using ${resource.version}, the version that this cluster serves.` : '',
+      )
     case 'waiting':
-      return { ...defaults, state: 'waiting', isPending: true }
+      return pending('waiting')
     case 'loading':
-      return {
-        ...defaults,
-        state: `loading ${formatProgress(status.received, status.total)}`,
-        isPending: true,
-      }
+      return pending(`loading ${formatProgress(status.received, status.total)}`)
     case 'relisting':
-      return {
-        ...defaults,
-        tone: 'warning',
-        state: 'reloading',
-        detail: `This context's rows are out of date. Loaded ${formatProgress(status.received, status.total)}.`,
-      }
+      return settled(
+        'warning',
+        'reloading',
+        `This context's rows are out of date. Loaded ${formatProgress(status.received, status.total)}.`,
+      )
     case 'stale':
-      return {
-        ...defaults,
-        tone: 'warning',
-        state: 'stale',
-        detail: `${status.reason.message} This context's rows are out of date.`,
-        action: 'retry',
-      }
+      return settled(
+        'warning',
+        'stale',
+        `${status.reason.message} This context's rows are out of date.`,
+        'retry',
+      )
     case 'denied':
-      return {
-        ...defaults,
-        tone: 'unknown',
-        state: 'forbidden',
-        detail: deniedText(status.error.message, status.readableNamespaces),
-        readableNamespaces: status.readableNamespaces,
-      }
+      return settled('unknown', 'forbidden', deniedText(status.error.message, status.readableNamespaces))
     case 'loginNeeded':
-      return {
-        ...defaults,
-        tone: 'warning',
-        state: 'login required',
-        detail: status.error.message,
-        action: 'retry',
-      }
+      return settled('warning', 'login required', status.error.message, 'retry')
     case 'kindGone':
-      if (isNotInSnapshot(status.error))
-        return { ...defaults, tone: 'unknown', state: 'not in snapshot', detail: status.error.message }
-      return {
-        ...defaults,
-        tone: 'warning',
-        state: 'kind not served',
-        detail: `This cluster does not serve ${plural}.`,
-      }
+      if (isNotInSnapshot(status.error)) return settled('unknown', 'not in snapshot', status.error.message)
+      return settled('warning', 'kind not served', `This cluster does not serve ${plural}.`)
     case 'failed':
-      return {
-        ...defaults,
-        tone: 'bad',
-        state: `failed to load${namespaceSuffix}`,
-        detail: status.error.message,
-        action: status.error.kind === 'invalid' ? null : 'retry',
-      }
+      return settled(
+        'bad',
+        `failed to load${namespaceSuffix}`,
+        status.error.message,
+        status.error.kind === 'invalid' ? null : 'retry',
+      )
     default:
       return assertNever(status)
   }
@@ -196,7 +143,7 @@ const severityOrder: readonly (Tone | undefined)[] = ['bad', 'warning', 'unknown
 
 /** Returns the most severe status among a context's namespaces. */
 function pickWorst(statuses: readonly StatusFields[]): StatusFields {
-  const [first = { ...defaults, state: 'waiting', isPending: true }] = [...statuses].sort(
+  const [first = pending('waiting')] = [...statuses].sort(
     (a, b) => severityOrder.indexOf(a.tone) - severityOrder.indexOf(b.tone),
   )
   return first

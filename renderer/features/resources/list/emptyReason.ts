@@ -11,6 +11,9 @@ export interface EmptyReason {
   readonly canClear: boolean
 }
 
+const empty = (title: string, detail: string) => ({ title, detail, isTransient: false, canClear: false })
+const filteredOut = (title: string, detail: string) => ({ ...empty(title, detail), canClear: true })
+
 /** Explains why a list without errors has no rows. */
 export function getEmptyReason(
   snapshot: TableSnapshot,
@@ -21,51 +24,38 @@ export function getEmptyReason(
   const loading = getLoadingReason(snapshot, plural)
   if (loading !== null) return { ...loading, isTransient: true, canClear: false }
   if (snapshot.total > 0) {
-    return {
-      title: `No ${plural} match the filter`,
-      detail:
-        snapshot.total === 1
-          ? `The only row does not match “${query.filter}”.`
-          : `None of the ${formatProgress(snapshot.total, null)} rows match “${query.filter}”.`,
-      isTransient: false,
-      canClear: true,
-    }
+    return filteredOut(
+      `No ${plural} match the filter`,
+      snapshot.total === 1
+        ? `The only row does not match “${query.filter}”.`
+        : `None of the ${formatProgress(snapshot.total, null)} rows match “${query.filter}”.`,
+    )
   }
   if (query.labelSelector !== '' || query.fieldSelector !== '') {
-    return {
-      title: `No ${plural} match the selectors`,
-      detail: isSnapshot
+    return filteredOut(
+      `No ${plural} match the selectors`,
+      isSnapshot
         ? 'The snapshot contains no matching objects.'
         : 'The API server returned no matching objects.',
-      isTransient: false,
-      canClear: true,
-    }
+    )
   }
   const { namespaces, merged } = query
   if (merged.length > 0 && !snapshot.sources.some(({ status }) => status.phase === 'live')) {
-    return {
-      title: `Could not load ${plural} from any context`,
-      detail: 'Check the status of each context for the cause.',
-      isTransient: false,
-      canClear: false,
-    }
+    return empty(
+      `Could not load ${plural} from any context`,
+      'Check the status of each context for the cause.',
+    )
   }
   if (namespaces.length > 0) {
-    return {
-      title: `No ${plural} in ${namespaces.length === 1 ? `namespace ${namespaces[0]}` : 'these namespaces'}`,
-      detail: isSnapshot
-        ? 'The snapshot contains no matching objects.'
-        : 'New objects appear here automatically.',
-      isTransient: false,
-      canClear: true,
-    }
+    return filteredOut(
+      `No ${plural} in ${namespaces.length === 1 ? `namespace ${namespaces[0]}` : 'these namespaces'}`,
+      isSnapshot ? 'The snapshot contains no matching objects.' : 'New objects appear here automatically.',
+    )
   }
-  return {
-    title: isSnapshot ? `The snapshot contains no ${plural}` : `No ${plural}`,
-    detail: isSnapshot ? 'The list in the snapshot is empty.' : 'New objects appear here automatically.',
-    isTransient: false,
-    canClear: false,
-  }
+  return empty(
+    isSnapshot ? `The snapshot contains no ${plural}` : `No ${plural}`,
+    isSnapshot ? 'The list in the snapshot is empty.' : 'New objects appear here automatically.',
+  )
 }
 
 function getLoadingReason(
@@ -74,22 +64,11 @@ function getLoadingReason(
 ): Pick<EmptyReason, 'title' | 'detail'> | null {
   const liveness = mergedLiveness(snapshot.sources)
   if (!snapshot.isLoaded) return { title: `Loading ${plural}…`, detail: 'Waiting for the first response.' }
-  switch (liveness.state) {
-    case 'waiting':
-      return {
-        title: 'Waiting for connection',
-        detail: 'The list loads when the context is connected.',
-      }
-    case 'loading':
-    case 'relisting':
-      return {
-        title: `Loading ${plural}`,
-        detail: `Loaded ${formatProgress(liveness.received, liveness.total)}.`,
-      }
-    case 'stale':
-    case 'live':
-    case 'partial':
-    case 'absent':
-      return null
+  if (liveness.state === 'waiting')
+    return { title: 'Waiting for connection', detail: 'The list loads when the context is connected.' }
+  if (liveness.state !== 'loading' && liveness.state !== 'relisting') return null
+  return {
+    title: `Loading ${plural}`,
+    detail: `Loaded ${formatProgress(liveness.received, liveness.total)}.`,
   }
 }

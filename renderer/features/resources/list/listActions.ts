@@ -1,3 +1,7 @@
+import { useEffect } from 'react'
+import { useLatest } from '#renderer/components/ui/index.ts'
+import { useIsViewActive } from '#renderer/platform/live/index.ts'
+
 /** A command palette action for the active list or object. */
 export interface ListAction {
   readonly title: string
@@ -10,12 +14,18 @@ type ActionProvider = () => readonly ListAction[]
 
 let current: ActionProvider | null = null
 
-/** Registers the active view's actions. Returns a function that unregisters them. */
-export function registerListActions(provider: ActionProvider): () => void {
-  current = provider
-  return () => {
-    if (current === provider) current = null
-  }
+/** Offers actions in the command palette while the view is active. */
+export function usePaletteActions(getActions: ActionProvider): void {
+  const isActive = useIsViewActive()
+  const latest = useLatest(getActions)
+  useEffect(() => {
+    if (!isActive) return
+    const provider = () => latest.current()
+    current = provider
+    return () => {
+      if (current === provider) current = null
+    }
+  }, [isActive])
 }
 
 /** Returns the active view's actions. Most views have none. */

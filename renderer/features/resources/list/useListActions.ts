@@ -1,50 +1,20 @@
-import { useEffect, useRef } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
-import type { TableSnapshot, ViewParams } from '#renderer/components/table/index.ts'
-import { findContextEntry, useIsViewActive } from '#renderer/platform/live/index.ts'
+import { findContextEntry } from '#renderer/platform/live/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { type ObjectRef, visibleText } from '#shared/kube/index.ts'
-import type { OperationAction } from '../operationActions.ts'
 import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
 import { yamlLabel } from './CopyMenu.tsx'
 import { copyTable, describeCopyScope } from './copying.ts'
-import { type ListAction, registerListActions } from './listActions.ts'
-import type { YamlCopyController } from './useYamlCopy.ts'
-
-export interface ListActionInput {
-  readonly params: ViewParams
-  readonly snapshot: TableSnapshot
-  readonly targetRows: readonly Row[]
-  readonly selected: ReadonlySet<string>
-  readonly active: Row | undefined
-  readonly yaml: YamlCopyController
-  readonly open: (row: Row, tab?: string) => void
-  readonly refOf: (row: Row) => ObjectRef
-  readonly operations: readonly OperationAction[]
-}
+import { type ListAction, usePaletteActions } from './listActions.ts'
+import type { ListModel } from './listModel.ts'
 
 /** Registers the rows' actions with the command palette while the list is active. */
-export function useListActions(input: ListActionInput): void {
-  const isActive = useIsViewActive()
-  const latest = useRef(input)
-  latest.current = input
-  useEffect(
-    () => (isActive ? registerListActions(() => buildActions(latest.current)) : undefined),
-    [isActive],
-  )
+export function useListActions(input: ListModel): void {
+  usePaletteActions(() => buildActions(input))
 }
 
-function buildActions({
-  params,
-  snapshot,
-  targetRows,
-  selected,
-  active,
-  yaml,
-  open,
-  refOf,
-  operations,
-}: ListActionInput): readonly ListAction[] {
+function buildActions(props: ListModel): readonly ListAction[] {
+  const { params, snapshot, targetRows, selected, active, yaml, open, refOf, operations } = props
   const { matching } = snapshot
   if (matching === 0) return []
   const scope = describeCopyScope(selected.size, matching)
@@ -75,7 +45,7 @@ function buildActions({
   if (active === undefined) return [...operationItems, yamlCopy, ...copyActions]
   const name = visibleText(active.name)
   return [
-    ...getStreamListActions(active, refOf),
+    ...getRowStreamActions(active, refOf),
     ...operationItems,
     { title: `Open ${name}`, aliases: ['open'], run: () => open(active) },
     {
@@ -89,14 +59,6 @@ function buildActions({
     yamlCopy,
     ...copyActions,
   ]
-}
-
-function getStreamListActions(row: Row, refOf: (row: Row) => ObjectRef): readonly ListAction[] {
-  return getRowStreamActions(row, refOf).map(({ title, aliases, run }) => ({
-    title: visibleText(title),
-    aliases,
-    run,
-  }))
 }
 
 /** Returns the container actions, such as logs and shell, that are available for a row. */

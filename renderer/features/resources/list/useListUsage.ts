@@ -1,6 +1,7 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { useIsRecentlyVisible } from '#renderer/components/charts/useVisibleStream.ts'
 import type { DisplayColumn } from '#renderer/components/table/index.ts'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import type { Column, MetricsState } from '#shared/ipc/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
@@ -39,8 +40,7 @@ export function useListUsage(
   const key = kind !== null && isVisible ? JSON.stringify([contexts, kind, namespaces]) : null
   const [active, setActive] = useState<{ readonly key: string; readonly store: RowUsageStore } | null>(null)
   const [metrics, setMetrics] = useState<readonly MetricsState[]>([])
-  const target = useRef({ contexts, namespaces })
-  target.current = { contexts, namespaces }
+  const target = useLatest({ contexts, namespaces })
   useEffect(() => {
     if (key === null || kind === null) return
     const store = new RowUsageStore({ ...target.current, kind }, setMetrics)

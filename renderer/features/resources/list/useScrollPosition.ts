@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useRef } from 'react'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import { addressOf, currentAddress, navigate } from '#renderer/routing/index.ts'
 
@@ -17,8 +18,7 @@ export function useScrollPosition(container: RefObject<HTMLElement | null>, scro
   const { row, matching, isLoaded, rowHeight } = scroll
   const isActive = useIsViewActive()
   const pendingRow = useRef(row)
-  const height = useRef(rowHeight)
-  height.current = rowHeight
+  const height = useLatest(rowHeight)
   useEffect(() => {
     const grid = findGrid(container.current)
     if (pendingRow.current === 0 || grid === null || matching === 0) return

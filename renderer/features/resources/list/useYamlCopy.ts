@@ -1,8 +1,9 @@
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { announce, copyText } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import { maxYamlObjects, type Row, type YamlCopyProgress } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
-import { fetchYaml, type YamlRun } from './copying.ts'
 
 export interface YamlCopyController {
   /** Set while the copy is running, and afterward if some objects failed to load. */
@@ -17,39 +18,37 @@ export interface YamlCopyController {
 export function useYamlCopy(refOf: (row: Row) => ObjectRef): YamlCopyController {
   const [state, setState] = useState<YamlCopyProgress | null>(null)
   const [isRunning, setIsRunning] = useState(false)
-  const run = useRef<YamlRun | null>(null)
-  const latest = useRef(refOf)
-  latest.current = refOf
-  const reset = useCallback(() => {
-    run.current?.cancel()
+  const run = useRef<{ close(): void } | null>(null)
+  const reset = () => {
+    run.current?.close()
     run.current = null
     setIsRunning(false)
     setState(null)
-  }, [])
-  useEffect(() => () => run.current?.cancel(), [])
-  const start = useCallback(
-    (rows: readonly Row[]) => {
+  }
+  useEffect(() => () => run.current?.close(), [])
+  const start = (rows: readonly Row[]) => {
+    reset()
+    if (rows.length === 0) return
+    setIsRunning(true)
+    const onProgress = (next: YamlCopyProgress) => {
+      setState(next.text !== null && next.failures.length === 0 ? null : next)
+      if (next.text === null) return
+      run.current?.close()
+      setIsRunning(false)
+      const copied = next.total - next.failures.length
+      if (copied > 0) void copyText(next.text, `${copied} ${copied === 1 ? 'object' : 'objects'} as YAML`)
+      if (rows.length > maxYamlObjects)
+        announce(
+          `Copied the first ${maxYamlObjects} of ${rows.length} objects. You can copy up to ${maxYamlObjects} at a time.`,
+        )
+    }
+    const end = (error?: AppErrorBody) => {
+      if (error === undefined) return
       reset()
-      if (rows.length === 0) return
-      setIsRunning(true)
-      const onProgress = (next: YamlCopyProgress) => {
-        setState(next.text !== null && next.failures.length === 0 ? null : next)
-        if (next.text === null) return
-        setIsRunning(false)
-        const copied = next.total - next.failures.length
-        if (copied > 0) void copyText(next.text, `${copied} ${copied === 1 ? 'object' : 'objects'} as YAML`)
-        if (rows.length > maxYamlObjects)
-          announce(
-            `Copied the first ${maxYamlObjects} of ${rows.length} objects. You can copy up to ${maxYamlObjects} at a time.`,
-          )
-      }
-      const onError = (message: string) => {
-        reset()
-        announce(message)
-      }
-      run.current = fetchYaml(rows, row => latest.current(row), onProgress, onError)
-    },
-    [reset],
-  )
+      announce(error.message)
+    }
+    const objects = rows.slice(0, maxYamlObjects).map(row => ({ context: row.context, ref: refOf(row) }))
+    run.current = engine.openStream('tables.yaml', { objects }, { value: onProgress, end })
+  }
   return { state, isRunning, start, reset }
 }

@@ -9,13 +9,13 @@ import {
   type MenuEntry,
   useDelay,
 } from '#renderer/components/ui/index.ts'
+import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { Coverage, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
 import { type ContextId, isEqual, type ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import type { AdmissionProps } from '../admissionSlot.ts'
 import { ObjectAdmission } from '../ObjectAdmission.tsx'
 import { usePermissions } from '../permissions.ts'
 import { streamActions } from '../streamActions.ts'
@@ -102,7 +102,7 @@ export function MapDetails({
 }
 
 /** Delayed, so that traces do not slow down the first paint or keyboard navigation. */
-const Admission = memo(function Admission(props: AdmissionProps): ReactNode {
+const Admission = memo(function Admission(props: ObjectProps): ReactNode {
   return useDelay(300) && <ObjectAdmission {...props} />
 }, isEqual)
 

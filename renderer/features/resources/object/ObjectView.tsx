@@ -1,4 +1,4 @@
-import { type ComponentType, Suspense, useEffect, useRef } from 'react'
+import { Suspense, use, useEffect } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { Loading, lazyNamed, Tabs } from '#renderer/components/ui/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
@@ -6,8 +6,9 @@ import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#rend
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { ObjectState, PodSecurityViolation } from '#shared/ipc/index.ts'
-import { type ContextId, type ObjectRef, type Resource, visibleText } from '#shared/kube/index.ts'
-import { registerListActions } from '../list/listActions.ts'
+import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
+import { FeatureSlots } from '../featureSlots.ts'
+import { usePaletteActions } from '../list/listActions.ts'
 import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
 import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
 import { EventsTab } from './EventsTab.tsx'
@@ -27,21 +28,6 @@ export interface ObjectViewProps {
   /** The tab ID from the URL. An unknown ID selects the first tab. */
   readonly tab: string
   readonly violation: PodSecurityViolation | undefined
-  /** Injected, because it belongs to another feature. */
-  readonly admission: ComponentType<AdmissionTabProps>
-  /** Injected, because it belongs to another feature. */
-  readonly logs: ComponentType<LogsTabProps>
-}
-
-export interface LogsTabProps {
-  readonly context: ContextId
-  readonly objectRef: ObjectRef
-}
-
-export interface AdmissionTabProps {
-  readonly context: ContextId
-  readonly objectRef: ObjectRef
-  readonly kind: string
 }
 
 // These tabs need large libraries, so they are loaded on demand.
@@ -50,14 +36,7 @@ const YamlTab = lazyNamed(async () => (await import('./yaml/YamlTab.tsx')).YamlT
 const HistoryTab = lazyNamed(async () => (await import('./history/HistoryTab.tsx')).HistoryTab)
 
 /** The live page of a single object. */
-export function ObjectView({
-  context,
-  objectRef,
-  tab: tabName,
-  violation,
-  admission,
-  logs,
-}: ObjectViewProps) {
+export function ObjectView({ context, objectRef, tab: tabName, violation }: ObjectViewProps) {
   const tab = parseObjectTab(tabName, objectRef.resource)
   const { value, error } = useStream('objects.watch', { context, ref: objectRef })
   const discovery = useDiscovery(context)
@@ -73,7 +52,7 @@ export function ObjectView({
     run: () => editObject(context, objectRef),
   }
   useObjectKeys(objectRef.resource, select, [edit, ...actions, ...operations])
-  usePaletteActions([
+  usePaletteActions(() => [
     edit,
     ...offeredActions(actions, entry),
     ...operations.map(operation => ({ ...operation, title: `${operation.label} ${objectRef.name}` })),
@@ -93,7 +72,7 @@ export function ObjectView({
           onSelect={select}
         >
           <Suspense fallback={<Loading />}>
-            <TabContent tab={tab} state={value} Admission={admission} Logs={logs} />
+            <TabContent tab={tab} state={value} />
           </Suspense>
         </Tabs>
       </div>
@@ -109,14 +88,8 @@ function SummaryWithMap() {
   )
 }
 
-interface TabContentProps {
-  readonly tab: ObjectTab
-  readonly state: ObjectState
-  readonly Admission: ComponentType<AdmissionTabProps>
-  readonly Logs: ComponentType<LogsTabProps>
-}
-
-function TabContent({ tab, state, Admission, Logs }: TabContentProps) {
+function TabContent({ tab, state }: { readonly tab: ObjectTab; readonly state: ObjectState }) {
+  const { Admission, Logs } = use(FeatureSlots)
   const { context, ref, object } = useSubject()
   switch (tab) {
     case 'summary':
@@ -126,7 +99,7 @@ function TabContent({ tab, state, Admission, Logs }: TabContentProps) {
     case 'tree':
       return <MapTab />
     case 'admission':
-      return <Admission context={context} objectRef={ref} kind={object.kind} />
+      return <Admission context={context} objectRef={ref} />
     case 'history':
       return <HistoryTab state={state} />
     case 'fields':
@@ -162,19 +135,6 @@ function useObjectKeys(
     document.addEventListener('keydown', onKeyDown)
     return () => document.removeEventListener('keydown', onKeyDown)
   })
-}
-
-/** Registers the object's actions with the command palette while the view is active. */
-function usePaletteActions(actions: readonly Pick<StreamAction, 'title' | 'aliases' | 'run'>[]): void {
-  const isActive = useIsViewActive()
-  const latest = useRef(actions)
-  latest.current = actions
-  useEffect(() => {
-    if (!isActive) return
-    return registerListActions(() =>
-      latest.current.map(({ title, aliases, run }) => ({ title: visibleText(title), aliases, run })),
-    )
-  }, [isActive])
 }
 
 /** Elements that handle their own keyboard input. */

@@ -9,7 +9,7 @@ import { type Fields, textAt } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { FactList } from './FactView.tsx'
-import { chip, code, fact, optionalLink, text } from './fact.ts'
+import { chip, code, optionalLink, text, toFacts } from './fact.ts'
 
 interface BackendSectionProps {
   readonly title: string
@@ -30,15 +30,12 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
       </Section>
     )
   const { address, endpoint, certificate, certificates, problems } = value
-  const facts = [
-    ...fact('Address', address === '' ? null : code(address)),
-    ...fact('Service', optionalLink(kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))),
-    ...fact(
-      'Endpoints',
+  const facts = toFacts({
+    Address: address === '' ? null : code(address),
+    Service: optionalLink(kinds.service, textAt(service, 'namespace'), textAt(service, 'name')),
+    Endpoints:
       textAt(url) === '' ? chip(endpoint.label, endpoint.tone) : chip('Not checked for a URL', 'unknown'),
-    ),
-    ...fact(
-      'CA certificate',
+    'CA certificate': [
       chip(certificate.label, certificate.tone),
       ...certificates
         .slice(0, 3)
@@ -47,8 +44,8 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
             `${commonName(cert.subject)}, valid until ${new Date(cert.notAfter).toISOString().slice(0, 10)}`,
           ),
         ),
-    ),
-  ]
+    ],
+  })
   return (
     <Section title={title}>
       {problems.map(({ title, detail, ...finding }) => (

@@ -1,7 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import { Banner, Button, Chip, CodeBlock, copyText } from '#renderer/components/ui/index.ts'
+import { Banner, Button, Chip, CodeBlock, copyText, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { decodePrintableText, formatHex, tryDecodeBase64 } from './bytes.ts'
@@ -11,26 +10,18 @@ import { type DataEntry, maskedSize } from './data.ts'
 export function DataValue({ entry }: { readonly entry: DataEntry }) {
   if (entry.type === 'masked') return <MaskedValue entry={entry} />
   if (entry.type === 'binary') return <Base64Value name={entry.key} base64={entry.text} />
-  return (
-    <Value name={entry.key} text={entry.text}>
-      {null}
-    </Value>
-  )
+  return <Value name={entry.key} text={entry.text} />
 }
 
 function MaskedValue({ entry }: { readonly entry: DataEntry }) {
   const { context, ref } = useSubject()
   const [base64, setBase64] = useState<{ readonly mask: string; readonly value: string } | null>(null)
-  const [error, setError] = useState<AppErrorBody | null>(null)
-  const reveal = () => {
-    engine.call('objects.reveal', { context, ref, key: entry.key }).then(
-      value => {
-        setError(null)
-        setBase64({ mask: entry.text, value })
-      },
-      (failure: unknown) => setError(errorBody(failure)),
-    )
-  }
+  const { run, error } = useAction()
+  const reveal = async () =>
+    setBase64({
+      mask: entry.text,
+      value: await engine.call('objects.reveal', { context, ref, key: entry.key }),
+    })
   // Hide a revealed value again if it has changed on the server.
   if (base64 !== null && base64.mask === entry.text)
     return (
@@ -44,7 +35,7 @@ function MaskedValue({ entry }: { readonly entry: DataEntry }) {
         <Chip>hidden</Chip>
         <span className="hint-text">{maskedSize(entry.text)}</span>
         <span className="spacer" />
-        <Button onPress={reveal}>{`Reveal ${entry.key}`}</Button>
+        <Button onPress={() => run(reveal)}>{`Reveal ${entry.key}`}</Button>
       </div>
       {error !== null && <Banner tone="bad">{error.message}</Banner>}
       <p className="help-text">
@@ -91,7 +82,7 @@ interface ValueProps {
   readonly text: string
   /** Overrides `text` when copying. Used for the base64 form of binary values. */
   readonly copyValue?: string
-  readonly children: ReactNode
+  readonly children?: ReactNode
 }
 
 function Value({ name, text, copyValue, children }: ValueProps) {

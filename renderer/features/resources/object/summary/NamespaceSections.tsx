@@ -3,7 +3,7 @@ import { Section } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { ObjectRef, Resource } from '#shared/kube/index.ts'
-import { AdmissionSlot } from '../../admissionSlot.ts'
+import { FeatureSlots } from '../../featureSlots.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { FactGrid, FactList } from './FactView.tsx'
@@ -46,7 +46,7 @@ const sections: readonly KindSectionProps[] = [
 /** Shows the policies, quotas and limits that apply to a namespace. */
 export function NamespaceSections(): ReactNode {
   const { context, object } = useSubject()
-  const { Coverage } = use(AdmissionSlot)
+  const { Coverage } = use(FeatureSlots)
   return (
     <>
       <Suspense>

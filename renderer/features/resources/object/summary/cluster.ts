@@ -14,6 +14,7 @@ import {
   link,
   scalar,
   text,
+  toFacts,
 } from './fact.ts'
 import { labelParts } from './workloads.ts'
 
@@ -29,13 +30,13 @@ export function serviceFacts(object: KubeObject): Facts {
     [text(String(numberAt(port, 'nodePort') ?? ''))],
   ])
   return {
-    facts: [
-      ...fact('Type', scalar(at(object, 'spec', 'type'))),
-      ...fact('Cluster IP', ...listAt(object, 'spec', 'clusterIPs').map(ip => code(String(ip)))),
-      ...fact('External name', scalar(at(object, 'spec', 'externalName'))),
-      ...fact('Selector', ...labelParts(textsAt(object, 'spec', 'selector'))),
-      ...fact('Session affinity', scalar(at(object, 'spec', 'sessionAffinity'))),
-    ],
+    facts: toFacts({
+      Type: scalar(at(object, 'spec', 'type')),
+      'Cluster IP': listAt(object, 'spec', 'clusterIPs').map(ip => code(String(ip))),
+      'External name': scalar(at(object, 'spec', 'externalName')),
+      Selector: labelParts(textsAt(object, 'spec', 'selector')),
+      'Session affinity': scalar(at(object, 'spec', 'sessionAffinity')),
+    }),
     tables: [{ title: 'Ports', columns: ['Name', 'Port', 'Protocol', 'Target port', 'Node port'], rows }],
   }
 }
@@ -113,19 +114,17 @@ export function claimFacts(claim: KubeObject): Facts {
   const volume = textAt(claim, 'spec', 'volumeName')
   const storageClass = textAt(claim, 'spec', 'storageClassName')
   return {
-    facts: [
-      ...fact('Phase', scalar(at(claim, 'status', 'phase'))),
-      ...fact('Requested', scalar(at(claim, 'spec', 'resources', 'requests', 'storage'))),
-      ...fact('Capacity', scalar(at(claim, 'status', 'capacity', 'storage'))),
-      ...fact('Volume', volume === '' ? null : link({ group: '', kind: 'PersistentVolume' }, '', volume)),
-      ...fact(
-        'StorageClass',
+    facts: toFacts({
+      Phase: scalar(at(claim, 'status', 'phase')),
+      Requested: scalar(at(claim, 'spec', 'resources', 'requests', 'storage')),
+      Capacity: scalar(at(claim, 'status', 'capacity', 'storage')),
+      Volume: volume === '' ? null : link({ group: '', kind: 'PersistentVolume' }, '', volume),
+      StorageClass:
         storageClass === ''
           ? null
           : link({ group: 'storage.k8s.io', kind: 'StorageClass' }, '', storageClass),
-      ),
-      ...fact('Access modes', ...listAt(claim, 'spec', 'accessModes').map(mode => code(String(mode)))),
-    ],
+      'Access modes': listAt(claim, 'spec', 'accessModes').map(mode => code(String(mode))),
+    }),
     tables: [],
   }
 }
@@ -277,14 +276,14 @@ export function policyBindingFacts(binding: KubeObject): Facts {
 
 export function crdFacts(crd: KubeObject): Facts {
   return {
-    facts: [
-      ...fact('Kind', scalar(at(crd, 'spec', 'names', 'kind'))),
-      ...fact('Group', scalar(at(crd, 'spec', 'group'))),
-      ...fact('Scope', scalar(at(crd, 'spec', 'scope'))),
-      ...fact('Short names', ...listAt(crd, 'spec', 'names', 'shortNames').map(name => code(String(name)))),
-      ...fact('Stored versions', ...listAt(crd, 'status', 'storedVersions').map(scalar)),
-      ...fact('Conversion', scalar(at(crd, 'spec', 'conversion', 'strategy'))),
-    ],
+    facts: toFacts({
+      Kind: scalar(at(crd, 'spec', 'names', 'kind')),
+      Group: scalar(at(crd, 'spec', 'group')),
+      Scope: scalar(at(crd, 'spec', 'scope')),
+      'Short names': listAt(crd, 'spec', 'names', 'shortNames').map(name => code(String(name))),
+      'Stored versions': listAt(crd, 'status', 'storedVersions').map(scalar),
+      Conversion: scalar(at(crd, 'spec', 'conversion', 'strategy')),
+    }),
     tables: [],
   }
 }

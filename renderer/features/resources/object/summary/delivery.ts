@@ -4,7 +4,19 @@ import { addressOf } from '#renderer/routing/index.ts'
 import type { Tone } from '#shared/ipc/index.ts'
 import { type Reference, referencesOf } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
-import { chip, code, type FactPart, type Facts, fact, link, scalar, text, time, viewLink } from './fact.ts'
+import {
+  chip,
+  code,
+  type FactPart,
+  type Facts,
+  fact,
+  link,
+  scalar,
+  text,
+  time,
+  toFacts,
+  viewLink,
+} from './fact.ts'
 import { genericFacts, inlineText } from './generic.ts'
 
 const argoTones: ReadonlyMap<string, Tone> = new Map([
@@ -114,28 +126,22 @@ export function fluxFacts(object: KubeObject): Facts {
     [text(entry.namespace)],
   ])
   return {
-    facts: [
-      ...fact('Source', ...sources.flatMap(source => [text(source.kind.kind), referenceLink(source)])),
-      ...fact('Path', scalar(at(spec, 'path'))),
-      ...fact(
-        'Chart',
-        scalar(at(spec, 'chart', 'spec', 'chart')),
-        scalar(at(spec, 'chart', 'spec', 'version')),
-      ),
-      ...fact('Applied revision', scalar(applied)),
-      ...fact('Attempted revision', attempted === applied ? null : scalar(attempted)),
-      ...fact(
-        'Helm release',
+    facts: toFacts({
+      Source: sources.flatMap(source => [text(source.kind.kind), referenceLink(source)]),
+      Path: scalar(at(spec, 'path')),
+      Chart: [scalar(at(spec, 'chart', 'spec', 'chart')), scalar(at(spec, 'chart', 'spec', 'version'))],
+      'Applied revision': scalar(applied),
+      'Attempted revision': attempted === applied ? null : scalar(attempted),
+      'Helm release':
         releaseName === ''
           ? null
           : viewLink(releaseName, context => addressOf.helm(context, storage, releaseName)),
-      ),
-      ...fact('Target namespace', scalar(at(spec, 'targetNamespace'))),
-      ...fact('Target cluster', isRemote ? text('Another cluster, set by spec.kubeConfig') : null),
-      ...fact('Depends on', ...dependencies),
-      ...fact('Interval', scalar(at(spec, 'interval'))),
-      ...fact('Prune', scalar(at(spec, 'prune'))),
-    ],
+      'Target namespace': scalar(at(spec, 'targetNamespace')),
+      'Target cluster': isRemote ? text('Another cluster, set by spec.kubeConfig') : null,
+      'Depends on': dependencies,
+      Interval: scalar(at(spec, 'interval')),
+      Prune: scalar(at(spec, 'prune')),
+    }),
     tables: [{ title: 'Inventory', columns: ['Kind', 'Name', 'Namespace'], rows }],
   }
 }
@@ -143,13 +149,13 @@ export function fluxFacts(object: KubeObject): Facts {
 /** A GitRepository, OCIRepository, HelmRepository or Bucket. */
 export function fluxSourceFacts({ spec, status }: KubeObject): Facts {
   return {
-    facts: [
-      ...fact('URL', scalar(at(spec, 'url') ?? at(spec, 'endpoint')), scalar(at(spec, 'bucketName'))),
-      ...fact('Reference', isSet(spec, 'ref') ? code(inlineText(at(spec, 'ref'))) : null),
-      ...fact('Revision', scalar(at(status, 'artifact', 'revision'))),
-      ...fact('Last update', time(at(status, 'artifact', 'lastUpdateTime'))),
-      ...fact('Interval', scalar(at(spec, 'interval'))),
-    ],
+    facts: toFacts({
+      URL: [scalar(at(spec, 'url') ?? at(spec, 'endpoint')), scalar(at(spec, 'bucketName'))],
+      Reference: isSet(spec, 'ref') ? code(inlineText(at(spec, 'ref'))) : null,
+      Revision: scalar(at(status, 'artifact', 'revision')),
+      'Last update': time(at(status, 'artifact', 'lastUpdateTime')),
+      Interval: scalar(at(spec, 'interval')),
+    }),
     tables: [],
   }
 }

@@ -6,26 +6,23 @@ import {
   code,
   type FactPart,
   type Facts,
-  fact,
   link,
   optionalLink,
   scalar,
   scalarText,
   text,
+  toFacts,
 } from './fact.ts'
 import { inlineText } from './generic.ts'
 
 export function apiServiceFacts({ spec }: KubeObject): Facts {
   return {
-    facts: [
-      ...fact('API', code([textAt(spec, 'group'), textAt(spec, 'version')].filter(Boolean).join('/'))),
-      ...fact(
-        'Served by',
-        text(isSet(spec, 'service') ? 'An aggregated API server' : 'The Kubernetes API server'),
-      ),
-      ...fact('Group priority', scalar(at(spec, 'groupPriorityMinimum'))),
-      ...fact('Version priority', scalar(at(spec, 'versionPriority'))),
-    ],
+    facts: toFacts({
+      API: code([textAt(spec, 'group'), textAt(spec, 'version')].filter(Boolean).join('/')),
+      'Served by': text(isSet(spec, 'service') ? 'An aggregated API server' : 'The Kubernetes API server'),
+      'Group priority': scalar(at(spec, 'groupPriorityMinimum')),
+      'Version priority': scalar(at(spec, 'versionPriority')),
+    }),
     tables: [],
   }
 }
@@ -61,14 +58,11 @@ export function resourceClaimFacts({ metadata, spec, status }: KubeObject): Fact
       : code(`${textAt(consumer, 'resource')}/${textAt(consumer, 'name')}`),
   )
   return {
-    facts: [
-      ...fact('Allocation', text(isSet(status, 'allocation') ? 'Allocated' : 'Not allocated')),
-      ...fact(
-        'Nodes',
-        ...listAt(status, 'allocation', 'nodeSelector', 'nodeSelectorTerms').flatMap(nodeParts),
-      ),
-      ...fact('Reserved for', ...consumers),
-    ],
+    facts: toFacts({
+      Allocation: text(isSet(status, 'allocation') ? 'Allocated' : 'Not allocated'),
+      Nodes: listAt(status, 'allocation', 'nodeSelector', 'nodeSelectorTerms').flatMap(nodeParts),
+      'Reserved for': consumers,
+    }),
     tables: [
       { title: 'Devices', columns: ['Device', 'Driver', 'Pool', 'Request'], rows: devices },
       { title: 'Requests', columns: ['Name', 'DeviceClass', 'Count', 'Selectors'], rows: requests },
@@ -107,13 +101,10 @@ export function policyReportFacts(report: KubeObject): Facts {
     ])
   const counts = Object.entries(fieldsOf(report.summary)).filter(([, count]) => Boolean(count))
   return {
-    facts: [
-      ...fact('Object', ...(isSet(report, 'scope') ? objectParts(report.scope) : [])),
-      ...fact(
-        'Totals',
-        ...counts.map(([result, count]) => chip(`${scalarText(count)} ${result}`, tones.get(result))),
-      ),
-    ],
+    facts: toFacts({
+      Object: isSet(report, 'scope') ? objectParts(report.scope) : [],
+      Totals: counts.map(([result, count]) => chip(`${scalarText(count)} ${result}`, tones.get(result))),
+    }),
     tables: [{ title: 'Results', columns: ['Result', 'Policy', 'Rule', 'Object', 'Message'], rows }],
   }
 }

@@ -80,3 +80,10 @@ export function scalar(value: unknown): FactPart | null {
 export function modeText(mode: number): string {
   return `${mode} (0${mode.toString(8)})`
 }
+
+/** Builds facts from a map of terms. Terms without any part are left out. */
+export function toFacts(
+  terms: Record<string, FactPart | null | readonly (FactPart | null)[]>,
+): readonly Fact[] {
+  return Object.entries(terms).flatMap(([term, parts]) => fact(term, ...[parts].flat()))
+}

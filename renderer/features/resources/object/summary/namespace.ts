@@ -10,7 +10,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { chip, code, type FactPart, type Facts, fact, scalar, scalarText, text, viewLink } from './fact.ts'
+import { chip, code, type FactPart, type Facts, scalar, scalarText, text, toFacts, viewLink } from './fact.ts'
 import { inlineText } from './generic.ts'
 
 export function namespaceFacts(namespace: KubeObject): Facts {
@@ -22,18 +22,12 @@ export function namespaceFacts(namespace: KubeObject): Facts {
   })
   const finalizers = deletionTimestamp === undefined ? [] : stringsOf(at(namespace, 'spec', 'finalizers'))
   return {
-    facts: [
-      ...fact('Phase', scalar(at(namespace, 'status', 'phase'))),
-      ...fact(
-        'Pod Security',
-        ...(levels.length > 0 ? levels : [text("No labels. The cluster's default applies.")]),
-      ),
-      ...fact('Finalizers', ...finalizers.map(code)),
-      ...fact(
-        'Map',
-        viewLink('Show in map', context => addressOf.map(context, name)),
-      ),
-    ],
+    facts: toFacts({
+      Phase: scalar(at(namespace, 'status', 'phase')),
+      'Pod Security': levels.length > 0 ? levels : [text("No labels. The cluster's default applies.")],
+      Finalizers: finalizers.map(code),
+      Map: viewLink('Show in map', context => addressOf.map(context, name)),
+    }),
     tables: [],
   }
 }
@@ -44,13 +38,12 @@ export function quotaFacts({ spec, status }: KubeObject): Facts {
     return [[code(resource)], [text(used || 'Unknown')], [text(hard)], usedShare(used, hard)]
   })
   return {
-    facts: [
-      ...fact('Scopes', ...stringsOf(at(spec, 'scopes')).map(code)),
-      ...fact(
-        'Scope selector',
-        ...listAt(spec, 'scopeSelector', 'matchExpressions').map(expression => code(inlineText(expression))),
+    facts: toFacts({
+      Scopes: stringsOf(at(spec, 'scopes')).map(code),
+      'Scope selector': listAt(spec, 'scopeSelector', 'matchExpressions').map(expression =>
+        code(inlineText(expression)),
       ),
-    ],
+    }),
     tables: [{ title: 'Usage against quota', columns: ['Resource', 'Used', 'Hard', 'Percent used'], rows }],
   }
 }

@@ -1,7 +1,7 @@
 /** Summaries of Ingresses and of the Gateway API. */
 import { type KindName, kinds } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
-import { code, type FactPart, type Facts, fact, link, optionalLink, scalarText, text } from './fact.ts'
+import { code, type FactPart, type Facts, link, optionalLink, scalarText, text, toFacts } from './fact.ts'
 import { inlineText } from './generic.ts'
 
 const gatewayGroup = 'gateway.networking.k8s.io'
@@ -30,11 +30,11 @@ export function ingressFacts(ingress: KubeObject): Facts {
   const addresses = listAt(ingress, 'status', 'loadBalancer', 'ingress')
   const ingressClass = { group: 'networking.k8s.io', kind: 'IngressClass' }
   return {
-    facts: [
-      ...fact('IngressClass', optionalLink(ingressClass, '', textAt(ingress, 'spec', 'ingressClassName'))),
-      ...fact('Addresses', ...addresses.map(entry => code(textAt(entry, 'ip') || textAt(entry, 'hostname')))),
-      ...fact('Default backend', ...backend(at(ingress, 'spec', 'defaultBackend'))),
-    ],
+    facts: toFacts({
+      IngressClass: optionalLink(ingressClass, '', textAt(ingress, 'spec', 'ingressClassName')),
+      Addresses: addresses.map(entry => code(textAt(entry, 'ip') || textAt(entry, 'hostname'))),
+      'Default backend': backend(at(ingress, 'spec', 'defaultBackend')),
+    }),
     tables: [
       { title: 'Rules', columns: ['Host', 'Path', 'Type', 'Backend'], rows: rules },
       { title: 'TLS', columns: ['Hosts', 'Secret'], rows: tls },
@@ -79,10 +79,10 @@ export function routeFacts(route: KubeObject): Facts {
   const gateway = { group: gatewayGroup, kind: 'Gateway' }
   const parents = listAt(route, 'spec', 'parentRefs')
   return {
-    facts: [
-      ...fact('Hostnames', ...stringsOf(at(route, 'spec', 'hostnames')).map(code)),
-      ...fact('Attached to', ...parents.flatMap(parent => referenceParts(parent, gateway, namespace))),
-    ],
+    facts: toFacts({
+      Hostnames: stringsOf(at(route, 'spec', 'hostnames')).map(code),
+      'Attached to': parents.flatMap(parent => referenceParts(parent, gateway, namespace)),
+    }),
     tables: [{ title: 'Rules', columns: ['Match', 'Backend', 'Weight', 'Filters'], rows }],
   }
 }
@@ -125,13 +125,10 @@ export function gatewayFacts(gateway: KubeObject): Facts {
   ])
   const gatewayClass = { group: gatewayGroup, kind: 'GatewayClass' }
   return {
-    facts: [
-      ...fact('GatewayClass', optionalLink(gatewayClass, '', textAt(gateway, 'spec', 'gatewayClassName'))),
-      ...fact(
-        'Addresses',
-        ...listAt(gateway, 'status', 'addresses').map(address => code(textAt(address, 'value'))),
-      ),
-    ],
+    facts: toFacts({
+      GatewayClass: optionalLink(gatewayClass, '', textAt(gateway, 'spec', 'gatewayClassName')),
+      Addresses: listAt(gateway, 'status', 'addresses').map(address => code(textAt(address, 'value'))),
+    }),
     tables: [
       {
         title: 'Listeners',

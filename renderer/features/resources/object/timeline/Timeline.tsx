@@ -31,7 +31,7 @@ export function Timeline({ entries }: { readonly entries: readonly TimelineEntry
           label="Time range"
           options={[...spans, { id: 'all', label: 'all' }]}
           value={span}
-          onChange={id => setSelectedSpan(spans.find(option => option.id === id)?.id ?? 'all')}
+          onChange={setSelectedSpan}
         />
         <Legend />
       </div>

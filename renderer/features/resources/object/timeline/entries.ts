@@ -27,12 +27,13 @@ export function buildTimeline(
   revisions: readonly Revision[],
   events: readonly EventRecord[],
 ): readonly TimelineEntry[] {
+  const created = Date.parse(object.metadata.creationTimestamp ?? '')
   const entries = [
     ...events.map(eventEntry),
     ...omitInitialRevision(revisions).map(changeEntry),
     ...conditionEntries(object),
     ...containerEntries(object),
-    ...createdEntry(object),
+    { ...pointEntry('change', '', 'Changes', created), id: 'created', title: `${object.kind} created` },
   ]
   return entries
     .filter(({ from }) => from > 0)
@@ -63,10 +64,7 @@ export function eventEntry({
 }: EventRecord): TimelineEntry {
   const [, container] = /\{([^}]+)\}$/.exec(fieldPath) ?? []
   return {
-    id: `event ${id}`,
-    type: 'event',
-    lane: reason === '' ? 'no reason' : reason,
-    from: first,
+    ...pointEntry('event', id, reason || 'no reason', first),
     to: last,
     tone: type === 'Warning' ? 'warning' : type === 'Normal' ? null : 'unknown',
     title: container === undefined ? reason : `${reason} · ${container}`,
@@ -88,39 +86,20 @@ function changeEntry({
   const title =
     origin === 'stored' || part === 'template' ? label : isStatusOnly ? 'Status changed' : 'Object changed'
   return {
-    id: `change ${id}`,
-    type: 'change',
-    lane: origin === 'stored' ? 'Revisions' : 'Changes',
-    from: timestamp,
-    to: timestamp,
-    tone: null,
+    ...pointEntry('change', id, origin === 'stored' ? 'Revisions' : 'Changes', timestamp),
     title,
     detail: origin === 'stored' ? '' : label,
-    count: 1,
     source: managers.join(', '),
   }
 }
 
 function conditionEntries(object: KubeObject): readonly TimelineEntry[] {
-  return getConditions(object).flatMap(
-    ({ type, status, reason, message, since, tone }): readonly TimelineEntry[] => {
-      if (since === null) return []
-      return [
-        {
-          id: `condition ${type}`,
-          type: 'condition',
-          lane: 'Conditions',
-          from: since,
-          to: since,
-          tone,
-          title: `${type} became ${status === '' ? 'unknown' : status}`,
-          detail: [reason, message].filter(text => text !== '').join(': '),
-          count: 1,
-          source: '',
-        },
-      ]
-    },
-  )
+  return getConditions(object).map(({ type, status, reason, message, since, tone }) => ({
+    ...pointEntry('condition', type, 'Conditions', since ?? 0),
+    tone,
+    title: `${type} became ${status === '' ? 'unknown' : status}`,
+    detail: [reason, message].filter(text => text !== '').join(': '),
+  }))
 }
 
 /** Returns each container's current and previous run. The Pod status records no earlier runs. */
@@ -145,8 +124,7 @@ function runEntries(name: string, run: unknown, key: string): readonly TimelineE
   const code = numberAt(run, 'exitCode') ?? 0
   return [
     {
-      ...containerEntry(name, `${key} ${started}`),
-      from: started,
+      ...pointEntry('container', `${name} ${key} ${started}`, name, started),
       to: finished,
       tone: code === 0 ? null : 'bad',
       title: `${name} exited with code ${code}`,
@@ -161,8 +139,7 @@ function startedEntry(name: string, status: unknown, restarts: number): readonly
   const isReady = at(status, 'ready') === true
   return [
     {
-      ...containerEntry(name, 'running'),
-      from: started,
+      ...pointEntry('container', `${name} running`, name, started),
       to: null,
       tone: isReady ? 'good' : 'warning',
       title: `${name} started`,
@@ -171,31 +148,16 @@ function startedEntry(name: string, status: unknown, restarts: number): readonly
   ]
 }
 
-function containerEntry(name: string, key: string) {
+function pointEntry(type: TimelineEntry['type'], key: string, lane: string, time: number) {
   return {
-    id: `container ${name} ${key}`,
-    type: 'container' as const,
-    lane: name,
+    id: `${type} ${key}`,
+    type,
+    lane,
+    from: time,
+    to: time,
+    tone: null,
+    detail: '',
     count: 1,
     source: '',
   }
-}
-
-function createdEntry({ kind, metadata }: KubeObject): readonly TimelineEntry[] {
-  const created = Date.parse(metadata.creationTimestamp ?? '')
-  if (Number.isNaN(created)) return []
-  return [
-    {
-      id: 'created',
-      type: 'change',
-      lane: 'Changes',
-      from: created,
-      to: created,
-      tone: null,
-      title: `${kind} created`,
-      detail: '',
-      count: 1,
-      source: '',
-    },
-  ]
 }

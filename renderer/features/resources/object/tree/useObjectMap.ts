@@ -1,20 +1,14 @@
 import { createContext, use } from 'react'
-import { useStream } from '#renderer/platform/live/index.ts'
-import type { AppErrorBody } from '#shared/errors/index.ts'
+import { type StreamState, useStream } from '#renderer/platform/live/index.ts'
 import type { ResourceMap } from '#shared/ipc/index.ts'
 import { defaultMapOptions } from '../../map/options.ts'
 import { useSubject } from '../subject.ts'
 
-interface ObjectMapState {
-  readonly value: ResourceMap | null
-  readonly error: AppErrorBody | null
-}
-
 /** Shares one stream among all sections of the Summary tab. */
-export const ObjectMapContext = createContext<ObjectMapState>({ value: null, error: null })
+export const ObjectMapContext = createContext<StreamState<ResourceMap>>({ value: null, error: null })
 
 /** Opens the stream for `ObjectMapContext`. */
-export function useObjectMapStream(): ObjectMapState {
+export function useObjectMapStream(): StreamState<ResourceMap> {
   const { context, ref } = useSubject()
   return useStream('graph.map', {
     context,

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { Age, Button, copyText } from '#renderer/components/ui/index.ts'
+import { Age, Button, copyText, useLatest } from '#renderer/components/ui/index.ts'
 import { chordOf } from '#renderer/platform/keys/keymap.ts'
 import { useCall, useIsViewActive, useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings, type EditorSettings } from '#shared/ipc/index.ts'
@@ -69,8 +69,7 @@ function useNotes(): FieldNotes {
 /** Handles a shortcut anywhere in the active view, ahead of the object page's shortcuts. */
 function useShortcut(chord: string, handler: () => void): void {
   const isActive = useIsViewActive()
-  const latest = useRef(handler)
-  latest.current = handler
+  const latest = useLatest(handler)
   useEffect(() => {
     if (!isActive) return
     const onKeyDown = (event: KeyboardEvent) => {
@@ -88,10 +87,8 @@ function useShortcut(chord: string, handler: () => void): void {
 function useViewer(text: string, options: ViewerOptions, settings: EditorSettings) {
   const containerRef = useRef<HTMLDivElement>(null)
   const viewer = useRef<YamlViewer | null>(null)
-  const latest = useRef(options)
-  latest.current = options
-  const initialText = useRef(text)
-  initialText.current = text
+  const latest = useLatest(options)
+  const initialText = useLatest(text)
   useEffect(() => {
     if (containerRef.current === null) return
     const instance = new YamlViewer(containerRef.current, initialText.current, {

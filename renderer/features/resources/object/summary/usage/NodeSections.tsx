@@ -3,13 +3,12 @@ import { formatShare, formatUsage } from '#renderer/components/charts/format.ts'
 import { ShareBar, type ShareBarProps } from '#renderer/components/charts/ShareBar.tsx'
 import { levelOf, toUsageDisplay } from '#renderer/components/charts/usageDisplay.ts'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
-import { type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
+import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Section } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { NodeUsage, ObjectUsage, PodUsage } from '#shared/ipc/index.ts'
+import type { Column, NodeUsage, ObjectUsage, PodUsage } from '#shared/ipc/index.ts'
 import { useSubject } from '../../subject.ts'
-import { podColumns, podUsageColumns } from './podColumns.ts'
 import styles from './Usage.module.css'
 
 /** The node's allocated resources and its Pods. */
@@ -176,3 +175,17 @@ function toRow(pod: PodUsage): LocalRow {
     },
   }
 }
+
+/** Columns of a node's Pod table, excluding the usage columns. */
+const podColumns: readonly Column[] = [
+  column('Namespace'),
+  column('Name'),
+  column('Phase'),
+  column('Age', 'date'),
+]
+
+const podUsageColumns = ['CPU', 'Memory'].flatMap(name => [
+  { name, description: `${name} usage, relative to the limit or request` },
+  { name: `${name} requested`, description: 'Effective request, as calculated by the scheduler' },
+  { name: `${name} limit`, description: '' },
+])

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { announceError, Button, Panel, Select } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import {
   type HistoryRange,
@@ -9,7 +10,6 @@ import {
 } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { useSubject } from '../../subject.ts'
-import { setPrometheusService } from './setPrometheusService.ts'
 import styles from './Usage.module.css'
 
 const rangeLabels: Readonly<Record<HistoryRange, string>> = {
@@ -73,7 +73,7 @@ function ConnectionBar({
 }) {
   const { context } = useSubject()
   const selectService = (service: string | null) =>
-    setPrometheusService(context, service).catch(announceError)
+    engine.call('usage.approvePrometheus', { context, service }).catch(announceError)
   const activeService = services.find(({ id }) => id === approvedId)
   if (isReadOnly)
     return (

@@ -5,13 +5,13 @@ import type { ChartBound } from '#renderer/components/charts/plot.ts'
 import { TimeChart } from '#renderer/components/charts/TimeChart.tsx'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { Banner, Section, Select, useDelay } from '#renderer/components/ui/index.ts'
+import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import type { HistoryRange, ObjectUsage, ResourceUsage, UsageSeries } from '#shared/ipc/index.ts'
 import { useSubject } from '../../subject.ts'
 import { ContainerUsageTable } from './ContainerUsageTable.tsx'
 import { PrometheusBar, RangeSelect } from './PrometheusBar.tsx'
 import type { UsageSubject } from './subject.ts'
 import styles from './Usage.module.css'
-import { useHistory, usePrometheus } from './usePrometheus.ts'
 
 /** Charts the object's CPU and memory over time, with its requests and limits. */
 export function UsageSection({ subject }: { readonly subject: UsageSubject }) {
@@ -36,8 +36,9 @@ const allContainers = ''
 function UsageCharts({ usage, subject }: UsageChartsProps) {
   const [range, setRange] = useState<HistoryRange | 'live'>('live')
   const [container, setContainer] = useState(allContainers)
-  const prometheus = usePrometheus()
-  const history = useHistory(range)
+  const { context, ref } = useSubject()
+  const prometheus = useStream('usage.prometheus', { context }).value
+  const history = useCall('usage.history', range === 'live' ? null : { context, ref, range })
   const isLive = range === 'live'
   const lines = isLive ? usage.series : sortByContainer(history.value?.series ?? [], usage)
   const times = isLive ? usage.times : (history.value?.times ?? [])
@@ -46,6 +47,10 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
   const [firstLine] = visibleLines
   const bounds =
     firstLine !== undefined && visibleLines.length === 1 ? getBounds(usage, subject, firstLine) : noBounds
+  const chart = (title: string, unit: Unit) => {
+    const series = visibleLines.map(line => ({ name: line.name, values: line[unit] }))
+    return <TimeChart title={title} unit={unit} times={times} lines={series} bounds={bounds[unit]} />
+  }
   return (
     <Section
       title="CPU and memory"
@@ -71,20 +76,8 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
       {history.error !== null && !isLive && <Banner tone="warning">{history.error.message}</Banner>}
       {visibleLines.length > 0 && times.length > 1 ? (
         <div className={styles.charts}>
-          <TimeChart
-            title="CPU"
-            unit="cpu"
-            times={times}
-            lines={toSeries(visibleLines, 'cpu')}
-            bounds={bounds.cpu}
-          />
-          <TimeChart
-            title="Memory"
-            unit="memory"
-            times={times}
-            lines={toSeries(visibleLines, 'memory')}
-            bounds={bounds.memory}
-          />
+          {chart('CPU', 'cpu')}
+          {chart('Memory', 'memory')}
         </div>
       ) : (
         <EmptyChart usage={usage} isLive={isLive} isLoading={history.isLoading} />
@@ -112,10 +105,6 @@ const noBounds: Record<Unit, readonly ChartBound[]> = { cpu: [], memory: [] }
 
 function formatPodCount(count: number): string {
   return count === 1 ? '1 Pod' : `total of ${count.toLocaleString()} Pods`
-}
-
-function toSeries(lines: readonly UsageSeries[], unit: Unit) {
-  return lines.map(line => ({ name: line.name, values: line[unit] }))
 }
 
 function getBounds(usage: ObjectUsage, { type }: UsageSubject, { name }: UsageSeries): typeof noBounds {

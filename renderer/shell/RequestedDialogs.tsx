@@ -1,4 +1,6 @@
 import { Suspense } from 'react'
+import { closeOperation, useOperationDialog } from '#renderer/components/panels/operationDialog.ts'
+import { closeReview, useReview } from '#renderer/components/panels/review.ts'
 import {
   closeStreamDialog,
   type StreamDialogRequest,
@@ -13,14 +15,23 @@ const ForwardDialog = lazyNamed(
 const ShellDialog = lazyNamed(async () => (await import('#renderer/features/terminals/index.ts')).ShellDialog)
 const DebugDialog = lazyNamed(async () => (await import('#renderer/features/terminals/index.ts')).DebugDialog)
 
-/** Shows the options dialog for a requested shell, debug session, port forward or file browser. */
-export function StreamDialogs() {
-  const request = useStreamDialog()
-  if (request === null) return null
+const OperationDialog = lazyNamed(
+  async () => (await import('#renderer/features/operations/OperationDialog.tsx')).OperationDialog,
+)
+
+const PlanReview = lazyNamed(async () => (await import('#renderer/features/writes/index.ts')).PlanReview)
+
+/** The dialogs that any view can open: container actions, operations and the plan review. */
+export function RequestedDialogs() {
+  const stream = useStreamDialog()
+  const plan = useReview()
+  const operation = useOperationDialog()
   return (
-    <Suspense fallback={null}>
-      <StreamDialog request={request} />
-    </Suspense>
+    <>
+      <Suspense>{stream && <StreamDialog request={stream} />}</Suspense>
+      <Suspense>{plan && <PlanReview key={plan.id} plan={plan} onClose={closeReview} />}</Suspense>
+      <Suspense>{operation && <OperationDialog request={operation} onClose={closeOperation} />}</Suspense>
+    </>
   )
 }
 

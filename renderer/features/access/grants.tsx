@@ -1,28 +1,8 @@
 import type { ReactNode } from 'react'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
-import type { AccessParams } from '#renderer/routing/index.ts'
-import type { Column } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import type { Grant, RbacRef } from '#shared/rbac/model.ts'
 import type { RoleRule } from '#shared/rbac/roleRule.ts'
-
-export interface TabProps<Result> {
-  readonly context: ContextId
-  readonly params: AccessParams
-  readonly onChange: (changes: Partial<AccessParams>) => void
-  readonly result: Result
-  /** True if any data that the result depends on is unreadable, stale or malformed. */
-  readonly isIncomplete: boolean
-}
-
-export const readVerbs = 'get,list,watch'
-
-export const column = (name: string, type: Column['type'] = 'string'): Column => ({
-  name,
-  description: '',
-  type,
-  priority: 0,
-})
 
 export function toRbacObjectRef({ kind, namespace, name }: RbacRef): ObjectRef {
   return {

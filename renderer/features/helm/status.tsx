@@ -1,17 +1,8 @@
-/** Small components that the Helm views share. */
 import type { ReactNode } from 'react'
-import { Banner, Chip, Select, type Tone } from '#renderer/components/ui/index.ts'
+import { Banner, Chip, type Tone } from '#renderer/components/ui/index.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
-import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import type { HelmRevisions } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-
-/** The revision that a tab shows. */
-export interface RevisionProps {
-  readonly context: ContextId
-  readonly revision: HelmRevision
-  readonly reveal: boolean
-}
 
 /** `deployed` is neutral, because it does not mean that the release is healthy. */
 function statusTone(status: string): Tone | undefined {
@@ -53,35 +44,4 @@ export function InvalidDocuments({ count }: { readonly count: number }): ReactNo
   if (count === 0) return null
   const text = `Skipped ${pluralize(count, 'invalid manifest document')}. Reveal values and check the Manifest tab.`
   return <Banner tone="unknown">{text}</Banner>
-}
-
-interface RevisionSelectProps {
-  readonly label: string
-  readonly revisions: readonly HelmRevision[]
-  readonly value: HelmRevision | null
-  readonly onChange: (revision: number) => void
-  /** Offers "none", which is reported as revision 0. */
-  readonly isOptional?: boolean
-}
-
-export function RevisionSelect({
-  label,
-  revisions,
-  value,
-  onChange,
-  isOptional,
-}: RevisionSelectProps): ReactNode {
-  const options = revisions.map(({ revision, status, chart }) => ({
-    id: String(revision),
-    label: String(revision),
-    detail: `${statusText(status)} ${chart}`,
-  }))
-  return (
-    <Select
-      label={label}
-      options={isOptional ? [...options, { id: '0', label: 'none' }] : options}
-      value={String(value?.revision ?? 0)}
-      onChange={id => onChange(Number(id))}
-    />
-  )
 }

@@ -1,0 +1,7 @@
+/** Returns a copy of a record without the given keys. */
+export function omitKeys<T>(
+  record: Readonly<Record<string, T>>,
+  ...keys: readonly string[]
+): Record<string, T> {
+  return Object.fromEntries(Object.entries(record).filter(([key]) => !keys.includes(key)))
+}

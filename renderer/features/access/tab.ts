@@ -1,0 +1,13 @@
+import type { AccessParams } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+export interface TabProps<Result> {
+  readonly context: ContextId
+  readonly params: AccessParams
+  readonly onChange: (changes: Partial<AccessParams>) => void
+  readonly result: Result
+  /** True if any data that the result depends on is unreadable, stale or malformed. */
+  readonly isIncomplete: boolean
+}
+
+export const readVerbs = 'get,list,watch'

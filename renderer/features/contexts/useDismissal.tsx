@@ -1,0 +1,14 @@
+import { create } from 'zustand'
+import { Button } from '#renderer/components/ui/index.ts'
+
+const dismissed = create<Record<string, boolean>>()(() => ({}))
+
+/** Lets the user hide the banner with this key until the page is reloaded. */
+export function useDismissal(key: string) {
+  const hideButton = (
+    <Button variant="quiet" onPress={() => dismissed.setState({ [key]: true })}>
+      Hide
+    </Button>
+  )
+  return { isDismissed: dismissed(state => state[key]), hideButton }
+}

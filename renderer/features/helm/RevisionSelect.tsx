@@ -1,0 +1,43 @@
+import type { ReactNode } from 'react'
+import { Select } from '#renderer/components/ui/index.ts'
+import type { HelmRevision } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { statusText } from './status.tsx'
+
+/** The revision that a tab shows. */
+export interface RevisionProps {
+  readonly context: ContextId
+  readonly revision: HelmRevision
+  readonly reveal: boolean
+}
+
+interface RevisionSelectProps {
+  readonly label: string
+  readonly revisions: readonly HelmRevision[]
+  readonly value: HelmRevision | null
+  readonly onChange: (revision: number) => void
+  /** Offers "none", which is reported as revision 0. */
+  readonly isOptional?: boolean
+}
+
+export function RevisionSelect({
+  label,
+  revisions,
+  value,
+  onChange,
+  isOptional,
+}: RevisionSelectProps): ReactNode {
+  const options = revisions.map(({ revision, status, chart }) => ({
+    id: String(revision),
+    label: String(revision),
+    detail: `${statusText(status)} ${chart}`,
+  }))
+  return (
+    <Select
+      label={label}
+      options={isOptional ? [...options, { id: '0', label: 'none' }] : options}
+      value={String(value?.revision ?? 0)}
+      onChange={id => onChange(Number(id))}
+    />
+  )
+}

@@ -1,0 +1,117 @@
+import { type ComponentProps, type ReactNode, useId } from 'react'
+import { Age, Chip, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
+import { AppLink } from '#renderer/components/view/AppLink.tsx'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
+import type { OverviewSource } from '#shared/ipc/index.ts'
+import styles from './Overview.module.css'
+
+const numberFormat = new Intl.NumberFormat()
+
+export function formatNumber(value: number): string {
+  return numberFormat.format(value)
+}
+
+export interface CardProps {
+  readonly title: string
+  /** Shown after the title. */
+  readonly aside?: ReactNode
+  /** The card's data sources. The header shows whether they are loading, stale or incomplete. */
+  readonly sources?: readonly OverviewSource[]
+  /** Shown at the end of the heading line. */
+  readonly status?: ReactNode
+  readonly children: ReactNode
+}
+
+/** An Overview card with a title and a data status indicator. */
+export function Card({ title, aside, sources = [], status, children }: CardProps) {
+  const id = useId()
+  return (
+    <section className="dashboard-card" aria-labelledby={id}>
+      <div className={styles.header}>
+        <h2 id={id} className="card-title">
+          {title}
+        </h2>
+        {aside !== undefined && <span className="hint-text tabular">{aside}</span>}
+        <span className="spacer" />
+        <SourceState sources={sources} />
+        {status}
+      </div>
+      {children}
+    </section>
+  )
+}
+
+function SourceState({ sources }: { readonly sources: readonly OverviewSource[] }) {
+  const stale = sources.find(({ state }) => state === 'stale')
+  if (stale !== undefined) {
+    return (
+      <Chip tone="warning" title={stale.error?.message}>
+        {stale.since > 0 ? (
+          <>
+            stale for <Age since={stale.since} />
+          </>
+        ) : (
+          'stale'
+        )}
+      </Chip>
+    )
+  }
+  const loading = sources.filter(({ state }) => state === 'loading')
+  if (loading.length > 0) return <Chip>{progressText(loading)}</Chip>
+  const partial = sources.find(({ state, error }) => state === 'live' && error !== null)
+  if (partial === undefined) return null
+  return (
+    <Chip tone="unknown" title={partial.error?.message}>
+      {partial.namespaces.length === 0 ? 'incomplete' : `data only for ${partial.namespaces.join(', ')}`}
+    </Chip>
+  )
+}
+
+function progressText(loading: readonly OverviewSource[]): string {
+  const received = loading.reduce((sum, source) => sum + source.received, 0)
+  const expected = loading.reduce((sum, source) => sum + (source.expected ?? 0), 0)
+  if (received === 0) return 'loading…'
+  return expected > 0
+    ? `${formatNumber(received)} of ${formatNumber(expected)}`
+    : `${formatNumber(received)} loaded`
+}
+
+/** Explains why a source has no data: it is forbidden, not served or still loading. */
+export function UnavailableNotice({
+  source,
+  plural,
+}: {
+  readonly source: OverviewSource
+  readonly plural: string
+}) {
+  const { state, error } = source
+  if (state === 'notServed') return <Remark>{`This cluster does not serve ${plural}.`}</Remark>
+  if (state === 'loading') return <Remark>{`Loading ${plural}…`}</Remark>
+  if (state !== 'unreadable') return null
+  const failure = error?.kind === 'denied' ? `No permission to list ${plural}.` : `Could not load ${plural}.`
+  const text = isNotInSnapshot(error) ? `The snapshot contains no ${plural}.` : failure
+  return <Remark tone="unknown">{text}</Remark>
+}
+
+export function isUnavailable({ state }: OverviewSource): boolean {
+  return state === 'unreadable' || state === 'notServed'
+}
+
+export function Remark({
+  children,
+  tone,
+}: {
+  readonly children: ReactNode
+  readonly tone?: Tone | undefined
+}) {
+  return (
+    <p className={styles.remark}>
+      {tone !== undefined && <StatusIcon tone={tone} />}
+      <span>{children}</span>
+    </p>
+  )
+}
+
+export function CardLink(props: ComponentProps<typeof AppLink>) {
+  return <AppLink className={styles.link} {...props} />
+}

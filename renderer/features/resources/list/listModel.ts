@@ -1,0 +1,35 @@
+import type { TableSnapshot, ViewParams } from '#renderer/components/table/index.ts'
+import type { ListQuery } from '#renderer/routing/index.ts'
+import type { Row } from '#shared/ipc/index.ts'
+import type { ContextId, ObjectRef, Resource, ResourceInfo } from '#shared/kube/index.ts'
+import type { OperationAction } from '../operationActions.ts'
+import type { ColumnPreferences } from './useColumnPreferences.ts'
+import type { ContextDisplay } from './useContextDisplay.ts'
+import type { ListUsage } from './useListUsage.ts'
+import type { YamlCopyController } from './useYamlCopy.ts'
+
+/** The state of a resource list, which its toolbar, table and details pane share. */
+export interface ListModel {
+  readonly context: ContextId
+  readonly resource: Resource
+  readonly kind: ResourceInfo | null
+  readonly plural: string
+  readonly query: ListQuery
+  readonly params: ViewParams
+  readonly snapshot: TableSnapshot
+  readonly selected: ReadonlySet<string>
+  /** The selected rows, or else the active row. */
+  readonly targetRows: readonly Row[]
+  readonly yaml: YamlCopyController
+  /** The operations available for `targetRows`. */
+  readonly operations: readonly OperationAction[]
+  readonly refOf: (row: Row) => ObjectRef
+  readonly active: Row | undefined
+  readonly open: (row: Row, tab?: string) => void
+  readonly contextDisplay: ContextDisplay
+  readonly columns: ColumnPreferences
+  readonly usage: ListUsage
+  readonly hasInspector: boolean
+  readonly onToggleInspector: () => void
+  readonly onChange: (patch: Partial<ListQuery>) => void
+}

@@ -1,0 +1,20 @@
+import { type DragEvent, useState } from 'react'
+
+/** Accepts drops of one MIME type, and tracks whether such a drag is over the element. */
+export function useDropTarget(type: string, onDrop: (data: string) => void) {
+  const [isDropTarget, setIsDropTarget] = useState(false)
+  const dropProps = {
+    onDragOver: (event: DragEvent) => {
+      if (!event.dataTransfer.types.includes(type)) return
+      event.preventDefault()
+      setIsDropTarget(true)
+    },
+    onDragLeave: () => setIsDropTarget(false),
+    onDrop: (event: DragEvent) => {
+      event.preventDefault()
+      setIsDropTarget(false)
+      onDrop(event.dataTransfer.getData(type))
+    },
+  }
+  return { isDropTarget, dropProps }
+}
