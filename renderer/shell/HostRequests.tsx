@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { announceError, MessageDialog } from '#renderer/components/ui/index.ts'
+import { announceError, MessageDialog, useEventListener } from '#renderer/components/ui/index.ts'
 import { openSnapshot } from '#renderer/features/contexts/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions, useStream } from '#renderer/platform/live/index.ts'
@@ -24,7 +24,8 @@ export function HostRequests(props: HostRequestsProps) {
   const { value } = useStream('host.requests', isDesktop() ? {} : null)
   const run = useCommands(props)
   const handledIds = useRef(new Set<number>())
-  useReconnectWhenOnline()
+  // Reconnect as soon as the network is back. If the engine is unreachable, the page already shows a banner.
+  useEventListener(window, 'online', () => engine.call('host.online', {}).catch(() => undefined))
   useEffect(() => {
     for (const request of value ?? []) {
       if (request.type !== 'command' || handledIds.current.has(request.id)) continue
@@ -44,18 +45,6 @@ export function HostRequests(props: HostRequestsProps) {
 
 function acknowledge(id: number): void {
   engine.call('host.acknowledge', { id }).catch(announceError)
-}
-
-/** Notifies the main process when the network is back, so that it reconnects immediately. */
-function useReconnectWhenOnline(): void {
-  useEffect(() => {
-    const onOnline = () => {
-      // Safe to ignore: the page already shows a banner if the engine is unreachable.
-      engine.call('host.online', {}).catch(() => undefined)
-    }
-    window.addEventListener('online', onOnline)
-    return () => window.removeEventListener('online', onOnline)
-  }, [])
 }
 
 interface LinkRequestProps {

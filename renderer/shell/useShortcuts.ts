@@ -1,7 +1,6 @@
-import { useEffect } from 'react'
 import { focusDock } from '#renderer/components/panels/dock.ts'
 import { findActiveRowContainer } from '#renderer/components/table/index.ts'
-import { useLatest } from '#renderer/components/ui/index.ts'
+import { useEventListener } from '#renderer/components/ui/index.ts'
 import { hasMod, isMac, shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { ActionId } from '#renderer/platform/keys/shortcuts.ts'
@@ -51,18 +50,13 @@ const rowActions: ReadonlySet<string> = new Set([
 /** Global shortcuts. They do not apply in dialogs, or to characters typed in a text field. */
 export function useShortcuts(targets: ShortcutTargets): void {
   const railContexts = useRail().map(({ context }) => context)
-  const latest = useLatest({ ...targets, railContexts })
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || event.isComposing || isInDialog(event.target) || isTyping(event)) return
-      const run = findHandler(event, latest.current) ?? findFixedHandler(event, latest.current)
-      if (run === null) return
-      event.preventDefault()
-      run()
-    }
-    window.addEventListener('keydown', onKeyDown)
-    return () => window.removeEventListener('keydown', onKeyDown)
-  }, [])
+  useEventListener(window, 'keydown', event => {
+    if (event.defaultPrevented || event.isComposing || isInDialog(event.target) || isTyping(event)) return
+    const run = findHandler(event, targets) ?? findFixedHandler(event, { ...targets, railContexts })
+    if (run === null) return
+    event.preventDefault()
+    run()
+  })
 }
 
 interface ShortcutState extends ShortcutTargets {
@@ -71,7 +65,10 @@ interface ShortcutState extends ShortcutTargets {
 
 type Handler = (() => void) | null
 
-function findHandler(event: KeyboardEvent, { context, showPalette, showShortcuts }: ShortcutState): Handler {
+function findHandler(
+  event: KeyboardEvent,
+  { context, showPalette, showShortcuts }: ShortcutTargets,
+): Handler {
   const isDock = isInDock(event.target)
   const inContext = (run: (context: ContextId) => void) => (context === null ? null : () => run(context))
   const command = commandOf(event)

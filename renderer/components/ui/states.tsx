@@ -29,3 +29,8 @@ export function FormError({ error }: { readonly error: AppErrorBody }) {
     </div>
   )
 }
+
+/** Shown when a filter hides every row. */
+export function NoMatches({ onReset, ...props }: EmptyStateProps & { readonly onReset: () => void }) {
+  return <EmptyState {...props} actions={<Button onPress={onReset}>Show all</Button>} />
+}

@@ -4,7 +4,7 @@ import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { unifiedPatch } from '#renderer/components/diff/patch.ts'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
 import { Button, copyText, Menu, Select } from '#renderer/components/ui/index.ts'
-import { useCall } from '#renderer/platform/live/index.ts'
+import { useSchema } from '#renderer/platform/live/index.ts'
 import {
   compareObjects,
   diffLines,
@@ -12,7 +12,7 @@ import {
   listChanges,
   shapeFromSchema,
 } from '#shared/diff/index.ts'
-import { type ContextId, formatPath, type KubeObject, ownValue, parseApiVersion } from '#shared/kube/index.ts'
+import { type ContextId, formatPath, type KubeObject, ownValue } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ChangeList } from './ChangeList.tsx'
 import styles from './Compare.module.css'
@@ -115,10 +115,8 @@ export function Comparison({
 const maxMenuFields = 100
 
 function useDiff(context: ContextId, before: KubeObject, after: KubeObject, ignoreOptions: IgnoreOptions) {
-  const { apiVersion, kind } = after
-  const { group, version } = parseApiVersion(apiVersion)
   // Without a schema, list items are matched by name.
-  const schema = useCall('resources.schema', { context, group, version, kind }).value
+  const schema = useSchema(context, after)
   return useMemo(() => {
     const shape = schema === null ? undefined : shapeFromSchema(schema)
     const node = compareObjects(before, after, ignoreOptions, shape)

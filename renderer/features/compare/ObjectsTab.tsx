@@ -1,4 +1,5 @@
 import { Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
+import type { ComparedObject } from '#renderer/routing/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Compare.module.css'
@@ -12,6 +13,11 @@ import { type Side, useSide } from './useSide.ts'
 export function ObjectsTab({ context, params, onChange }: CompareTabProps) {
   const before = useSide(context, params.before, 'before')
   const after = useSide(context, params.after, 'after')
+  const pickerProps = (name: 'before' | 'after', otherName: typeof name) => ({
+    context,
+    other: params[otherName],
+    onChange: (side: ComparedObject) => onChange({ [name]: side }),
+  })
   const swap = () => {
     onChange({ before: params.after, after: params.before })
     before.swapWith(after)
@@ -19,23 +25,11 @@ export function ObjectsTab({ context, params, onChange }: CompareTabProps) {
   return (
     <div className={styles.filled}>
       <div className={styles.sides}>
-        <SidePicker
-          label="Before"
-          context={context}
-          side={before}
-          other={params.after}
-          onChange={side => onChange({ before: side })}
-        />
+        <SidePicker label="Before" {...pickerProps('before', 'after')} side={before} />
         <Button variant="quiet" label="Swap sides" onPress={swap}>
           ⇄
         </Button>
-        <SidePicker
-          label="After"
-          context={context}
-          side={after}
-          other={params.before}
-          onChange={side => onChange({ after: side })}
-        />
+        <SidePicker label="After" {...pickerProps('after', 'before')} side={after} />
       </div>
       <Sides context={context} before={before} after={after} />
     </div>

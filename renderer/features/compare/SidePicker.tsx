@@ -3,7 +3,13 @@ import { Button, ContextName, SearchSelect, Select } from '#renderer/components/
 import { YamlEditor } from '#renderer/components/yaml/index.ts'
 import { useDiscovery, useOpenEntries, useStream } from '#renderer/platform/live/index.ts'
 import type { ComparedObject } from '#renderer/routing/index.ts'
-import { type ContextId, type Resource, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
+import {
+  type ContextId,
+  type Resource,
+  type ResourceInfo,
+  resourceKey,
+  toResource,
+} from '#shared/kube/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import styles from './Compare.module.css'
 import type { Side } from './useSide.ts'
@@ -140,8 +146,7 @@ export function KindPicker({ context, value, onChange }: KindPickerProps) {
       placeholder="not selected"
       onChange={id => {
         const found = kinds.find(info => resourceKey(info) === id)
-        if (found !== undefined)
-          onChange({ group: found.group, version: found.version, resource: found.resource })
+        if (found !== undefined) onChange(toResource(found))
       }}
     />
   )

@@ -15,28 +15,22 @@ import {
   TimeAgo,
 } from '#renderer/components/ui/index.ts'
 import { useSnapshot } from '#renderer/platform/live/index.ts'
-import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
 import styles from './ContextDetails.module.css'
 import { ContextOptions } from './ContextOptions.tsx'
-import { assumeComplete, contextActions } from './contextActions.ts'
+import { assumeComplete, type ContextActionOptions, contextActions } from './contextActions.ts'
 import { signInText, statusOf } from './rows.ts'
 
-export interface ContextDetailsProps {
-  readonly entry: ContextEntry | undefined
-  readonly session: SessionState | undefined
-  readonly onOpen: (entry: ContextEntry) => void
-  readonly onConfigure: (entry: ContextEntry) => void
-}
-
 /** Shows a context's details and settings without connecting to it. */
-export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextDetailsProps) {
-  if (entry === undefined) {
+export function ContextDetails({ selection }: { readonly selection: ContextActionOptions | undefined }) {
+  if (selection === undefined) {
     return (
       <aside className={styles.details} aria-label="Context details">
         <p className="hint-text">Select a context to see its details.</p>
       </aside>
     )
   }
+  const { entry, session, open } = selection
   const isOpen = session !== undefined && session.phase !== 'closed'
   const state = statusOf(entry, session)
   const origin = { kubeconfig: null, sample: 'sample', snapshot: 'snapshot, read-only' }[entry.origin]
@@ -56,14 +50,14 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
         </div>
       </div>
       <div className="button-row">
-        <Button variant="primary" keys="↵" onPress={() => onOpen(entry)}>
+        <Button variant="primary" keys="↵" onPress={() => open(entry)}>
           {isOpen ? 'Switch to context' : entry.problem === undefined ? 'Open' : 'Show error'}
         </Button>
         {isOpen && <Button onPress={() => requestClose(entry.id)}>Close</Button>}
         <Menu
           label={`Actions for ${entry.label}`}
           trigger={<DropdownButton>More</DropdownButton>}
-          entries={contextActions({ entry, session, open: onOpen, configure: onConfigure })}
+          entries={contextActions(selection)}
         />
       </div>
       {entry.problem !== undefined && <p className={styles.problem}>{entry.problem.message}</p>}

@@ -13,16 +13,11 @@ import type { ContextEntry, ContextList, Row } from '#shared/ipc/index.ts'
 import { ContextCell } from './ContextCell.tsx'
 import { ContextDetails } from './ContextDetails.tsx'
 import { ContextOptionsDialog } from './ContextOptions.tsx'
-import { type ContextActionOptions, contextActions } from './contextActions.ts'
+import { contextActions } from './contextActions.ts'
 import type { ContextListProps } from './props.ts'
 import { contextColumns, contextRows, withRemovedOpenContexts } from './rows.ts'
 
 const noop = () => undefined
-
-interface MenuState {
-  readonly entry: ContextEntry
-  readonly at: { readonly x: number; readonly y: number }
-}
 
 interface ContextTableProps extends ContextListProps {
   /** Called when a row is selected or the selection is cleared. */
@@ -43,27 +38,30 @@ export function ContextTable({
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const [sort, setSort] = useState<Sort>({ column: 'Name', descending: false })
   const [key, setKey] = useState<string>()
-  const [menu, setMenu] = useState<MenuState | null>(null)
+  const [menu, setMenu] = useState<RowMenuRequest | null>(null)
   const [settingsId, setSettingsId] = useState<string | null>(null)
   const { snapshot, entries } = useRows(list, filter, sort)
   const renderCell = useCallback(
-    (row: Row, column: DisplayColumn) => renderContextCell(entries.get(row.key), row, column),
+    (row: Row, column: DisplayColumn) => {
+      const entry = entries.get(row.key)
+      return entry && <ContextCell entry={entry} row={row} column={column} />
+    },
     [entries],
   )
-  const findSession = (entry: ContextEntry | undefined) =>
-    sessions?.find(session => session.context === entry?.id)
   const open = (row: Row) => {
     const entry = entries.get(row.key)
     if (entry !== undefined) opener.open(entry)
   }
-  const showMenu = ({ row, position }: RowMenuRequest) => {
-    const entry = entries.get(row.key)
-    if (entry !== undefined) setMenu({ entry, at: position })
-  }
   if (snapshot.matching === 0) return <NoContexts hasFilter={filter !== ''} onClear={() => onFilter('')} />
   const selected = entries.get(key ?? '')
   const settingsEntry = entries.get(settingsId ?? '')
-  const configure = (entry: ContextEntry) => setSettingsId(entry.id)
+  const menuEntry = entries.get(menu?.row.key ?? '')
+  const actionOptions = (entry: ContextEntry) => ({
+    entry,
+    session: sessions?.find(({ context }) => context === entry.id),
+    open: opener.open,
+    configure: () => setSettingsId(entry.id),
+  })
   return (
     <>
       <SplitPane
@@ -85,7 +83,7 @@ export function ContextTable({
                 setKey(row?.key)
                 onSelectionChange(row !== undefined)
               }}
-              onMenu={showMenu}
+              onMenu={setMenu}
               onKey={event => {
                 if (actionOf(event) !== 'details') return
                 onToggleDetails()
@@ -97,24 +95,17 @@ export function ContextTable({
             />
           </div>
         }
-        second={
-          hasDetails ? (
-            <ContextDetails
-              entry={selected}
-              session={findSession(selected)}
-              onOpen={opener.open}
-              onConfigure={configure}
-            />
-          ) : null
-        }
+        second={hasDetails ? <ContextDetails selection={selected && actionOptions(selected)} /> : null}
       />
-      {menu !== null && (
-        <RowMenu
-          {...menu}
-          session={findSession(menu.entry)}
-          open={opener.open}
-          configure={configure}
-          onClose={() => setMenu(null)}
+      {menu && menuEntry && (
+        <PopupMenu
+          label={`Actions for ${menuEntry.label}`}
+          position={menu.position}
+          entries={contextActions(actionOptions(menuEntry))}
+          onClose={() => {
+            setMenu(null)
+            focusRows()
+          }}
         />
       )}
       {settingsEntry !== undefined && (
@@ -136,19 +127,6 @@ function useRows(list: ContextList, filter: string, sort: Sort) {
   return { snapshot, entries }
 }
 
-interface RowMenuProps extends MenuState, ContextActionOptions {
-  readonly onClose: () => void
-}
-
-function RowMenu({ at, onClose, ...options }: RowMenuProps) {
-  const close = () => {
-    onClose()
-    focusRows()
-  }
-  const label = `Actions for ${options.entry.label}`
-  return <PopupMenu label={label} position={at} entries={contextActions(options)} onClose={close} />
-}
-
 function NoContexts({ hasFilter, onClear }: { readonly hasFilter: boolean; readonly onClear: () => void }) {
   if (hasFilter) {
     return (
@@ -165,8 +143,4 @@ function NoContexts({ hasFilter, onClear }: { readonly hasFilter: boolean; reado
       detail="No contexts were found in KUBECONFIG or ~/.kube/config. Add or paste a kubeconfig, open a snapshot, or try the sample cluster."
     />
   )
-}
-
-function renderContextCell(entry: ContextEntry | undefined, row: Row, column: DisplayColumn) {
-  return entry === undefined ? undefined : <ContextCell entry={entry} row={row} column={column} />
 }

@@ -29,20 +29,14 @@ export function contextActions(options: ContextActionOptions): readonly MenuEntr
     { id: 'open', label: isOpen ? 'Switch to context' : 'Open', keys: '↵', run: () => open(entry) },
     { id: 'close', label: 'Close context', isDisabled: !isOpen, run: () => requestClose(entry.id) },
     { id: 'configure', label: 'Context settings…', run: () => configure(entry) },
-    ...(canBeReadOnly
-      ? [
-          {
-            id: 'protect',
-            label: entry.isReadOnly ? 'Allow writes' : 'Make read-only',
-            // A pattern can match other contexts too, so it can only be changed in Settings.
-            isDisabled: matchesPattern || entry.writeBlock !== undefined,
-            run: () => setContextReadOnly(entry, !entry.isReadOnly),
-          },
-        ]
-      : []),
-    ...(hasConsent
-      ? [{ id: 'forget', label: 'Revoke confirmation', run: () => revokeConsent(entry.id) }]
-      : []),
+    canBeReadOnly && {
+      id: 'protect',
+      label: entry.isReadOnly ? 'Allow writes' : 'Make read-only',
+      // A pattern can match other contexts too, so it can only be changed in Settings.
+      isDisabled: matchesPattern || entry.writeBlock !== undefined,
+      run: () => setContextReadOnly(entry, !entry.isReadOnly),
+    },
+    hasConsent && { id: 'forget', label: 'Revoke confirmation', run: () => revokeConsent(entry.id) },
     {
       id: 'address',
       label: 'Copy link',
@@ -54,19 +48,17 @@ export function contextActions(options: ContextActionOptions): readonly MenuEntr
       isDisabled: entry.server === '',
       run: () => void copyText(entry.server, 'API server URL'),
     },
-    ...(entry.origin === 'kubeconfig'
-      ? [
-          {
-            id: 'file',
-            label: 'Copy kubeconfig path',
-            run: () => void copyText(entry.source, 'path'),
-          },
-        ]
-      : []),
-    ...(entry.origin === 'snapshot'
-      ? [{ id: 'remove', label: 'Remove snapshot', run: () => removeSnapshot(entry) }]
-      : []),
-  ]
+    entry.origin === 'kubeconfig' && {
+      id: 'file',
+      label: 'Copy kubeconfig path',
+      run: () => void copyText(entry.source, 'path'),
+    },
+    entry.origin === 'snapshot' && {
+      id: 'remove',
+      label: 'Remove snapshot',
+      run: () => removeSnapshot(entry),
+    },
+  ].filter(item => item !== false)
 }
 
 export function closeContext(context: ContextId): void {

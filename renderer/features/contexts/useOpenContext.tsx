@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { announce, CodeBlock, ConfirmDialog, Dialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
+import { errorBody } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import styles from './Contexts.module.css'
 
@@ -52,21 +52,19 @@ export function useOpenContext({
 }
 
 export function OpenDialog({ opener }: { readonly opener: ContextOpener }) {
-  const { pendingEntry, cancel, consent } = opener
+  const { pendingEntry } = opener
   if (pendingEntry === null) return null
-  if (pendingEntry.problem !== undefined)
-    return <ProblemDialog entry={pendingEntry} problem={pendingEntry.problem} onClose={cancel} />
-  return <ConsentDialog entry={pendingEntry} onCancel={cancel} onConfirm={consent} />
+  return pendingEntry.problem === undefined ? (
+    <ConsentDialog {...opener} entry={pendingEntry} />
+  ) : (
+    <ProblemDialog {...opener} entry={pendingEntry} />
+  )
 }
 
-interface ConsentProps {
-  readonly entry: ContextEntry
-  readonly onCancel: () => void
-  readonly onConfirm: () => void
-}
+type PromptProps = ContextOpener & { readonly entry: ContextEntry }
 
 /** Asks for one-time consent to use credentials from another file or to run a credential plugin. */
-function ConsentDialog({ entry, onCancel, onConfirm }: ConsentProps) {
+function ConsentDialog({ entry, cancel, consent }: PromptProps) {
   const usesOtherFiles = entry.mergeNotes.length > 0
   return (
     <ConfirmDialog
@@ -75,8 +73,8 @@ function ConsentDialog({ entry, onCancel, onConfirm }: ConsentProps) {
           ? 'Use credentials from another file?'
           : 'Run the credential plugin in this kubeconfig?'
       }
-      onClose={onCancel}
-      primary={{ text: 'Allow and open', onPress: onConfirm }}
+      onClose={cancel}
+      primary={{ text: 'Allow and open', onPress: consent }}
     >
       <p>
         Context <strong>{entry.name}</strong> is defined in <code>{entry.source}</code>.{' '}
@@ -97,21 +95,16 @@ function ConsentDialog({ entry, onCancel, onConfirm }: ConsentProps) {
   )
 }
 
-interface ProblemProps {
-  readonly entry: ContextEntry
-  readonly problem: AppErrorBody
-  readonly onClose: () => void
-}
-
-function ProblemDialog({ entry, problem, onClose }: ProblemProps) {
+function ProblemDialog({ entry, cancel }: PromptProps) {
+  const { problem } = entry
   return (
     <Dialog
       title={`Cannot open ${entry.label}`}
-      onClose={onClose}
-      primary={{ text: 'Close', onPress: onClose }}
+      onClose={cancel}
+      primary={{ text: 'Close', onPress: cancel }}
     >
-      <p>{problem.message}</p>
-      {problem.causes !== undefined && <CodeBlock label="Details">{problem.causes.join('\n')}</CodeBlock>}
+      <p>{problem?.message}</p>
+      {problem?.causes !== undefined && <CodeBlock label="Details">{problem.causes.join('\n')}</CodeBlock>}
       <p className="hint-text">
         Fix the context in <code>{entry.source}</code>, then open it again. The file is reloaded
         automatically.

@@ -5,6 +5,7 @@ import {
   copyText,
   EmptyState,
   FilterField,
+  fieldProps,
   ScrollRegion,
   Select,
   StatusIcon,
@@ -68,34 +69,25 @@ const levelOptions = [
   { id: 'info', label: 'Info and above' },
   { id: 'warn', label: 'Warnings and errors' },
   { id: 'error', label: 'Errors' },
-]
+] as const
 
 function LogToolbar({ lines, filter, onFilter, newLineCount, onTogglePause, onCopy }: LogToolbarProps) {
   const getContextName = useContextLabels()
+  const field = fieldProps(filter, onFilter)
   const contexts = [...new Set(lines.flatMap(({ context }) => (context === '' ? [] : [context])))]
   return (
     <div className="toolbar">
       <div className={styles.filter}>
-        <FilterField
-          label="Filter the log"
-          value={filter.text}
-          onChange={text => onFilter({ ...filter, text })}
-        />
+        <FilterField label="Filter the log" {...field('text')} />
       </div>
-      <Select
-        label="Level"
-        options={levelOptions}
-        value={filter.level}
-        onChange={level => onFilter({ ...filter, level: level as LogLevel })}
-      />
+      <Select label="Level" options={levelOptions} {...field('level')} />
       <Select
         label="Context"
         options={[
           { id: '', label: 'All contexts' },
           ...contexts.map(id => ({ id, label: getContextName(id) })),
         ]}
-        value={filter.context}
-        onChange={context => onFilter({ ...filter, context })}
+        {...field('context')}
       />
       <span className="spacer" />
       <Button isPressed={newLineCount !== null} onPress={onTogglePause}>

@@ -13,6 +13,7 @@ export interface ExplorerProps {
 export function ExplorerView({ context, place }: ExplorerProps) {
   const updateParams = (change: Partial<ExplorerParams>) =>
     navigate(addressOf.explorer(context, { ...place, ...change }))
+  const Tab = place.tab === 'schema' ? SchemaTab : OperationsTab
   return (
     <div className="pane">
       <h1 className="visually-hidden">API explorer</h1>
@@ -25,22 +26,7 @@ export function ExplorerView({ context, place }: ExplorerProps) {
         selected={place.tab}
         onSelect={tab => updateParams({ tab: tab === 'schema' ? 'schema' : 'operations' })}
       >
-        {place.tab === 'schema' ? (
-          <SchemaTab
-            key={context}
-            context={context}
-            kind={place.kind}
-            path={place.path}
-            onNavigate={updateParams}
-          />
-        ) : (
-          <OperationsTab
-            key={context}
-            context={context}
-            operation={place.operation}
-            onNavigate={updateParams}
-          />
-        )}
+        <Tab key={context} context={context} {...place} onNavigate={updateParams} />
       </Tabs>
     </div>
   )

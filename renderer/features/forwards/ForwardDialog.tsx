@@ -16,7 +16,7 @@ import {
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import type { ForwardChoices } from '#shared/ipc/index.ts'
-import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
+import { type ContextId, type ObjectRef, toResource, visibleText } from '#shared/kube/index.ts'
 import { initialDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
 import styles from './Forwards.module.css'
 import { PortFields } from './PortFields.tsx'
@@ -30,9 +30,8 @@ export interface ForwardDialogProps {
 
 /** Lets the user map a target's ports to local ports, and starts the port forward. */
 export function ForwardDialog({ context, objectRef, onClose }: ForwardDialogProps) {
-  const { group, version, resource } = objectRef.resource
   const { namespace, name } = objectRef
-  const ref = { resource: { group, version, resource }, namespace, name }
+  const ref = { resource: toResource(objectRef.resource), namespace, name }
   const { value, error } = useCall('forwards.choices', { context, ref })
   const title = `Port forward to ${visibleText(name)}`
   if (value === null)

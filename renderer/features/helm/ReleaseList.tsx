@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { column, filterRows, focusRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
-import { Banner, Button, EmptyState, FilterField, useMinWidth } from '#renderer/components/ui/index.ts'
+import { Banner, EmptyState, FilterField, NoMatches, useMinWidth } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
@@ -110,8 +110,7 @@ function NoRows({
   readonly value: HelmRevisions
   readonly onClear: () => void
 }): ReactNode {
-  if (value.revisions.length > 0)
-    return <EmptyState title="No matching releases" actions={<Button onPress={onClear}>Show all</Button>} />
+  if (value.revisions.length > 0) return <NoMatches title="No matching releases" onReset={onClear} />
   if (value.gap !== null)
     return <EmptyState tone="unknown" title="Could not list all Helm releases" detail={gapText(value.gap)} />
   return (

@@ -9,6 +9,7 @@ import {
   Dialog,
   EmptyState,
   FormError,
+  useEventListener,
   useLatest,
   useRequestSignal,
 } from '#renderer/components/ui/index.ts'
@@ -180,14 +181,10 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
   useEffect(() => {
     if (isSent) close.current()
   }, [isSent])
-  useEffect(() => {
-    if (!isHidden) return
-    // The same shortcut opens and submits the review, so ignore key repeats.
-    const blockRepeat = (event: globalThis.KeyboardEvent) =>
-      event.repeat && event.key === 'Enter' && event.stopPropagation()
-    window.addEventListener('keydown', blockRepeat, true)
-    return () => window.removeEventListener('keydown', blockRepeat, true)
-  }, [isHidden])
+  // The same shortcut opens and submits the review, so ignore key repeats.
+  const blockRepeat = (event: globalThis.KeyboardEvent) =>
+    event.repeat && event.key === 'Enter' && event.stopPropagation()
+  useEventListener(isHidden ? window : null, 'keydown', blockRepeat, { capture: true })
   const plan = useCallback(
     (operation: Operation) => {
       const signal = nextSignal()

@@ -1,9 +1,9 @@
-import { Button, Checkbox, Chip, Section } from '#renderer/components/ui/index.ts'
+import { Checkbox, Chip, Section } from '#renderer/components/ui/index.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { listIgnoredPaths, withoutPath } from './ignoredPaths.ts'
-import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
+import { Note, RemoveButton, SettingsList, SettingsRow } from './SettingsList.tsx'
 
 /** Settings for the fields that comparisons hide or ignore. */
 export function CompareSection() {
@@ -36,12 +36,10 @@ export function CompareSection() {
               <SettingsRow
                 key={JSON.stringify(entry)}
                 action={
-                  <Button
+                  <RemoveButton
                     label={`Remove ${entry.path} for ${kind}`}
                     onPress={() => update({ paths: withoutPath(compare.paths, entry) })}
-                  >
-                    Remove
-                  </Button>
+                  />
                 }
               >
                 <code>{entry.path}</code>

@@ -2,7 +2,7 @@ import { announceError, Button, Chip, CopyButton, Icon, Section } from '#rendere
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSettings } from '#renderer/platform/live/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
-import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
+import { Note, RemoveButton, SettingsList, SettingsRow } from './SettingsList.tsx'
 
 export type KubeconfigDialogKind = 'path' | 'paste'
 
@@ -49,11 +49,7 @@ export function KubeconfigFiles({
           {addedPaths.map(path => (
             <SettingsRow
               key={path}
-              action={
-                <Button label={`Remove ${path}`} onPress={() => remove(path)}>
-                  Remove
-                </Button>
-              }
+              action={<RemoveButton label={`Remove ${path}`} onPress={() => remove(path)} />}
             >
               <code>{path}</code>
             </SettingsRow>

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { Button, Section, TextField } from '#renderer/components/ui/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { findMatchingNames, formatMatches } from './patternMatches.ts'
-import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
+import { Note, RemoveButton, SettingsList, SettingsRow } from './SettingsList.tsx'
 import styles from './SettingsView.module.css'
 
 interface PatternsProps {
@@ -39,12 +39,10 @@ export function Patterns({ title, children, labels, patterns, contexts, onChange
           <SettingsRow
             key={item}
             action={
-              <Button
+              <RemoveButton
                 label={`Remove ${item} from ${title}`}
                 onPress={() => onChange(patterns.filter(other => other !== item))}
-              >
-                Remove
-              </Button>
+              />
             }
           >
             <code>{item}</code>

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { Button } from '#renderer/components/ui/index.ts'
 import styles from './SettingsView.module.css'
 
 /** A row of a settings list, with an optional trailing action. */
@@ -27,4 +28,8 @@ export function SettingsList({ label, children }: { readonly label: string; read
 
 export function Note({ children }: { readonly children: ReactNode }) {
   return <p className="help-text">{children}</p>
+}
+
+export function RemoveButton(props: { readonly label: string; readonly onPress: () => void }) {
+  return <Button {...props}>Remove</Button>
 }

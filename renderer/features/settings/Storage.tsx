@@ -4,7 +4,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSettings, useSnapshots } from '#renderer/platform/live/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { ImportExport } from './ImportExport.tsx'
-import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
+import { Note, RemoveButton, SettingsList, SettingsRow } from './SettingsList.tsx'
 import { StoredFiles } from './StoredFiles.tsx'
 
 /** Shows the data stored on this machine and lets the user delete it. */
@@ -50,9 +50,10 @@ function Snapshots() {
           <SettingsRow
             key={context}
             action={
-              <Button label={`Remove ${name}`} onPress={() => void remove(context).catch(announceError)}>
-                Remove
-              </Button>
+              <RemoveButton
+                label={`Remove ${name}`}
+                onPress={() => void remove(context).catch(announceError)}
+              />
             }
           >
             <strong className="medium no-shrink">{name}</strong>
@@ -64,35 +65,28 @@ function Snapshots() {
   )
 }
 
+const savedData = [
+  { title: 'Last opened times', key: 'lastOpened', empty: {} },
+  { title: 'Recently used namespaces', key: 'usedNamespaces', empty: {} },
+  { title: 'Manually added namespaces', key: 'namespaces', empty: {} },
+  { title: 'Context confirmations', key: 'consents', empty: [] },
+  { title: 'Pinned kinds', key: 'pinned', empty: [] },
+] as const
+
 /** Lists the state that is saved alongside the preferences. */
 function SavedData({ settings }: { readonly settings: Settings }) {
-  const categories: readonly {
-    readonly title: string
-    readonly count: number
-    readonly empty: Partial<Settings>
-  }[] = [
-    { title: 'Last opened times', count: countKeys(settings.lastOpened), empty: { lastOpened: {} } },
-    {
-      title: 'Recently used namespaces',
-      count: countKeys(settings.usedNamespaces),
-      empty: { usedNamespaces: {} },
-    },
-    { title: 'Manually added namespaces', count: countKeys(settings.namespaces), empty: { namespaces: {} } },
-    { title: 'Context confirmations', count: settings.consents.length, empty: { consents: [] } },
-    { title: 'Pinned kinds', count: settings.pinned.length, empty: { pinned: [] } },
-  ]
   return (
     <Section title="Other saved data">
       <SettingsList label="Other saved data">
-        {categories.map(({ title, count: itemCount, empty }) => (
+        {savedData.map(({ title, key, empty }) => (
           <SettingsRow
             key={title}
             action={
               <Button
                 label={`Clear: ${title}`}
-                isDisabled={itemCount === 0}
+                isDisabled={Object.keys(settings[key]).length === 0}
                 onPress={() => {
-                  saveSettings(empty)
+                  saveSettings({ [key]: empty })
                   announce(`${title}: cleared`)
                 }}
               >
@@ -101,14 +95,10 @@ function SavedData({ settings }: { readonly settings: Settings }) {
             }
           >
             {title}
-            <span className="help-text">{itemCount}</span>
+            <span className="help-text">{Object.keys(settings[key]).length}</span>
           </SettingsRow>
         ))}
       </SettingsList>
     </Section>
   )
-}
-
-function countKeys(record: Readonly<Record<string, unknown>>): number {
-  return Object.keys(record).length
 }

@@ -51,7 +51,7 @@ export function ShellDialog(props: ShellDialogProps) {
     choices.error?.message ??
     (choices.value !== null && pods.length === 0 ? `${objectRef.name} has no Pods.` : null)
   const title = `${actionLabels[kind]} in ${objectRef.name}`
-  if (errorText !== null) return <ErrorDialog title={title} message={errorText} onClose={onClose} />
+  if (errorText !== null) return errorDialog(title, errorText, onClose)
   if (pod === undefined) return <LoadingDialog title={title} onClose={onClose} />
   return (
     <ContainerPicker
@@ -122,10 +122,9 @@ function ContainerPicker({
   }, [isUnambiguous])
   if (isUnambiguous) return null
   const failure = getWatchFailure({ value, error })
-  if (failure !== null) return <ErrorDialog title={title} message={failure.message} onClose={onClose} />
+  if (failure !== null) return errorDialog(title, failure.message, onClose)
   if (containers === null) return <LoadingDialog title={title} onClose={onClose} />
-  if (option === undefined)
-    return <ErrorDialog title={title} message={`No container in ${pod} is running.`} onClose={onClose} />
+  if (option === undefined) return errorDialog(title, `No container in ${pod} is running.`, onClose)
   return (
     <ConfirmDialog
       title={title}
@@ -174,22 +173,6 @@ function isUsable({ kind, isRunning }: PodContainer, mode: 'shell' | 'attach'): 
   return isRunning || (kind === 'container' && mode === 'shell')
 }
 
-function ErrorDialog({
-  title,
-  message,
-  onClose,
-}: {
-  readonly title: string
-  readonly message: string
-  readonly onClose: () => void
-}) {
-  return (
-    <MessageDialog title={title} onClose={onClose}>
-      <p>{message}</p>
-    </MessageDialog>
-  )
-}
-
 function LoadingDialog({ title, onClose }: { readonly title: string; readonly onClose: () => void }) {
   const showLoading = useDelay(200)
   if (!showLoading) return null
@@ -197,5 +180,13 @@ function LoadingDialog({ title, onClose }: { readonly title: string; readonly on
     <ConfirmDialog title={title} onClose={onClose}>
       <p>Loading Pod…</p>
     </ConfirmDialog>
+  )
+}
+
+function errorDialog(title: string, message: string, onClose: () => void) {
+  return (
+    <MessageDialog title={title} onClose={onClose}>
+      <p>{message}</p>
+    </MessageDialog>
   )
 }

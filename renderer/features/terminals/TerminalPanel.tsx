@@ -39,14 +39,7 @@ export function TerminalPanel({ terminal, isActive, onClose }: TerminalPanelProp
   useFocusReconnect(panelRef, hasEnded)
   return (
     <div className="pane" ref={panelRef}>
-      <TerminalTitle
-        terminal={terminal}
-        size={state.size}
-        hasOutput={state.hasOutput}
-        onFind={() => update({ isSearchOpen: true })}
-        onReopen={reopen}
-        onClose={onClose}
-      />
+      <TerminalTitle terminal={terminal} handle={handle} onReopen={reopen} onClose={onClose} />
       {state.isSearchOpen && (
         <SearchBar
           matches={state.matches}

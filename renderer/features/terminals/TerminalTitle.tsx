@@ -1,16 +1,12 @@
 import { announceError, Button, Icon, IconButton, KeyHint } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import type { Terminal } from '#shared/ipc/index.ts'
+import type { ExitBarProps } from './ExitBar.tsx'
 import styles from './Terminal.module.css'
+import type { ScreenHandle } from './useTerminalScreen.ts'
 
-export interface TerminalTitleProps {
-  readonly terminal: Terminal
-  readonly size: { readonly columns: number; readonly rows: number }
-  readonly hasOutput: boolean
-  readonly onFind: () => void
-  readonly onReopen: () => void
-  readonly onClose: () => void
+export interface TerminalTitleProps extends ExitBarProps {
+  readonly handle: ScreenHandle
 }
 
 const kindLabels = {
@@ -21,7 +17,8 @@ const kindLabels = {
 } as const
 
 /** Shows a terminal's context, container and command. */
-export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onClose }: TerminalTitleProps) {
+export function TerminalTitle({ terminal, handle, onReopen, onClose }: TerminalTitleProps) {
+  const { size, hasOutput } = handle.state
   const entry = useContextEntry(terminal.context)
   const { kind, namespace, pod, container, node, command, isTty, phase } = terminal
   const endInput = () => engine.call('terminals.endInput', { id: terminal.id }).catch(announceError)
@@ -52,7 +49,11 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
         <KeyHint keys="Mod Shift ↑" /> to leave terminal
       </span>
       {isTty && <span className={styles.size}>{`${size.columns} × ${size.rows}`}</span>}
-      <IconButton icon="search" label="Find in terminal" onPress={onFind} />
+      <IconButton
+        icon="search"
+        label="Find in terminal"
+        onPress={() => handle.update({ isSearchOpen: true })}
+      />
       {!isTty && phase === 'open' && (
         <Button variant="quiet" onPress={() => void endInput()}>
           Close stdin

@@ -32,37 +32,21 @@ const tokens = {
 
 /** Resolves the current theme's colors within a container. */
 export function getTerminalTheme(container: HTMLElement): ITheme {
-  const probe = document.createElement('span')
-  container.append(probe)
-  const theme = Object.fromEntries(
-    Object.entries(tokens).map(([name, token]) => [name, resolveColor(probe, `var(--${token})`)]),
+  return Object.fromEntries(
+    Object.entries(tokens).map(([name, token]) => [name, resolveColor(container, token)]),
   )
-  probe.remove()
-  return theme
-}
-
-/** Returns the highlight colors for search matches. */
-export function getSearchColors(container: HTMLElement): {
-  readonly match: string
-  readonly activeMatch: string
-} {
-  const probe = document.createElement('span')
-  container.append(probe)
-  const colors = {
-    match: resolveHexColor(probe, 'var(--warning-wash)'),
-    activeMatch: resolveHexColor(probe, 'var(--warning)'),
-  }
-  probe.remove()
-  return colors
 }
 
 /** A token contains both light and dark values, so it must be resolved through an element's style. */
-function resolveColor(probe: HTMLElement, value: string): string {
-  probe.style.color = value
-  return getComputedStyle(probe).color
+function resolveColor(container: HTMLElement, token: string): string {
+  const probe = container.appendChild(document.createElement('span'))
+  probe.style.color = `var(--${token})`
+  const { color } = getComputedStyle(probe)
+  probe.remove()
+  return color
 }
 
-function resolveHexColor(probe: HTMLElement, value: string): string {
-  const [red = 0, green = 0, blue = 0] = (resolveColor(probe, value).match(/[\d.]+/g) ?? []).map(Number)
+export function resolveHexColor(container: HTMLElement, token: string): string {
+  const [red = 0, green = 0, blue = 0] = (resolveColor(container, token).match(/[\d.]+/g) ?? []).map(Number)
   return `#${[red, green, blue].map(part => Math.round(part).toString(16).padStart(2, '0')).join('')}`
 }

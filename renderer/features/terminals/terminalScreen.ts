@@ -9,7 +9,7 @@ import { hasMod, shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { shouldBypassTerminal } from '#renderer/platform/keys/terminalKeys.ts'
 import { openWithCsp } from './cspStyles.ts'
 import { blockUnsafeSequences } from './escapeFilter.ts'
-import { getSearchColors, getTerminalTheme } from './terminalColors.ts'
+import { getTerminalTheme, resolveHexColor } from './terminalColors.ts'
 
 export interface ScreenListener {
   /** Keyboard input, or mouse reports if the program has enabled them. */
@@ -134,7 +134,8 @@ export class TerminalScreen {
       this.#listener.onSearchResults(-1, 0)
       return
     }
-    const { match, activeMatch } = getSearchColors(this.#container)
+    const match = resolveHexColor(this.#container, 'warning-wash')
+    const activeMatch = resolveHexColor(this.#container, 'warning')
     const decorations = {
       matchBackground: match,
       matchBorder: activeMatch,

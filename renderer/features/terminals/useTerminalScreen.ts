@@ -51,7 +51,7 @@ export function useTerminalScreen(
   isActive: boolean,
 ): ScreenHandle {
   const [state, setState] = useState(initialState)
-  const session = useRef<ScreenSession | null>(null)
+  const session = useRef<ReturnType<typeof createScreenSession> | null>(null)
   const latest = useLatest(terminal)
   const fontSize = useSettings()?.editor.fontSize ?? defaultSettings.editor.fontSize
   const { id, isTty } = terminal
@@ -95,16 +95,6 @@ function isUnchanged(state: ScreenState, patch: Partial<ScreenState>): boolean {
   return Object.entries(patch).every(([name, value]) => state[name as keyof ScreenState] === value)
 }
 
-interface ScreenSession {
-  readonly screen: TerminalScreen
-  readonly queue: InputQueue
-  paste(text: string, options: Omit<PasteOptions, 'isBracketed'>): void
-  setActive(isActive: boolean): void
-  onEnd(): void
-  onStart(): void
-  close(): void
-}
-
 interface ScreenSessionOptions {
   readonly fontSize: number
   readonly getTerminal: () => Terminal
@@ -115,7 +105,7 @@ interface ScreenSessionOptions {
 function createScreenSession(
   container: HTMLElement,
   { fontSize, getTerminal, update }: ScreenSessionOptions,
-): ScreenSession {
+) {
   const { id, isTty } = getTerminal()
   const queue = new InputQueue({
     send: bytes => engine.call('terminals.input', { id, bytes }),
@@ -203,7 +193,7 @@ function createScreenSession(
     screen,
     queue,
     paste,
-    setActive: active => {
+    setActive: (active: boolean) => {
       isActive = active
       flow.setHidden(!active)
       if (active) screen.fit()

@@ -3,16 +3,11 @@ import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { Button, ContextName, SaveInFolder } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { DiscardButton } from './DiscardButton.tsx'
-import type { DraftState } from './useDraft.ts'
-import type { Planner } from './usePlanner.ts'
+import type { EditorProps } from './usePlanner.ts'
 import styles from './Writes.module.css'
 
-export interface EditFooterProps {
-  readonly context: ContextId
-  readonly draftState: DraftState
-  readonly planner: Planner
+export interface EditFooterProps extends EditorProps {
   readonly onReview: () => void
 }
 

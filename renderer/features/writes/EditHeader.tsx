@@ -1,16 +1,10 @@
 import { Chip, Select, TextField } from '#renderer/components/ui/index.ts'
 import { type MethodName, methodOptions } from './methods.ts'
-import type { DraftState } from './useDraft.ts'
-import type { Planner, Validation } from './usePlanner.ts'
+import type { EditorProps, Validation } from './usePlanner.ts'
 import styles from './Writes.module.css'
 
-export interface EditHeaderProps {
-  readonly draftState: DraftState
-  readonly planner: Planner
-}
-
 /** Shows a draft's title, save status and apply options. */
-export function EditHeader({ draftState, planner }: EditHeaderProps) {
+export function EditHeader({ draftState, planner }: EditorProps) {
   const { draft } = draftState
   const { choices, updateChoices } = planner
   return (
@@ -50,7 +44,7 @@ export function EditHeader({ draftState, planner }: EditHeaderProps) {
   )
 }
 
-function SaveStatus({ draftState: { draft, isSaved, saveError } }: Pick<EditHeaderProps, 'draftState'>) {
+function SaveStatus({ draftState: { draft, isSaved, saveError } }: Pick<EditorProps, 'draftState'>) {
   if (saveError !== null) return <Chip tone="bad">{`Draft not saved: ${saveError}`}</Chip>
   if (draft?.isSending === true) return <Chip>Applying…</Chip>
   if (!isSaved) return <Chip>Saving…</Chip>

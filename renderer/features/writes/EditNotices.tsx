@@ -1,20 +1,17 @@
 import { Banner, Button } from '#renderer/components/ui/index.ts'
-import type { Draft, FieldConflict } from '#shared/ipc/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import type { FieldConflict } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatConflictValue } from './format.ts'
 import type { LiveMerge } from './useLiveMerge.ts'
+import type { EditorProps } from './usePlanner.ts'
 import styles from './Writes.module.css'
 
-export interface EditNoticesProps {
-  readonly draft: Draft | null
-  readonly liveMerge: LiveMerge
-  /** The error from the dry run request. */
-  readonly error: string | null
-  readonly isReadOnly: boolean
-}
-
 /** Banners for the draft's status, merged live changes and merge conflicts. */
-export function EditNotices({ draft, liveMerge, error, isReadOnly }: EditNoticesProps) {
+export function EditNotices({ liveMerge, ...editor }: EditorProps & { readonly liveMerge: LiveMerge }) {
+  const { draft } = editor.draftState
+  const { error } = editor.planner
+  const isReadOnly = useContextEntry(editor.context)?.isReadOnly
   return (
     <>
       {isReadOnly && (

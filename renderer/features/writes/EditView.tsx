@@ -10,7 +10,7 @@ import {
 import { ManifestEditor, type ManifestEditorHandle } from '#renderer/components/yaml/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
-import { useContextEntry, useIsViewActive } from '#renderer/platform/live/index.ts'
+import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import { addressOf, getHistoryAvailability, goBack, navigate } from '#renderer/routing/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { type ContextId, parseApiVersion } from '#shared/kube/index.ts'
@@ -23,9 +23,9 @@ import { getTextForm, type MethodName } from './methods.ts'
 import { PlanReview } from './PlanReview.tsx'
 import { RecreateDialog } from './RecreateDialog.tsx'
 import { useCelSetup } from './useCelSetup.ts'
-import { type DraftState, useDraft } from './useDraft.ts'
+import { useDraft } from './useDraft.ts'
 import { useLiveMerge } from './useLiveMerge.ts'
-import { type Planner, usePlanner } from './usePlanner.ts'
+import { type EditorProps, type Planner, usePlanner } from './usePlanner.ts'
 import styles from './Writes.module.css'
 
 export interface EditViewProps {
@@ -53,16 +53,11 @@ export function EditView({ context, draft: id, onDone }: EditViewProps) {
   )
 }
 
-interface DraftEditorProps {
-  readonly context: ContextId
-  readonly draftState: DraftState
-}
-
-function DraftEditor({ context, draftState }: DraftEditorProps) {
+function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
   const { draft, text, change } = draftState
-  const entry = useContextEntry(context)
   const editor = useRef<ManifestEditorHandle>(null)
   const planner = usePlanner(context, draftState)
+  const shared = { context, draftState, planner }
   const cel = useCelSetup(context)
   const { plan } = planner
   const form = getTextForm(planner.choices.name, draft?.ref !== null)
@@ -80,18 +75,12 @@ function DraftEditor({ context, draftState }: DraftEditorProps) {
       tabIndex={-1}
       onKeyDown={event => onKeyDown(event, context, isSending ? {} : { s: review, Enter: planner.dryRun })}
     >
-      <EditHeader draftState={draftState} planner={planner} />
-      <EditNotices
-        draft={draft}
-        liveMerge={liveMerge}
-        error={planner.error}
-        isReadOnly={entry?.isReadOnly ?? false}
-      />
+      <EditHeader {...shared} />
+      <EditNotices {...shared} liveMerge={liveMerge} />
       {recreate.plan !== null && (
         <RecreateDialog
-          context={context}
+          {...shared}
           plan={recreate.plan}
-          draftState={draftState}
           onCreate={recreate.create}
           onClose={recreate.close}
         />
@@ -134,7 +123,7 @@ function DraftEditor({ context, draftState }: DraftEditorProps) {
         showObjectNames={draft?.ref === null}
         onDecide={planner.resolveConflicts}
       />
-      <EditFooter context={context} draftState={draftState} planner={planner} onReview={review} />
+      <EditFooter {...shared} onReview={review} />
       {reviewPlan !== null && (
         <PlanReview plan={reviewPlan} onSent={planner.clearPlan} onClose={() => setReviewPlan(null)} />
       )}

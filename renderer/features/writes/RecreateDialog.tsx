@@ -7,12 +7,11 @@ import type { Plan } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { PlanReview } from './PlanReview.tsx'
 import type { DraftState } from './useDraft.ts'
+import type { EditorProps } from './usePlanner.ts'
 import styles from './Writes.module.css'
 
-export interface RecreateDialogProps {
-  readonly context: ContextId
+export interface RecreateDialogProps extends EditorProps {
   readonly plan: Plan
-  readonly draftState: DraftState
   /** Starts the dry run and review for creating the new object. */
   readonly onCreate: () => void
   /** Called when the user cancels, or once the old object is deleted. */

@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
+import { useEventListener } from '#renderer/components/ui/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
@@ -76,15 +77,11 @@ export function useDraft(id: string): DraftState {
     },
     [save],
   )
-  useEffect(() => {
-    const saveNow = () => void save().catch(ignoreError)
-    window.addEventListener('pagehide', saveNow)
-    return () => {
-      window.removeEventListener('pagehide', saveNow)
-      saveNow()
-    }
-  }, [save])
-  useConfirmUnload(saveError !== null)
+  useEventListener(window, 'pagehide', () => save().catch(ignoreError))
+  useEffect(() => () => void save().catch(ignoreError), [save])
+  // Browser only, because Electron would silently refuse to close the window.
+  const confirmsUnload = saveError !== null && !isDesktop()
+  useEventListener(confirmsUnload ? window : null, 'beforeunload', event => event.preventDefault())
   // Adopt text saved by another window, so that this window does not overwrite it.
   useEffect(() => {
     if (value === null || pending.current !== null || value.version <= knownVersion.current) return
@@ -115,16 +112,6 @@ export function useDraft(id: string): DraftState {
     getLatestText: () => latest.current ?? value?.text ?? '',
     save,
   }
-}
-
-/** Browser only, because Electron would silently refuse to close the window. */
-function useConfirmUnload(isEnabled: boolean): void {
-  useEffect(() => {
-    if (!isEnabled || isDesktop()) return
-    const onBeforeUnload = (event: Event) => event.preventDefault()
-    window.addEventListener('beforeunload', onBeforeUnload)
-    return () => window.removeEventListener('beforeunload', onBeforeUnload)
-  }, [isEnabled])
 }
 
 /** The error is already reported through `saveError`. */

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { announceError } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { EditorProblem } from '#renderer/components/yaml/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
@@ -114,4 +115,10 @@ function toEditorProblems(plan: Plan | null): readonly EditorProblem[] {
           },
         ],
   )
+}
+
+/** Props shared by the parts of the draft editor. */
+export interface EditorProps extends ContextProps {
+  readonly draftState: DraftState
+  readonly planner: Planner
 }

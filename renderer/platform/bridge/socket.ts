@@ -33,74 +33,40 @@ const backoff: Backoff = { initial: 250, factor: 1.7, maximum: 5000, jitter: 0.4
  * A WebSocket transport. The first connection exchanges the token for a session key, and reconnects
  * authenticate with that key. Frames are sent only after the server has responded.
  */
-export function socketTransport(options: SocketOptions): Transport {
-  return new SocketTransport(options)
-}
-
-class SocketTransport implements Transport {
-  readonly #options: SocketOptions
-  #socket: SocketLike | null = null
-  #isAuthenticated = false
-  #token: string | null
-  #delays: Iterator<number>
-
-  constructor(options: SocketOptions) {
-    this.#options = options
-    this.#token = options.token
-    this.#delays = backoffDelays(backoff, options.random)
-  }
-
-  start(events: TransportEvents): void {
-    const authMessage = this.#createAuthMessage()
-    if (authMessage === null) {
+export function socketTransport({ connect, token, session, clock, random }: SocketOptions): Transport {
+  let unusedToken = token
+  let authenticated: SocketLike | null = null
+  let delays = backoffDelays(backoff, random)
+  const start = (events: TransportEvents): void => {
+    const credentials = unusedToken === null ? { session: session.read() } : { token: unusedToken }
+    if (credentials.session === null) {
       events.rejected()
       return
     }
-    const socket = this.#options.connect()
-    this.#socket = socket
-    socket.onopen = () => socket.send(authMessage)
+    const socket = connect()
+    socket.onopen = () => socket.send(JSON.stringify(credentials))
     socket.onmessage = ({ data }) => {
       if (typeof data !== 'string') return
-      if (this.#isAuthenticated) events.frame(data)
-      else this.#onAuthResponse(data, events)
+      if (authenticated !== null) return events.frame(data)
+      const response: unknown = JSON.parse(data)
+      if (typeof response !== 'object' || response === null || !('session' in response)) return
+      unusedToken = null
+      session.write(String(response.session))
+      authenticated = socket
+      delays = backoffDelays(backoff, random)
+      events.ready()
     }
-    socket.onclose = ({ code }) => this.#onClose(code, events)
-  }
-
-  send(frame: string): void {
-    if (this.#isAuthenticated) this.#socket?.send(frame)
-  }
-
-  #createAuthMessage(): string | null {
-    if (this.#token !== null) return JSON.stringify({ token: this.#token })
-    const session = this.#options.session.read()
-    return session === null ? null : JSON.stringify({ session })
-  }
-
-  #onAuthResponse(data: string, events: TransportEvents): void {
-    const response: unknown = JSON.parse(data)
-    if (typeof response !== 'object' || response === null || !('session' in response)) return
-    this.#token = null
-    this.#options.session.write(String(response.session))
-    this.#isAuthenticated = true
-    this.#delays = backoffDelays(backoff, this.#options.random)
-    events.ready()
-  }
-
-  #onClose(code: number, events: TransportEvents): void {
-    this.#socket = null
-    this.#isAuthenticated = false
-    // If the token was already used, retry with the session key from an earlier connection.
-    if (code === unauthorizedCloseCode && this.#token !== null && this.#options.session.read() !== null) {
-      this.#token = null
-      this.start(events)
-      return
+    socket.onclose = ({ code }) => {
+      authenticated = null
+      if (code !== unauthorizedCloseCode) {
+        events.lost()
+        clock.after(delays.next().value ?? backoff.maximum, () => start(events))
+      } else if (unusedToken !== null) {
+        // The token was already used, so try the session key from an earlier connection.
+        unusedToken = null
+        start(events)
+      } else events.rejected()
     }
-    if (code === unauthorizedCloseCode) {
-      events.rejected()
-      return
-    }
-    events.lost()
-    this.#options.clock.after(this.#delays.next().value ?? backoff.maximum, () => this.start(events))
   }
+  return { start, send: frame => authenticated?.send(frame) }
 }

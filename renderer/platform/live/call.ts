@@ -2,6 +2,7 @@ import { useCallback, useEffect, useState } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
 import type { Contract, MethodName, ParamsOf, ResultOf } from '#shared/ipc/index.ts'
+import { type ContextId, type KubeObject, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
 import { useStable } from './stream.ts'
 
 export interface CallState<Value> {
@@ -48,4 +49,11 @@ export function useCall<M extends MethodName>(
     isLoading: key !== null && (!isCurrent || state.attempt !== attempt),
     refetch,
   }
+}
+
+/** The OpenAPI schema of a kind or of an object's kind. Null until it has loaded. */
+export function useSchema(context: ContextId, type: KubeObject | ResourceInfo | null | undefined) {
+  const { group = '', version = '' } =
+    type && 'apiVersion' in type ? parseApiVersion(String(type.apiVersion)) : (type ?? {})
+  return useCall('resources.schema', type ? { context, group, version, kind: type.kind } : null).value
 }

@@ -1,6 +1,6 @@
 /** Live data from the engine: stream and call hooks, and the stores that last as long as the page. */
 
-export { useCall } from './call.ts'
+export { useCall, useSchema } from './call.ts'
 export { useContextLabels } from './contextLabels.ts'
 export { useNamespaces } from './namespaces.ts'
 export { usePathCompletions } from './pathCompletions.ts'

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { effectDisplay } from '#renderer/components/problems/ViolationLine.tsx'
-import { Banner, Button, EmptyState, Icon, Select } from '#renderer/components/ui/index.ts'
+import { Banner, Button, EmptyState, Icon, NoMatches, Select } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
@@ -59,10 +59,7 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
         </div>
       )}
       {view.total > 0 && view.matching === 0 && (
-        <EmptyState
-          title="No results match the filter"
-          actions={<Button onPress={() => setQuery(initialQuery)}>Show all</Button>}
-        />
+        <NoMatches title="No results match the filter" onReset={() => setQuery(initialQuery)} />
       )}
       {view.matching > 0 && (
         <ViolationTable

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { Banner, Button, EmptyState, SplitPane } from '#renderer/components/ui/index.ts'
+import { Banner, Button, NoMatches, SplitPane } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
@@ -59,9 +59,9 @@ export function ClustersView({ context }: { readonly context: ContextId }) {
         </Banner>
       )}
       {visibleRows.length === 0 ? (
-        <EmptyState
+        <NoMatches
           title="No policies or webhooks match the filter"
-          actions={<Button onPress={() => setFilter({ text: '', onlyDifferences: false })}>Show all</Button>}
+          onReset={() => setFilter({ text: '', onlyDifferences: false })}
         />
       ) : (
         <SplitPane

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { Matrix } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
-import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, NoMatches } from '#renderer/components/ui/index.ts'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
@@ -64,10 +64,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
         {namespace !== '' && <Button onPress={() => show('')}>Show matrix</Button>}
       </div>
       {rows.length === 0 ? (
-        <EmptyState
-          title="No policies or webhooks match the filter"
-          actions={<Button onPress={reset}>Show all</Button>}
-        />
+        <NoMatches title="No policies or webhooks match the filter" onReset={reset} />
       ) : namespace !== '' ? (
         <div className={styles.page}>
           {namespaces !== null && selectedNamespace.labels === null && (

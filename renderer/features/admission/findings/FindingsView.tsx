@@ -1,5 +1,13 @@
 import { useMemo, useState } from 'react'
-import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '#renderer/components/ui/index.ts'
+import {
+  Chip,
+  EmptyState,
+  fieldProps,
+  NoMatches,
+  Select,
+  SplitPane,
+  Tabs,
+} from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
@@ -98,10 +106,7 @@ function FindingsTab({ context, view, selectedKey }: FindingsTabProps) {
     <>
       <Toolbar view={view} filter={filter} onChange={setFilter} />
       {selected === null ? (
-        <EmptyState
-          title="No findings match the filter"
-          actions={<Button onPress={() => setFilter(noFilter)}>Show all</Button>}
-        />
+        <NoMatches title="No findings match the filter" onReset={() => setFilter(noFilter)} />
       ) : (
         <SplitPane
           direction="columns"
@@ -133,14 +138,11 @@ interface ToolbarProps {
 }
 
 function Toolbar({ view, filter, onChange }: ToolbarProps) {
+  const field = fieldProps(filter, onChange)
   const counts = countBySeverity(filterFindings(view, { ...filter, severity: null }))
   return (
     <div className={viewStyles.toolbar}>
-      <FilterText
-        label="Filter findings"
-        value={filter.text}
-        onChange={text => onChange({ ...filter, text })}
-      />
+      <FilterText label="Filter findings" {...field('text')} />
       {severities.map(severity => {
         if (counts[severity] === 0 && filter.severity !== severity) return null
         const isPressed = filter.severity === severity
@@ -159,8 +161,7 @@ function Toolbar({ view, filter, onChange }: ToolbarProps) {
         <Select
           label="Engine:"
           options={[{ id: '', label: 'any' }, ...view.engines.map(({ id, name }) => ({ id, label: name }))]}
-          value={filter.engine}
-          onChange={engine => onChange({ ...filter, engine })}
+          {...field('engine')}
         />
       )}
       <span className={viewStyles.gap} />

@@ -1,7 +1,7 @@
 import { SearchSelect, Select } from '#renderer/components/ui/index.ts'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, toResource } from '#shared/kube/index.ts'
 import { ruleRequests } from '../trace/ruleRequests.ts'
 
 export interface InputControlsProps {
@@ -26,7 +26,7 @@ export function InputControls({ context, input, onInputChange, onQueryChange }: 
     const [first] = ruleRequests(entry?.policy.match.rules ?? [], discovery, 1)
     if (first === undefined) return
     const { operation, info, subresource } = first
-    const resource = { group: info.group, version: info.version, resource: info.resource }
+    const resource = toResource(info)
     onQueryChange({ operation, resource, subresource, name: '' })
   }
   return (

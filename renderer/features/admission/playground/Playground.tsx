@@ -2,7 +2,7 @@ import { type ReactNode, Suspense, useMemo } from 'react'
 import { lazyNamed, SplitPane } from '#renderer/components/ui/index.ts'
 import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
-import { useCall, useContextEntry, useDiscovery, useSession } from '#renderer/platform/live/index.ts'
+import { useContextEntry, useDiscovery, useSchema, useSession } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
 import type { Discovery, KindSchema } from '#shared/ipc/index.ts'
 import { apiVersionOf, type ContextId, minorOf } from '#shared/kube/index.ts'
@@ -48,10 +48,7 @@ export function Playground(props: PlaygroundProps) {
         : createEmptyRequest(query, defaultNamespace)
   const evaluation = useEvaluation(context, isEmpty ? null : { type: input.type, text }, request)
   const kind = resolved.type === 'question' ? resolved.kind : findResourceInfo(discovery, query.resource)
-  const { value: schema } = useCall(
-    'resources.schema',
-    kind === null ? null : { context, group: kind.group, version: kind.version, kind: kind.kind },
-  )
+  const schema = useSchema(context, kind)
   const params = useParamSchema(context, discovery, input.type === 'policy' ? text : '')
   const minor = minorOf(useSession(context)?.serverVersion)
   const { result } = evaluation
@@ -123,17 +120,10 @@ export function Playground(props: PlaygroundProps) {
 /** Loads the schema of a policy's `paramKind`. */
 function useParamSchema(context: ContextId, discovery: Discovery | null, policy: string): KindSchema | null {
   const paramKind = useMemo(() => parseParamKind(policy), [policy])
-  const info =
-    paramKind === null
-      ? undefined
-      : discovery?.resources.find(
-          resource => resource.kind === paramKind.kind && apiVersionOf(resource) === paramKind.apiVersion,
-        )
-  const { value } = useCall(
-    'resources.schema',
-    info === undefined ? null : { context, group: info.group, version: info.version, kind: info.kind },
+  const info = discovery?.resources.find(
+    resource => resource.kind === paramKind?.kind && apiVersionOf(resource) === paramKind.apiVersion,
   )
-  return value
+  return useSchema(context, info)
 }
 
 const noExpressions: readonly never[] = []
@@ -177,14 +167,12 @@ function createEmptyRequest(query: AdmissionQuery, defaultNamespace: string) {
 function describeMissingInput(resolved: ResolvedRequest, query: AdmissionQuery): string {
   if (resolved.type === 'question')
     return query.isTextAway ? 'This link does not include the object’s YAML. Paste the YAML again.' : ''
-  switch (resolved.field) {
-    case 'kind':
-      return 'No kind selected. An empty Pod is used, so only its kind and namespace are known.'
-    case 'name':
-      return 'No object selected, so only the kind and namespace are known. Enter a name or paste YAML.'
-    case 'text':
-      return 'No object entered, so only the kind and namespace are known.'
-    default:
-      return ''
-  }
+  return missingInputHints[resolved.field]
+}
+
+const missingInputHints = {
+  kind: 'No kind selected. An empty Pod is used, so only its kind and namespace are known.',
+  name: 'No object selected, so only the kind and namespace are known. Enter a name or paste YAML.',
+  text: 'No object entered, so only the kind and namespace are known.',
+  discovery: '',
 }

@@ -57,12 +57,10 @@ function isExpressionError({ result }: EvaluatedExpression, text: string): boole
 
 /** Returns the hint text for each line, keyed by the offset of the line end. */
 export function formatLineHints(text: string, hints: readonly LineHint[]): ReadonlyMap<number, string> {
-  const lines = new Map<number, LineHint[]>()
-  for (const hint of hints) {
-    const newlineIndex = text.indexOf('\n', hint.offset)
-    const end = newlineIndex < 0 ? text.length : newlineIndex
-    lines.set(end, [...(lines.get(end) ?? []), hint])
-  }
+  const lines = Map.groupBy(hints, ({ offset }) => {
+    const lineEnd = text.indexOf('\n', offset)
+    return lineEnd < 0 ? text.length : lineEnd
+  })
   return new Map(
     [...lines].map(([end, lineHints]) => [
       end,

@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useMemo } from 'react'
 import { LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
-import { Button, EmptyState, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
+import { NoMatches, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
@@ -129,10 +129,7 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
         />
       )}
       {selected === undefined ? (
-        <EmptyState
-          title="No policies match the filter"
-          actions={<Button onPress={() => change({ filter: noFilter })}>Show all</Button>}
-        />
+        <NoMatches title="No policies match the filter" onReset={() => change({ filter: noFilter })} />
       ) : (
         <SplitPane
           isExpandable

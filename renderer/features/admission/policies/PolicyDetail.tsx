@@ -6,7 +6,7 @@ import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
 import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, toResource } from '#shared/kube/index.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import detail from '../detail/Detail.module.css'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
@@ -134,7 +134,7 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
     object: { type: 'stored' },
     ...(request && {
       operation: request.operation,
-      resource: { group: request.info.group, version: request.info.version, resource: request.info.resource },
+      resource: toResource(request.info),
       subresource: request.subresource,
     }),
   }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { fieldProps } from '#renderer/components/ui/index.ts'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import styles from '#renderer/components/view/View.module.css'
@@ -17,10 +18,7 @@ interface PolicyToolbarProps {
 
 export function PolicyToolbar({ context, catalog, filter, count, onChange }: PolicyToolbarProps): ReactNode {
   const { policies, namespaces } = catalog
-  const field = (name: keyof PolicyFilter) => ({
-    value: filter[name],
-    onChange: (value: string) => onChange({ ...filter, [name]: value }),
-  })
+  const field = fieldProps(filter, onChange)
   return (
     <div className={styles.toolbar}>
       <FilterText label="Filter policies" {...field('text')} />

@@ -1,17 +1,12 @@
 import { Button } from '#renderer/components/ui/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { DryRunConsent } from './DryRunConsent.tsx'
-import type { RequestState } from './useRequest.ts'
-
-interface DryRunButtonProps {
-  readonly context: ContextId
-  readonly request: RequestState
-}
+import type { RequestProps } from './useRequest.ts'
 
 /** Sends the request as a dry run. Hidden without an object, for connections, and for patches. */
-export function DryRunButton({ context, request: { resolved, state, dryRun } }: DryRunButtonProps) {
+export function DryRunButton(props: RequestProps) {
+  const { resolved, state, dryRun } = props.request
   if (resolved.type !== 'question') return null
-  const { request, kind } = resolved
+  const { request } = resolved
   if (request.object.type === 'unknown' || request.operation === 'CONNECT' || request.isPatch) return null
   return (
     <>
@@ -23,16 +18,7 @@ export function DryRunButton({ context, request: { resolved, state, dryRun } }: 
       >
         {dryRun.isRunning ? 'Running…' : dryRun.result === null ? 'Dry run' : 'Run again'}
       </Button>
-      {dryRun.needsConsent && (
-        <DryRunConsent
-          context={context}
-          request={request}
-          kind={kind?.kind ?? request.resource.resource}
-          hasPods={state.traced?.trace.pods !== undefined}
-          onConfirm={dryRun.consent}
-          onClose={dryRun.decline}
-        />
-      )}
+      {dryRun.needsConsent && <DryRunConsent {...props} />}
     </>
   )
 }

@@ -3,33 +3,27 @@ import { Button, lazyNamed } from '#renderer/components/ui/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { textAt } from '#shared/kube/index.ts'
 import type { FieldMark } from './fields.ts'
-import type { Manifest } from './ManifestInput.tsx'
 import { ObjectLines } from './ObjectLines.tsx'
 import styles from './ObjectPane.module.css'
 import { changingSteps, diffStep, diffTrace } from './objectDiff.ts'
 import { stepTitle } from './steps.ts'
+import type { ManifestEditorState } from './useManifestEditor.ts'
+import type { TraceModel } from './useTraceModel.ts'
 
 const ManifestInput = lazyNamed(async () => (await import('./ManifestInput.tsx')).ManifestInput)
 
 interface ObjectPaneProps {
-  /** Null while no object has been traced. */
-  readonly trace: Trace | null
+  readonly model: TraceModel
+  readonly editor: ManifestEditorState
   /** Only a kind is selected. */
   readonly isKindOnly: boolean
-  /** If this step changed the object, only its changes are shown. */
-  readonly selected: number | null
-  readonly marks: readonly FieldMark[]
-  /** Null if the object is read from the cluster. */
-  readonly manifest: Manifest | null
-  readonly manifestMark: FieldMark | undefined
-  readonly isEditing: boolean
-  readonly focusCount: number
-  readonly onEdit: (isEditing: boolean) => void
 }
 
 /** The object after mutation, or the editor for its manifest. */
-export function ObjectPane(props: ObjectPaneProps) {
-  const { trace, selected, marks, manifest, manifestMark, isEditing, focusCount, onEdit } = props
+export function ObjectPane({ model, editor, isKindOnly }: ObjectPaneProps) {
+  const { selected, marks, manifestMarks } = model
+  const { manifest, isEditing, focusCount } = editor
+  const trace = isKindOnly ? null : model.activeTrace
   const step = selected === null ? undefined : trace?.steps[selected]
   const showsEditor = manifest !== null && isEditing
   const kind = textAt(trace?.objects.at(-1), 'kind')
@@ -43,19 +37,21 @@ export function ObjectPane(props: ObjectPaneProps) {
       <div className={styles.header}>
         <h3 className={styles.title}>{showsEditor ? 'Manifest' : resultTitle}</h3>
         {manifest !== null && !(isEditing && trace === null) && (
-          <Button onPress={() => onEdit(!isEditing)}>{isEditing ? 'Show result' : 'Edit manifest'}</Button>
+          <Button onPress={() => editor.edit(!isEditing)}>
+            {isEditing ? 'Show result' : 'Edit manifest'}
+          </Button>
         )}
       </div>
       {showsEditor ? (
         <Suspense fallback={null}>
-          <ManifestInput manifest={manifest} mark={manifestMark} focusCount={focusCount} />
+          <ManifestInput manifest={manifest} mark={manifestMarks[0]} focusCount={focusCount} />
         </Suspense>
       ) : trace?.objects.some(object => object !== null) ? (
         <Changes trace={trace} stepIndex={step?.change ? selected : null} marks={marks} />
       ) : (
         <p className={styles.empty}>
           {trace === null
-            ? props.isKindOnly && 'To trace an object, select it in the Name menu.'
+            ? isKindOnly && 'To trace an object, select it in the Name menu.'
             : 'This request has no object. Policies and webhooks see the existing object as oldObject.'}
         </p>
       )}

@@ -1,6 +1,6 @@
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, toResource } from '#shared/kube/index.ts'
 import { type RuleShape, ruleRequests } from './ruleRequests.ts'
 
 export interface RequestLinksProps {
@@ -15,7 +15,7 @@ export function RequestLinks({ context, rules }: RequestLinksProps) {
   const requests = ruleRequests(rules, useDiscovery(context), maxLinks)
   if (requests.length === 0) return <a href={addressOf.trace(context)}>Select a kind</a>
   return requests.map(({ operation, info, subresource }, index) => {
-    const resource = { group: info.group, version: info.version, resource: info.resource }
+    const resource = toResource(info)
     const resourcePath = subresource === '' ? info.resource : `${info.resource}/${subresource}`
     return (
       <span key={`${info.group} ${resourcePath}`}>

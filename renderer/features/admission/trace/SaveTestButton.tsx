@@ -2,16 +2,10 @@ import { type ReactNode, useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { Button, SaveInFolder } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
-import type { RequestState } from './useRequest.ts'
-
-interface SaveTestButtonProps {
-  readonly context: ContextId
-  readonly request: RequestState
-}
+import type { RequestProps } from './useRequest.ts'
 
 /** Saves the request for `gatehouse test`. Hidden for requests that a PolicyTest cannot express. */
-export function SaveTestButton({ context, request: { resolved, state } }: SaveTestButtonProps): ReactNode {
+export function SaveTestButton({ context, request: { resolved, state } }: RequestProps): ReactNode {
   const [isSaving, setSaving] = useState(false)
   if (resolved.type !== 'question') return null
   const { request } = resolved

@@ -1,8 +1,7 @@
-import { useCallback, useMemo, useState } from 'react'
+import { useCallback, useMemo } from 'react'
 import { Banner, Button, SplitPane } from '#renderer/components/ui/index.ts'
-import { type ContextId, formatPath } from '#shared/kube/index.ts'
+import { formatPath } from '#shared/kube/index.ts'
 import type { FieldMark } from './fields.ts'
-import type { Manifest } from './ManifestInput.tsx'
 import { ObjectPane } from './ObjectPane.tsx'
 import { StageDiagram } from './StageDiagram.tsx'
 import { StepDetail } from './StepDetail.tsx'
@@ -10,15 +9,13 @@ import { StepList } from './StepList.tsx'
 import { TraceNotes } from './TraceNotes.tsx'
 import { invalidMessage, TraceProblem } from './TraceProblem.tsx'
 import styles from './TraceResult.module.css'
-import { usePaste } from './usePaste.ts'
-import type { RequestState } from './useRequest.ts'
+import { useManifestEditor } from './useManifestEditor.ts'
+import type { RequestProps } from './useRequest.ts'
 import { useTraceModel } from './useTraceModel.ts'
 import { VerdictBanner } from './VerdictBanner.tsx'
 import { WorkloadTabs } from './WorkloadTabs.tsx'
 
-interface TraceResultProps {
-  readonly context: ContextId
-  readonly request: RequestState
+interface TraceResultProps extends RequestProps {
   /** Identifies the traced object. The selection is reset when it changes. */
   readonly subject: string
   /** Null if the object is read from the cluster. */
@@ -31,7 +28,7 @@ interface TraceResultProps {
 export function TraceResult({ context, request, subject, text, onText }: TraceResultProps) {
   const { trace, discovery, resolved, state, dryRun, isKindOnly } = request
   const model = useTraceModel(request, subject)
-  const { verdict, activeTrace, isPod, selected, selectStep, manifestMarks } = model
+  const { verdict, activeTrace, selected, selectStep, manifestMarks } = model
   const editor = useManifestEditor(request, text, onText)
   const { setEditing } = editor
   const namespace = state.traced?.request.namespace ?? ''
@@ -74,15 +71,7 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
           aria-busy={state.isOutdated && invalid === null}
         >
           <VerdictBanner verdict={verdict} request={request} links={links} />
-          {trace.pods !== undefined && (
-            <WorkloadTabs
-              kind={model.kind}
-              trace={trace}
-              pods={trace.pods}
-              isPod={isPod}
-              onSelect={model.selectTab}
-            />
-          )}
+          {trace.pods !== undefined && <WorkloadTabs model={model} trace={trace} pods={trace.pods} />}
           <StageDiagram stages={model.stages} selected={model.stage} onSelect={model.selectStage} />
         </div>
       )}
@@ -92,57 +81,11 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
           label="Resize object pane"
           initialPercent={46}
           first={steps || <TraceProblem request={request} />}
-          second={
-            <ObjectPane
-              trace={isKindOnly ? null : activeTrace}
-              isKindOnly={isKindOnly}
-              selected={selected}
-              marks={model.marks}
-              manifest={editor.manifest}
-              manifestMark={manifestMarks[0]}
-              isEditing={editor.isEditing}
-              focusCount={editor.focusCount}
-              onEdit={editor.edit}
-            />
-          }
+          second={<ObjectPane model={model} editor={editor} isKindOnly={isKindOnly} />}
         />
       </div>
     </div>
   )
-}
-
-/** The editor opens for an empty or invalid manifest, and stays open after typing or pasting. */
-function useManifestEditor(
-  { state: { view } }: RequestState,
-  text: string | null,
-  onText?: (text: string) => void,
-) {
-  const [isOpen, setEditing] = useState(false)
-  const [focusCount, setFocusCount] = useState(0)
-  const isEmpty = text?.trim() === ''
-  const isEditing = isOpen || isEmpty || view?.state === 'invalid'
-  const edit = (open: boolean) => {
-    setEditing(open)
-    setFocusCount(count => (open ? count + 1 : 0))
-  }
-  const paste = (pasted: string) => {
-    onText?.(pasted)
-    edit(true)
-  }
-  usePaste(onText === undefined ? null : { isEmpty, onPaste: paste })
-  const problem = useMemo(
-    () =>
-      view?.state === 'invalid' && view.line !== undefined
-        ? { line: view.line, message: view.error.message }
-        : null,
-    [view],
-  )
-  const onChange = (typed: string) => {
-    setEditing(true)
-    onText?.(typed)
-  }
-  const manifest: Manifest | null = text === null ? null : { text, onChange, problem }
-  return { manifest, isEditing, focusCount, edit, setEditing }
 }
 
 /** The offending fields, as paths in the submitted object. */

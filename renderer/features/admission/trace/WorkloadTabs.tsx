@@ -2,23 +2,22 @@ import type { KeyboardEvent } from 'react'
 import { StatusIcon } from '#renderer/components/ui/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import styles from './TraceResult.module.css'
+import type { TraceModel } from './useTraceModel.ts'
 import { getRequestVerdict } from './verdict.ts'
 
 interface WorkloadTabsProps {
-  readonly kind: string
+  readonly model: TraceModel
   readonly trace: Trace
   readonly pods: Trace
-  readonly isPod: boolean
-  readonly onSelect: (isPod: boolean) => void
 }
 
 /** Switches between a workload and its Pod. The tabs have no panels, so that the editor stays mounted. */
-export function WorkloadTabs({ kind, trace, pods, isPod, onSelect }: WorkloadTabsProps) {
+export function WorkloadTabs({ model: { kind, isPod, selectTab }, trace, pods }: WorkloadTabsProps) {
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return
     event.preventDefault()
     event.stopPropagation()
-    onSelect(!isPod)
+    selectTab(!isPod)
     event.currentTarget.querySelector<HTMLElement>('[aria-selected=false]')?.focus()
   }
   const renderTab = (title: string, tabTrace: Trace, isPodTab: boolean) => (
@@ -28,7 +27,7 @@ export function WorkloadTabs({ kind, trace, pods, isPod, onSelect }: WorkloadTab
       className={styles.tab}
       aria-selected={isPodTab === isPod}
       tabIndex={isPodTab === isPod ? 0 : -1}
-      onClick={() => onSelect(isPodTab)}
+      onClick={() => selectTab(isPodTab)}
     >
       {title}
       <StatusIcon tone={getRequestVerdict(tabTrace, title).tone} />

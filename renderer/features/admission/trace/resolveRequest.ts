@@ -1,6 +1,6 @@
 import type { AdmissionQuery } from '#renderer/routing/index.ts'
 import type { Discovery, TraceQuery } from '#shared/ipc/index.ts'
-import type { Resource, ResourceInfo } from '#shared/kube/index.ts'
+import { type Resource, type ResourceInfo, toResource } from '#shared/kube/index.ts'
 import { findServedKind, type ManifestIdentity, parseManifestIdentity } from './manifestIdentity.ts'
 
 /** A request that can be traced, or what it is missing. */
@@ -43,7 +43,7 @@ export function resolveRequest(
     request: {
       operation: query.operation,
       ...(query.isPatch === true ? { isPatch: true } : {}),
-      resource: { group: resource.group, version: resource.version, resource: resource.resource },
+      resource: toResource(resource),
       subresource: query.subresource,
       namespace,
       name: object.type === 'text' ? '' : query.name,

@@ -2,7 +2,7 @@ import { addressOf } from '#renderer/routing/index.ts'
 import { originSelection } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { type ContextId, type ObjectRef, toResource } from '#shared/kube/index.ts'
 
 /** The context needed to build a step's links. */
 export interface StepLinks {
@@ -55,6 +55,6 @@ function stepTarget({ phase, kind, name }: TraceStep, { discovery, namespace }: 
   )
   const slash = info?.namespaced ? name.indexOf('/') : -1
   if (phase !== 'authorization' || info === undefined || (info.namespaced && slash < 0)) return null
-  const resource = { group: info.group, version: info.version, resource: info.resource }
+  const resource = toResource(info)
   return { resource, namespace: name.slice(0, Math.max(0, slash)), name: name.slice(slash + 1) }
 }

@@ -1,5 +1,4 @@
-import { useEffect } from 'react'
-import { useLatest } from '#renderer/components/ui/index.ts'
+import { useEventListener } from '#renderer/components/ui/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 
 export interface PasteTarget {
@@ -9,21 +8,13 @@ export interface PasteTarget {
 
 /** Receives text that is pasted while no field has the focus. Disabled if `target` is null. */
 export function usePaste(target: PasteTarget | null): void {
-  const isActive = useIsViewActive()
-  const latest = useLatest(target)
-  useEffect(() => {
-    if (!isActive) return
-    const onPaste = (event: ClipboardEvent) => {
-      const text = event.clipboardData?.getData('text/plain') ?? ''
-      const { current } = latest
-      if (current === null || event.defaultPrevented || isField(event.target)) return
-      if (!shouldAcceptPaste(text, current.isEmpty)) return
-      event.preventDefault()
-      current.onPaste(text)
-    }
-    document.addEventListener('paste', onPaste)
-    return () => document.removeEventListener('paste', onPaste)
-  }, [isActive])
+  useEventListener(useIsViewActive() ? document : null, 'paste', event => {
+    const text = event.clipboardData?.getData('text/plain') ?? ''
+    if (target === null || event.defaultPrevented || isField(event.target)) return
+    if (!shouldAcceptPaste(text, target.isEmpty)) return
+    event.preventDefault()
+    target.onPaste(text)
+  })
 }
 
 function isField(target: EventTarget | null): boolean {

@@ -32,3 +32,8 @@ export function useRequest(context: ContextId, query: AdmissionQuery): RequestSt
   const trace = isUnrelated ? null : (dryRun.result?.trace ?? state.traced?.trace ?? null)
   return { discovery, resolved, state, dryRun, trace, isKindOnly }
 }
+
+export interface RequestProps {
+  readonly context: ContextId
+  readonly request: RequestState
+}

@@ -111,3 +111,5 @@ function mapMarks(activeMarks: readonly FieldMark[], activeTrace: Trace | null, 
     ],
   }
 }
+
+export type TraceModel = ReturnType<typeof useTraceModel>

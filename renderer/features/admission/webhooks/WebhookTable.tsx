@@ -6,7 +6,6 @@ import { Chip, DataTable } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { formatLatency, quantile } from '#shared/admission/health/metrics.ts'
-import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
 import { ProblemChips } from '../detail/ProblemList.tsx'
@@ -38,7 +37,8 @@ const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[
 ]
 
 /** Lists webhooks in call order. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
-export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, onOpen }: WebhookTableProps) {
+export function WebhookTable(props: WebhookTableProps) {
+  const { webhooks, selected, linked, onSelect, onOpen } = props
   const tableRef = useRef<HTMLTableElement>(null)
   const hasMoved = useRef(false)
   useEffect(() => {
@@ -87,14 +87,7 @@ export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, o
                 </th>
               </tr>
               {rows.map(entry => (
-                <WebhookRow
-                  key={entry.id}
-                  entry={entry}
-                  health={statuses.get(entry.id)}
-                  isSelected={entry.id === selected}
-                  onSelect={onSelect}
-                  onOpen={onOpen}
-                />
+                <WebhookRow key={entry.id} {...props} entry={entry} />
               ))}
             </tbody>
           )
@@ -104,17 +97,12 @@ export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, o
   )
 }
 
-interface WebhookRowProps {
-  readonly entry: WebhookEntry
-  readonly health: WebhookHealth | undefined
-  readonly isSelected: boolean
-  readonly onSelect: (id: string) => void
-  readonly onOpen: (entry: WebhookEntry) => void
-}
-
 const maxProblems = 2
 
-function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowProps) {
+function WebhookRow({ entry, ...table }: WebhookTableProps & { readonly entry: WebhookEntry }) {
+  const { statuses, selected, onSelect, onOpen } = table
+  const health = statuses.get(entry.id)
+  const isSelected = entry.id === selected
   const { webhook } = entry
   const { tone, label } = getStatusDisplay(health)
   const { counts = {}, reason = '', isTotal = false } = health ?? {}

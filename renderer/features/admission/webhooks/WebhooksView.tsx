@@ -1,6 +1,14 @@
 import { useEffect, useMemo, useState } from 'react'
 import { useWebhookStatuses, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '#renderer/components/ui/index.ts'
+import {
+  Button,
+  Chip,
+  fieldProps,
+  NoMatches,
+  Select,
+  SplitPane,
+  Tabs,
+} from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
@@ -113,10 +121,10 @@ function WebhookBody({
       )}
       <WebhookToolbar {...{ inventory, filter, visible, statuses }} onChange={setFilter} />
       {selected === null ? (
-        <EmptyState
+        <NoMatches
           title="No matching webhooks"
           detail={describeNoMatches(inventory.webhooks, filter)}
-          actions={<Button onPress={() => setFilter(noFilter)}>Show all</Button>}
+          onReset={() => setFilter(noFilter)}
         />
       ) : (
         <SplitPane
@@ -157,7 +165,10 @@ const operationOptions = [
   { id: 'CONNECT', label: 'connect' },
 ]
 
+const withAll = (ids: readonly string[]) => [{ id: '', label: 'all' }, ...ids.map(id => ({ id, label: id }))]
+
 function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: WebhookToolbarProps) {
+  const field = fieldProps(filter, onChange)
   const { webhooks, namespaces } = inventory
   // The status counts respect all other filters.
   const matching = filterWebhooks(webhooks, { ...filter, only: 'all' })
@@ -165,35 +176,16 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
   const atRiskCount = matching.filter(entry => severityOf(entry, statuses) === 'atRisk').length
   const configurations = new Set(visible.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`))
     .size
-  const resources = useMemo(() => resourceChoices(webhooks).map(id => ({ id, label: id })), [webhooks])
+  const resources = useMemo(() => resourceChoices(webhooks), [webhooks])
   const toggle = (only: WebhookFilter['only']) =>
     onChange({ ...filter, only: filter.only === only ? 'all' : only })
   return (
     <div className={styles.toolbar}>
-      <FilterText
-        label="Filter webhooks"
-        value={filter.text}
-        onChange={text => onChange({ ...filter, text })}
-      />
-      <Select
-        label="Operation:"
-        options={operationOptions}
-        value={filter.operation}
-        onChange={operation => onChange({ ...filter, operation })}
-      />
-      <Select
-        label="Resource:"
-        options={[{ id: '', label: 'all' }, ...resources]}
-        value={filter.resource}
-        onChange={resource => onChange({ ...filter, resource })}
-      />
+      <FilterText label="Filter webhooks" {...field('text')} />
+      <Select label="Operation:" options={operationOptions} {...field('operation')} />
+      <Select label="Resource:" options={withAll(resources)} {...field('resource')} />
       {namespaces !== null && (
-        <Select
-          label="Namespace:"
-          options={[{ id: '', label: 'all' }, ...namespaces.map(id => ({ id, label: id }))]}
-          value={filter.namespace}
-          onChange={namespace => onChange({ ...filter, namespace })}
-        />
+        <Select label="Namespace:" options={withAll(namespaces)} {...field('namespace')} />
       )}
       {(failingCount > 0 || filter.only === 'broken') && (
         <Button variant="quiet" isPressed={filter.only === 'broken'} onPress={() => toggle('broken')}>

@@ -72,10 +72,7 @@ export function MapDetails({
           {node === null ? (
             <>
               <StatusFact label="Worst health" status={stateStatus(group.state, coverage)} />
-              <div>
-                <dt>Contains</dt>
-                <dd>{pluralize(group.count, 'object')}</dd>
-              </div>
+              <Fact term="Contains">{pluralize(group.count, 'object')}</Fact>
             </>
           ) : (
             <>
@@ -110,12 +107,9 @@ const Cause = memo(CauseNotice, isEqual)
 
 function StatusFact({ label, status }: { readonly label: string; readonly status: GraphStatus }): ReactNode {
   return (
-    <div>
-      <dt>{label}</dt>
-      <dd>
-        <Chip tone={status.tone ?? undefined}>{status.text || 'No status'}</Chip>
-      </dd>
-    </div>
+    <Fact term={label}>
+      <Chip tone={status.tone ?? undefined}>{status.text || 'No status'}</Chip>
+    </Fact>
   )
 }
 
@@ -131,26 +125,18 @@ function FoldedFacts({
   return (
     <>
       {card.services.length > 0 && (
-        <div>
-          <dt>{card.services.length === 1 ? 'Service' : 'Services'}</dt>
-          <dd>
-            {card.services.map(
-              ({ name, ref }) =>
-                ref && (
-                  <a key={name} href={addressOf.object(context, ref)}>
-                    {name}
-                  </a>
-                ),
-            )}
-          </dd>
-        </div>
+        <Fact term={card.services.length === 1 ? 'Service' : 'Services'}>
+          {card.services.map(
+            ({ name, ref }) =>
+              ref && (
+                <a key={name} href={addressOf.object(context, ref)}>
+                  {name}
+                </a>
+              ),
+          )}
+        </Fact>
       )}
-      {card.folded > 0 && (
-        <div>
-          <dt>Folded</dt>
-          <dd>{pluralize(card.folded, 'object')}</dd>
-        </div>
-      )}
+      {card.folded > 0 && <Fact term="Folded">{pluralize(card.folded, 'object')}</Fact>}
     </>
   )
 }
@@ -161,22 +147,19 @@ function Relations(
 ) {
   const { group, node, onSelect } = props
   return relationsOf(group, node).map(([label, others]) => (
-    <div key={label}>
-      <dt>{label}</dt>
-      <dd>
-        {others.slice(0, maxRelations).map(other => (
-          <button
-            key={other.id}
-            type="button"
-            className={styles.link}
-            onClick={() => onSelect(itemId(group, other.id))}
-          >
-            {other.type === 'stack' ? other.title : `${other.kind} ${other.title}`}
-          </button>
-        ))}
-        {others.length > maxRelations && `${others.length - maxRelations} more`}
-      </dd>
-    </div>
+    <Fact key={label} term={label}>
+      {others.slice(0, maxRelations).map(other => (
+        <button
+          key={other.id}
+          type="button"
+          className={styles.link}
+          onClick={() => onSelect(itemId(group, other.id))}
+        >
+          {other.type === 'stack' ? other.title : `${other.kind} ${other.title}`}
+        </button>
+      ))}
+      {others.length > maxRelations && `${others.length - maxRelations} more`}
+    </Fact>
   ))
 }
 
@@ -207,5 +190,14 @@ function ObjectButtons(
         Actions
       </DropdownButton>
     </>
+  )
+}
+
+function Fact({ term, children }: { readonly term: string; readonly children: ReactNode }) {
+  return (
+    <div>
+      <dt>{term}</dt>
+      <dd>{children}</dd>
+    </div>
   )
 }

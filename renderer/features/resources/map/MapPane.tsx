@@ -70,18 +70,15 @@ export function MapPane({
     const item = items.get(id)
     if (item !== undefined) run(item)
   }
+  const runAction = (item: MapItem, ...ids: readonly string[]) =>
+    itemActions(item, actionContext)
+      .find(({ id }) => ids.includes(id))
+      ?.run()
   const open = (item: MapItem) => {
     const ref = item.node?.object?.ref
     if (ref) navigate(addressOf.object(context, ref))
-    else
-      itemActions(item, actionContext)
-        .find(({ id }) => id === 'open' || id === 'toggle')
-        ?.run()
+    else runAction(item, 'open', 'toggle')
   }
-  const toggle = (item: MapItem) =>
-    itemActions(item, actionContext)
-      .find(({ id }) => id === 'toggle')
-      ?.run()
   return (
     <>
       <GraphView
@@ -93,7 +90,7 @@ export function MapPane({
         selected={selected?.id ?? null}
         onSelect={select}
         onOpen={id => withItem(id, open)}
-        onToggle={id => withItem(id, toggle)}
+        onToggle={id => withItem(id, item => runAction(item, 'toggle'))}
         onMenu={(id, at) => withItem(id, item => setMenu({ item, at }))}
         onKeyDown={useObjectKeys(context, selected)}
         toolbar={

@@ -1,6 +1,6 @@
-import { Suspense, use, useEffect } from 'react'
+import { Suspense, use } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
-import { Loading, lazyNamed, Tabs } from '#renderer/components/ui/index.ts'
+import { Loading, lazyNamed, Tabs, useEventListener } from '#renderer/components/ui/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
@@ -119,21 +119,15 @@ function useObjectKeys(
   select: (tab: string) => void,
   actions: readonly Pick<StreamAction, 'action' | 'keys' | 'run'>[],
 ): void {
-  const isActive = useIsViewActive()
-  useEffect(() => {
-    if (!isActive) return
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || isTyping(event)) return
-      const command = commandOf(event)
-      const tab = getTabForKey(command, resource)
-      const action = actions.find(({ action, keys }) => (action ?? keys) === command)
-      if (tab === null && action === undefined) return
-      event.preventDefault()
-      if (tab !== null) select(tab)
-      else action?.run()
-    }
-    document.addEventListener('keydown', onKeyDown)
-    return () => document.removeEventListener('keydown', onKeyDown)
+  useEventListener(useIsViewActive() ? document : null, 'keydown', event => {
+    if (event.defaultPrevented || isTyping(event)) return
+    const command = commandOf(event)
+    const tab = getTabForKey(command, resource)
+    const action = actions.find(({ action, keys }) => (action ?? keys) === command)
+    if (tab === null && action === undefined) return
+    event.preventDefault()
+    if (tab !== null) select(tab)
+    else action?.run()
   })
 }
 

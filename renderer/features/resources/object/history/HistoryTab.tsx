@@ -1,26 +1,19 @@
 import { useMemo, useState } from 'react'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { Banner, Button, EmptyState, SplitPane } from '#renderer/components/ui/index.ts'
-import { useCall } from '#renderer/platform/live/index.ts'
+import { useCall, useSchema } from '#renderer/platform/live/index.ts'
 import { type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'
 import type { ObjectState, Revision } from '#shared/ipc/index.ts'
-import { parseApiVersion } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { compareRevisions } from './comparison.ts'
-import { resolveRevisionPair } from './pair.ts'
+import { type RevisionSelection, resolveRevisionPair } from './pair.ts'
 import { RevisionList } from './RevisionList.tsx'
 
 /** Compares any two observed versions or rollout revisions of the object. */
 export function HistoryTab({ state }: { readonly state: ObjectState }) {
   const { revisions, storedRevisionsError } = state
-  const [selection, setSelection] = useState<{
-    readonly before: string | null
-    readonly after: string | null
-  }>({
-    before: null,
-    after: null,
-  })
+  const [selection, setSelection] = useState<RevisionSelection>({ before: null, after: null })
   const pair = resolveRevisionPair(revisions, selection)
   const list = (
     <div className="pane">
@@ -128,7 +121,6 @@ function changeText(changes: number): string {
 
 function useShape(): Shape {
   const { context, object } = useSubject()
-  const { group, version } = parseApiVersion(String(object.apiVersion))
-  const { value } = useCall('resources.schema', { context, group, version, kind: object.kind })
+  const value = useSchema(context, object)
   return useMemo(() => (value === null ? unknownShape : shapeFromSchema(value)), [value])
 }

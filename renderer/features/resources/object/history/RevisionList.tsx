@@ -20,18 +20,17 @@ export function RevisionList({ revisions, before, after, onSelect }: RevisionLis
         <ul className="column">
           {items.map(revision => (
             <li key={revision.id} className={styles.revision}>
-              <RevisionRadio
-                name="before"
-                label={`Compare from ${revision.label}`}
-                isSelected={revision.id === before}
-                onSelect={() => onSelect({ ...current, before: revision.id })}
-              />
-              <RevisionRadio
-                name="after"
-                label={`Compare to ${revision.label}`}
-                isSelected={revision.id === after}
-                onSelect={() => onSelect({ ...current, after: revision.id })}
-              />
+              {(['before', 'after'] as const).map(side => (
+                <input
+                  key={side}
+                  type="radio"
+                  className={styles.choice}
+                  name={`revision ${side}`}
+                  aria-label={`Compare ${side === 'before' ? 'from' : 'to'} ${revision.label}`}
+                  checked={revision.id === current[side]}
+                  onChange={() => onSelect({ ...current, [side]: revision.id })}
+                />
+              ))}
               <span className="stack">
                 <span className="mono-text small">{revision.label}</span>
                 <span className="caption-text break-anywhere">
@@ -67,25 +66,5 @@ function FlappingWarning({ revisions }: Pick<RevisionListProps, 'revisions'>) {
     <Banner tone="warning">
       {`This object was repeatedly changed and reverted${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}.`}
     </Banner>
-  )
-}
-
-interface RevisionRadioProps {
-  readonly name: string
-  readonly label: string
-  readonly isSelected: boolean
-  readonly onSelect: () => void
-}
-
-function RevisionRadio({ name, label, isSelected, onSelect }: RevisionRadioProps) {
-  return (
-    <input
-      type="radio"
-      className={styles.choice}
-      name={`revision ${name}`}
-      aria-label={label}
-      checked={isSelected}
-      onChange={onSelect}
-    />
   )
 }

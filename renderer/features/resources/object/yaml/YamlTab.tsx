@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { Age, Button, copyText, useLatest } from '#renderer/components/ui/index.ts'
+import { Age, Button, copyText, useEventListener, useLatest } from '#renderer/components/ui/index.ts'
 import { chordOf } from '#renderer/platform/keys/keymap.ts'
-import { useCall, useIsViewActive, useSettings } from '#renderer/platform/live/index.ts'
+import { useIsViewActive, useSchema, useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings, type EditorSettings } from '#shared/ipc/index.ts'
-import { parseApiVersion, visibleText } from '#shared/kube/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { createYamlDocument, hasApplyMetadata } from './document.ts'
@@ -25,7 +25,7 @@ export function YamlTab() {
     const names = new Set(notes.owners(document.pathAt(lineNumber)).map(owner => owner.manager))
     return [...names].join(', ')
   }
-  const viewer = useViewer(
+  const { containerRef, viewer } = useViewer(
     document.text,
     { label: `YAML of ${visibleText(ref.name)}`, noteAt, blameAt, onLineChange: setLine },
     settings,
@@ -53,7 +53,7 @@ export function YamlTab() {
         <span className="hint-text">{`${document.text.length.toLocaleString()} characters`}</span>
         <Button onPress={() => void copyText(document.text, 'the YAML')}>Copy</Button>
       </div>
-      <div ref={viewer.containerRef} className="editor-area" />
+      <div ref={containerRef} className="editor-area" />
       <Note note={noteAt(line)} />
     </div>
   )
@@ -61,26 +61,19 @@ export function YamlTab() {
 
 function useNotes(): FieldNotes {
   const { context, object } = useSubject()
-  const { group, version } = parseApiVersion(String(object.apiVersion))
-  const { value } = useCall('resources.schema', { context, group, version, kind: object.kind })
+  const value = useSchema(context, object)
   return useMemo(() => new FieldNotes(value, object), [value, object])
 }
 
 /** Handles a shortcut anywhere in the active view, ahead of the object page's shortcuts. */
 function useShortcut(chord: string, handler: () => void): void {
-  const isActive = useIsViewActive()
-  const latest = useLatest(handler)
-  useEffect(() => {
-    if (!isActive) return
-    const onKeyDown = (event: KeyboardEvent) => {
-      const isInDialog = event.target instanceof Element && event.target.closest('[role=dialog]') !== null
-      if (event.defaultPrevented || isInDialog || chordOf(event) !== chord) return
-      event.preventDefault()
-      latest.current()
-    }
-    window.addEventListener('keydown', onKeyDown, true)
-    return () => window.removeEventListener('keydown', onKeyDown, true)
-  }, [isActive, chord])
+  const onKeyDown = (event: KeyboardEvent) => {
+    const isInDialog = event.target instanceof Element && event.target.closest('[role=dialog]') !== null
+    if (event.defaultPrevented || isInDialog || chordOf(event) !== chord) return
+    event.preventDefault()
+    handler()
+  }
+  useEventListener(useIsViewActive() ? window : null, 'keydown', onKeyDown, { capture: true })
 }
 
 /** Creates one editor for the tab's lifetime. Its callbacks always come from the latest render. */
@@ -105,12 +98,7 @@ function useViewer(text: string, options: ViewerOptions, settings: EditorSetting
   }, [])
   useEffect(() => viewer.current?.setText(text), [text])
   useEffect(() => viewer.current?.applySettings(settings), [settings])
-  return {
-    containerRef,
-    get current() {
-      return viewer.current
-    },
-  }
+  return { containerRef, viewer }
 }
 
 /** Shows the type, owners and description of the field under the cursor. */

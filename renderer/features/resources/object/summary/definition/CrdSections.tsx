@@ -3,7 +3,7 @@ import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { Section, Select } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { compare, diffLines } from '#shared/diff/index.ts'
-import { at, fieldsOf, listAt, type Resource, stringsOf, textAt } from '#shared/kube/index.ts'
+import { at, fieldsOf, listAt, type Resource, stringsOf, textAt, toResource } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { useSubject } from '../../subject.ts'
 import { BackendSection } from '../BackendSection.tsx'
@@ -29,17 +29,7 @@ export function CrdSections(): ReactNode {
     <>
       <FactTableView
         table={buildVersionTable(object)}
-        actions={
-          listResource && (
-            <Instances
-              resource={{
-                group: listResource.group,
-                version: listResource.version,
-                resource: listResource.resource,
-              }}
-            />
-          )
-        }
+        actions={listResource && <Instances resource={toResource(listResource)} />}
       />
       {textAt(conversion, 'strategy') === 'Webhook' && (
         <BackendSection
