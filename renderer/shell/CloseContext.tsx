@@ -1,6 +1,7 @@
 import { useLayoutEffect } from 'react'
 import { clearCloseRequest, useCloseRequest } from '#renderer/components/panels/closeRequest.ts'
 import { ConfirmDialog } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import {
   useContextEntry,
   useForwards,
@@ -19,7 +20,7 @@ export function CloseContext() {
   return context === null ? null : <CloseConfirmation key={context} context={context} />
 }
 
-function CloseConfirmation({ context }: { readonly context: ContextId }) {
+function CloseConfirmation({ context }: ContextProps) {
   const name = useContextEntry(context)?.label ?? context
   const workLabels = useActiveWorkLabels(context)
   const isIdle = workLabels?.length === 0

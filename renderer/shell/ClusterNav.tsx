@@ -12,6 +12,7 @@ import {
 } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
 import { FilterField, Icon, IconButton, StatusIcon } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import {
   groupKinds,
   type KindGroup,
@@ -31,7 +32,7 @@ import {
 import { type Address, getDefaultListUrl } from '#renderer/routing/index.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import { kindInfo, type NavGroup, navGroups } from '#shared/kinds/index.ts'
-import { type ContextId, pluralOf, type ResourceInfo } from '#shared/kube/index.ts'
+import { pluralOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { togglePin } from './actions.ts'
 import styles from './ClusterNav.module.css'
@@ -41,8 +42,7 @@ import { Count, NavItem } from './NavItem.tsx'
 import { ambiguousGroup, joinParts } from './tabTitles.ts'
 import { defaultAddress, type NavEntry, navViews, viewOf } from './viewRegistry.ts'
 
-export interface ClusterNavProps {
-  readonly context: ContextId
+export interface ClusterNavProps extends ContextProps {
   readonly address: Address
 }
 

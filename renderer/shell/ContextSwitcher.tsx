@@ -1,16 +1,15 @@
 import type { ReactNode } from 'react'
 import { ContextName, DropdownButton, SearchSelect } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useContextList } from '#renderer/platform/live/index.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { useRail } from './rail.ts'
 import styles from './TopBar.module.css'
 import { getContextUrl } from './tabStore.ts'
 import { getTileStatus } from './tileStatus.ts'
 
-export interface ContextSwitcherProps {
-  readonly context: ContextId
+export interface ContextSwitcherProps extends ContextProps {
   readonly onOpen: (entry: ContextEntry) => void
 }
 

@@ -95,14 +95,13 @@ function describeDestination(address: LinkDialogProps['outcome']['address']): st
   }
 }
 
-/** Shown if a link refers to an unknown view or context. */
-export function BrokenLinkDialog({
-  name,
-  onClose,
-}: {
+interface BrokenLinkDialogProps {
   readonly name: string | null
   readonly onClose: () => void
-}) {
+}
+
+/** Shown if a link refers to an unknown view or context. */
+export function BrokenLinkDialog({ name, onClose }: BrokenLinkDialogProps) {
   return (
     <MessageDialog title="Cannot open link" onClose={onClose}>
       <p>
@@ -118,14 +117,13 @@ export function BrokenLinkDialog({
   )
 }
 
-/** Asks for confirmation before adding kubeconfig files that were opened with Gatehouse. */
-export function AddFilesDialog({
-  paths,
-  onClose,
-}: {
+interface AddFilesDialogProps {
   readonly paths: readonly string[]
   readonly onClose: () => void
-}) {
+}
+
+/** Asks for confirmation before adding kubeconfig files that were opened with Gatehouse. */
+export function AddFilesDialog({ paths, onClose }: AddFilesDialogProps) {
   const { run, error } = useAction()
   return (
     <ConfirmDialog

@@ -1,17 +1,15 @@
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { Address } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { ViewLink } from './NavItem.tsx'
 import styles from './TabBar.module.css'
 import { defaultAddress, navViews, viewOf } from './viewRegistry.ts'
 
-/** Links between the views that share a sidebar entry, such as Overview, Events and Usage. */
-export function SectionTabs({
-  context,
-  address,
-}: {
-  readonly context: ContextId
+interface SectionTabsProps extends ContextProps {
   readonly address: Address
-}) {
+}
+
+/** Links between the views that share a sidebar entry, such as Overview, Events and Usage. */
+export function SectionTabs({ context, address }: SectionTabsProps) {
   const current = viewOf(address)
   const views = current?.nav === undefined ? [] : navViews(current.nav)
   if (views.length < 2) return null

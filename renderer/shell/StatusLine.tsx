@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { useDock } from '#renderer/components/panels/dock.ts'
 import { formatProgress, type Liveness } from '#renderer/components/table/index.ts'
 import { Age, StatusIcon, useAnnouncement } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { kindKey, type ListStats, listKey, useListStats } from '#renderer/features/resources/index.ts'
 import {
   useConnectionStats,
@@ -39,7 +40,7 @@ export function StatusLine({ address }: { readonly address: Address }) {
 }
 
 /** Indicates that the context is read-only or simulated. */
-function ContextMode({ context }: { readonly context: ContextId }) {
+function ContextMode({ context }: ContextProps) {
   const entry = useContextEntry(context)
   if (entry === null) return null
   if (entry.origin === 'snapshot') return <span>read-only</span>
@@ -206,7 +207,7 @@ function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
   }
 }
 
-function ConnectionSummary({ context }: { readonly context: ContextId }) {
+function ConnectionSummary({ context }: ContextProps) {
   const stats = useConnectionStats(context)
   const isDisconnected = useIsDisconnected(context)
   if (stats === null) return null

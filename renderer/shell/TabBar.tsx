@@ -7,6 +7,7 @@ import {
   type MenuEntry,
   PopupMenu,
 } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, parseAddress } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
@@ -17,7 +18,7 @@ import { useDropTarget } from './useDropTarget.ts'
 import { type TabTitle, viewOf } from './viewRegistry.ts'
 
 /** The open views of a context. A middle click closes one; dragging or Alt+Shift with the arrows moves it. */
-export const TabBar = memo(function TabBar({ context }: { readonly context: ContextId }) {
+export const TabBar = memo(function TabBar({ context }: ContextProps) {
   const { addresses, active, preview } = useTabs(context)
   const getTitle = useTabTitles(context)
   const listRef = useRef<HTMLElement>(null)
@@ -59,8 +60,7 @@ export const TabBar = memo(function TabBar({ context }: { readonly context: Cont
   )
 })
 
-interface TabProps {
-  readonly context: ContextId
+interface TabProps extends ContextProps {
   readonly address: string
   readonly index: number
   readonly count: number
@@ -183,8 +183,7 @@ function tabEntries(
   ]
 }
 
-interface AllTabsProps {
-  readonly context: ContextId
+interface AllTabsProps extends ContextProps {
   readonly addresses: readonly string[]
   readonly active: number
   readonly getTitle: (address: string) => TabTitle

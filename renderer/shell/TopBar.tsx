@@ -1,6 +1,7 @@
 import { memo, useState } from 'react'
 import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import { Chip, Icon, IconButton, KeyHint, keyLabel, Menu } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import {
   ContextOptionsDialog,
   type ContextStatus,
@@ -86,7 +87,7 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
   )
 }
 
-function Connection({ context }: { readonly context: ContextId }) {
+function Connection({ context }: ContextProps) {
   const session = useSession(context)
   const isDisconnected = useEngineConnection().status === 'lost'
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'

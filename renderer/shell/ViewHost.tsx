@@ -1,5 +1,6 @@
 import { memo, Suspense, type SyntheticEvent, useMemo, useRef } from 'react'
 import { Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ConnectionBanner, ConnectionView } from '#renderer/features/contexts/index.ts'
 import { FeatureSlots } from '#renderer/features/resources/index.ts'
 import {
@@ -108,7 +109,7 @@ function isMergedList(address: ContextAddress): boolean {
 }
 
 /** Shown if the context was removed from its kubeconfig. */
-function ContextNotFound({ context }: { readonly context: ContextId }) {
+function ContextNotFound({ context }: ContextProps) {
   const closeTabs = () => {
     closeContext(context)
     closeAllTabs(context)

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import { Banner, EmptyState, Tabs } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { type AccessParams, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AccessQuery, AccessResult } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Access.module.css'
 import { Check } from './Check.tsx'
 import { FlowControl } from './FlowControl.tsx'
@@ -38,14 +38,12 @@ function toQuery({ tab, verb, resource, name, namespace, subject }: AccessParams
   }
 }
 
-/** Who can do what, the permissions of a subject, escalation paths, and flow control. */
-export function AccessView({
-  context,
-  place,
-}: {
-  readonly context: ContextId
+interface AccessViewProps extends ContextProps {
   readonly place: AccessParams
-}): ReactNode {
+}
+
+/** Who can do what, the permissions of a subject, escalation paths, and flow control. */
+export function AccessView({ context, place }: AccessViewProps): ReactNode {
   const query = toQuery(place)
   const { value, error } = useStream('access.view', { context, query }, { updateWith: 'query' })
   const isCurrent =

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react'
 import { Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { RisksResult } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import type { EscalationPath, EscalationStep } from '#shared/rbac/escalation.ts'
 import { rbacLabel, resourceText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -97,13 +97,11 @@ function Group<Item>({
   )
 }
 
-function PathItem({
-  context,
-  path: { subject, steps },
-}: {
-  readonly context: ContextId
+interface PathItemProps extends ContextProps {
   readonly path: EscalationPath
-}): ReactNode {
+}
+
+function PathItem({ context, path: { subject, steps } }: PathItemProps): ReactNode {
   return (
     <li>
       <a href={addressOf.access(context, { tab: 'permissions', subject: subjectId(subject) })}>

@@ -4,9 +4,10 @@ import { GraphView } from '#renderer/components/graph/GraphView.tsx'
 import type { GraphEdge, GraphGroup, GraphNode } from '#renderer/components/graph/model.ts'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, Button, Checkbox, EmptyState, SplitPane, StatusIcon } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AccessQuery, AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 import type { RbacRef } from '#shared/rbac/model.ts'
 import { rbacLabel, requestText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -139,8 +140,7 @@ export function WhoCan({
   )
 }
 
-interface GrantGraphProps {
-  readonly context: ContextId
+interface GrantGraphProps extends ContextProps {
   readonly subject: AllowedSubject
   readonly onOpenSubject: () => void
 }

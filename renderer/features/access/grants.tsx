@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import type { Grant, RbacRef } from '#shared/rbac/model.ts'
 import type { RoleRule } from '#shared/rbac/roleRule.ts'
 
@@ -12,13 +13,11 @@ export function toRbacObjectRef({ kind, namespace, name }: RbacRef): ObjectRef {
   }
 }
 
-export function RbacLink({
-  context,
-  target,
-}: {
-  readonly context: ContextId
+interface RbacLinkProps extends ContextProps {
   readonly target: RbacRef
-}): ReactNode {
+}
+
+export function RbacLink({ context, target }: RbacLinkProps): ReactNode {
   return (
     <>
       {target.kind} <ObjectLink context={context} target={toRbacObjectRef(target)} />
@@ -26,13 +25,11 @@ export function RbacLink({
   )
 }
 
-export function GrantLinks({
-  context,
-  grant,
-}: {
-  readonly context: ContextId
+interface GrantLinksProps extends ContextProps {
   readonly grant: Grant
-}): ReactNode {
+}
+
+export function GrantLinks({ context, grant }: GrantLinksProps): ReactNode {
   return (
     <>
       <RbacLink context={context} target={grant.binding} /> →{' '}

@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react'
 import { pickPaths } from '#renderer/components/panels/saving.ts'
 import { column, type LocalRow } from '#renderer/components/table/index.ts'
 import { Button, EmptyState, FilterField, PathField, useDelay } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, usePathCompletions, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
@@ -161,8 +162,7 @@ function toRow({ index, kind, ref, title, state, changes, fields, file, line, me
   return { key: String(index), namespace, name, cells, metrics: {} }
 }
 
-interface DocumentProps {
-  readonly context: ContextId
+interface DocumentProps extends ContextProps {
   readonly id: string
   readonly row: DriftRow
 }

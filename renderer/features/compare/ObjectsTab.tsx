@@ -1,7 +1,7 @@
 import { Button, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { ComparedObject } from '#renderer/routing/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Compare.module.css'
 import { Comparison } from './Comparison.tsx'
 import { IgnoreOptionsBar } from './IgnoreOptionsBar.tsx'
@@ -36,8 +36,7 @@ export function ObjectsTab({ context, params, onChange }: CompareTabProps) {
   )
 }
 
-interface SidesProps {
-  readonly context: ContextId
+interface SidesProps extends ContextProps {
   readonly before: Side
   readonly after: Side
 }

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { Button, ContextName, SearchSelect, Select } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { YamlEditor } from '#renderer/components/yaml/index.ts'
 import { useDiscovery, useOpenEntries, useStream } from '#renderer/platform/live/index.ts'
 import type { ComparedObject } from '#renderer/routing/index.ts'
@@ -125,8 +126,7 @@ export function ContextPicker({ label = 'Context', value, onChange }: ContextPic
   )
 }
 
-export interface KindPickerProps {
-  readonly context: ContextId
+export interface KindPickerProps extends ContextProps {
   readonly value: Resource | null
   readonly onChange: (resource: Resource) => void
 }
@@ -154,8 +154,7 @@ export function KindPicker({ context, value, onChange }: KindPickerProps) {
 
 const isListable = ({ preferred, verbs }: ResourceInfo): boolean => preferred && verbs.includes('list')
 
-interface NamePickerProps {
-  readonly context: ContextId
+interface NamePickerProps extends ContextProps {
   readonly resource: Resource | null
   readonly value: string
   readonly onChange: (namespace: string, name: string) => void

@@ -131,14 +131,13 @@ function ensurePeriod(message: string): string {
   return message === '' || /[.!?]$/.test(message) ? message : `${message}.`
 }
 
-/** Shown when the API server is reachable but is throttling requests or returning errors. */
-function DegradedBanner({
-  entry,
-  degradation,
-}: {
+interface DegradedBannerProps {
   readonly entry: ContextEntry
   readonly degradation: SessionDegradation
-}) {
+}
+
+/** Shown when the API server is reachable but is throttling requests or returning errors. */
+function DegradedBanner({ entry, degradation }: DegradedBannerProps) {
   const isThrottled = degradation.reason.kind === 'throttled'
   const uid = degradation.reason.flowSchema
   const name = useStream('access.flowSchemaName', uid === undefined ? null : { context: entry.id, uid }).value

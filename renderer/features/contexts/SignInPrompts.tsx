@@ -31,11 +31,11 @@ function DelayedPrompt({ signIn }: { readonly signIn: RunningSignIn }) {
   return isDue ? <Prompt signIn={signIn} /> : null
 }
 
-function Prompt({
-  signIn: { id, context, command, isInteractive, output },
-}: {
+interface PromptProps {
   readonly signIn: RunningSignIn
-}) {
+}
+
+function Prompt({ signIn: { id, context, command, isInteractive, output } }: PromptProps) {
   const title = `Sign in to ${useContextEntry(context)?.label ?? context}`
   const [line, setLine] = useState('')
   const [error, setError] = useState<string>()

@@ -153,13 +153,12 @@ const timeFormat = new Intl.DateTimeFormat(undefined, {
   hourCycle: 'h23',
 })
 
-const Line = memo(function Line({
-  line,
-  contextName,
-}: {
+interface LineProps {
   readonly line: LogLine
   readonly contextName: string
-}) {
+}
+
+const Line = memo(function Line({ line, contextName }: LineProps) {
   const tone = tones[line.level]
   return (
     <li className={styles.line}>

@@ -53,13 +53,12 @@ export function SupportTab() {
   )
 }
 
-function SaveForm({
-  preview,
-  onRefresh,
-}: {
+interface SaveFormProps {
   readonly preview: BundlePreview
   readonly onRefresh: () => void
-}) {
+}
+
+function SaveForm({ preview, onRefresh }: SaveFormProps) {
   const [folder, setFolder] = useState(preview.folder)
   const [savedPath, setSavedPath] = useState<string | null>(null)
   const { run, isBusy, error } = useAction(() => setSavedPath(null))

@@ -1,12 +1,11 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Chip, DefinitionList, formatTimestamp } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { EventGroup } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Events.module.css'
 
-export interface EventDetailProps {
-  readonly context: ContextId
+export interface EventDetailProps extends ContextProps {
   readonly group: EventGroup
 }
 

@@ -10,6 +10,7 @@ import {
   useLastLoaded,
   useMinWidth,
 } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
@@ -38,7 +39,7 @@ const newestFirst = { column: 'Last seen', descending: false }
 const wideLayoutWidth = 1150
 
 /** A live list of cluster events, with similar events grouped into one row. */
-export function EventsView({ context }: { readonly context: ContextId }) {
+export function EventsView({ context }: ContextProps) {
   const [filter, setFilter] = useState<EventFilter>(noFilter)
   const { value, error } = useEventGroups(context, filter)
   if (value === null) {
@@ -53,8 +54,7 @@ export function EventsView({ context }: { readonly context: ContextId }) {
   )
 }
 
-interface PageProps {
-  readonly context: ContextId
+interface PageProps extends ContextProps {
   readonly events: EventGroups
   readonly filter: EventFilter
   readonly onFilterChange: (filter: EventFilter) => void

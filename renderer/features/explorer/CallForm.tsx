@@ -1,17 +1,16 @@
 import { useState } from 'react'
 import { announceError, Button, Section, Select } from '#renderer/components/ui/index.ts'
 import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { ApiOperation, ApiParameter } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Explorer.module.css'
 import { ParameterField } from './ParameterField.tsx'
 import { RequestText } from './RequestText.tsx'
 import type { DraftCall } from './useDraftCall.ts'
 
-interface CallFormProps {
-  readonly context: ContextId
+interface CallFormProps extends ContextProps {
   readonly operation: ApiOperation
   readonly draft: DraftCall
 }
@@ -44,13 +43,12 @@ export function CallForm({ context, operation, draft }: CallFormProps) {
   )
 }
 
-function Parameters({
-  parameters,
-  draft,
-}: {
+interface ParametersProps {
   readonly parameters: readonly ApiParameter[]
   readonly draft: DraftCall
-}) {
+}
+
+function Parameters({ parameters, draft }: ParametersProps) {
   return (
     <div className="column">
       {parameters.map(parameter => (
@@ -72,14 +70,13 @@ function getFieldError({ name }: ApiParameter, draft: DraftCall): string | undef
   return draft.preview?.problems.find(({ parameter }) => parameter === name)?.message
 }
 
-/** Expanded by default, so that the available parameters are easy to discover. */
-function Query({
-  parameters,
-  draft,
-}: {
+interface QueryProps {
   readonly parameters: readonly ApiParameter[]
   readonly draft: DraftCall
-}) {
+}
+
+/** Expanded by default, so that the available parameters are easy to discover. */
+function Query({ parameters, draft }: QueryProps) {
   const setCount = parameters.filter(({ name }) => draft.values(name).some(value => value !== '')).length
   const [isOpen, setIsOpen] = useState(true)
   return (

@@ -1,11 +1,10 @@
 import { Tabs } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf, type ExplorerParams, navigate } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { OperationsTab } from './OperationsTab.tsx'
 import { SchemaTab } from './SchemaTab.tsx'
 
-export interface ExplorerProps {
-  readonly context: ContextId
+export interface ExplorerProps extends ContextProps {
   readonly place: ExplorerParams
 }
 

@@ -14,14 +14,13 @@ import { formatSchemaPath } from './FieldSummary.tsx'
 import { fieldPath } from './fieldKey.ts'
 import type { ContextKindRef } from './kindRef.ts'
 
-/** Shows the schema of a field, or of the kind itself if the path is empty. */
-export function FieldDetail({
-  kindRef,
-  path: key,
-}: {
+interface FieldDetailProps {
   readonly kindRef: ContextKindRef
   readonly path: string
-}) {
+}
+
+/** Shows the schema of a field, or of the kind itself if the path is empty. */
+export function FieldDetail({ kindRef, path: key }: FieldDetailProps) {
   const { context, group, version, kind } = kindRef
   const path = [...fieldPath(key)]
   const { value, error } = useCall('explorer.fields', { context, group, version, kind, path })

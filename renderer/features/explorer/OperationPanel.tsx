@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useState } from 'react'
 import { Button, EmptyState, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { CallForm } from './CallForm.tsx'
 import styles from './Explorer.module.css'
 import { RequestHeader } from './RequestText.tsx'
@@ -9,8 +9,7 @@ import { ResponsePane } from './ResponsePane.tsx'
 import { useDraftCall } from './useDraftCall.ts'
 import { useRequestSender } from './useRequestSender.ts'
 
-interface OperationPanelProps {
-  readonly context: ContextId
+interface OperationPanelProps extends ContextProps {
   /** The operation ID. */
   readonly operation: string
 }

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react'
 import { EmptyState, ErrorState, FilterField, SplitPane } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { ApiCatalog, ApiOperationSummary } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Explorer.module.css'
 import { MethodMark } from './MethodMark.tsx'
 import { OperationPanel } from './OperationPanel.tsx'
@@ -15,8 +15,7 @@ import {
 } from './operationTree.ts'
 import { Tree, type TreeRow } from './Tree.tsx'
 
-export interface OperationsTabProps {
-  readonly context: ContextId
+export interface OperationsTabProps extends ContextProps {
   /** The ID of the selected operation, or empty if there is none. */
   readonly operation: string
   readonly onNavigate: (params: { readonly operation: string }) => void
@@ -101,13 +100,12 @@ function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
   )
 }
 
-function Notes({
-  catalog,
-  matchCount,
-}: {
+interface NotesProps {
   readonly catalog: ApiCatalog | null
   readonly matchCount: number | null
-}) {
+}
+
+function Notes({ catalog, matchCount }: NotesProps) {
   const { operations = noOperations, pending = 1, failures = [] } = catalog ?? {}
   const summary =
     matchCount === null

@@ -53,14 +53,13 @@ export function RequestHeader({ operation, preview, sender, onSend, reveal, onRe
   )
 }
 
-/** Shows the HTTP request and the equivalent kubectl and curl commands. */
-export function RequestText({
-  preview,
-  error,
-}: {
+interface RequestTextProps {
   readonly preview: RequestPreview | null
   readonly error: AppErrorBody | null
-}) {
+}
+
+/** Shows the HTTP request and the equivalent kubectl and curl commands. */
+export function RequestText({ preview, error }: RequestTextProps) {
   const problems = preview?.problems ?? []
   return (
     <Section title="Request">
@@ -108,15 +107,13 @@ function describeRoute({ method }: ApiOperation, route: RequestPreview['route'])
   }
 }
 
-function Line({
-  title,
-  text,
-  emptyText = '',
-}: {
+interface LineProps {
   readonly title: string
   readonly text: string
   readonly emptyText?: string
-}) {
+}
+
+function Line({ title, text, emptyText = '' }: LineProps) {
   return (
     <div className={styles.line}>
       <span className={styles.lineTitle}>{title}</span>

@@ -9,14 +9,13 @@ export function RequestError({ error }: { readonly error: AppErrorBody }) {
   return <ErrorState title="Request failed" error={error} />
 }
 
-/** Shows a response's status code and reason. */
-export function StatusChip({
-  status,
-  reason,
-}: {
+interface StatusChipProps {
   readonly status: number
   readonly reason?: string | undefined
-}) {
+}
+
+/** Shows a response's status code and reason. */
+export function StatusChip({ status, reason }: StatusChipProps) {
   const tone = status === 0 ? 'unknown' : status < 400 ? 'good' : 'bad'
   return (
     <Chip tone={tone}>{[status === 0 ? 'no status code' : status, reason].filter(Boolean).join(' ')}</Chip>

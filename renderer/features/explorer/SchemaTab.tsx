@@ -7,6 +7,7 @@ import {
   Select,
   SplitPane,
 } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useCall, useDiscovery } from '#renderer/platform/live/index.ts'
 import type { ExplorerParams } from '#renderer/routing/index.ts'
 import type { SchemaField } from '#shared/ipc/index.ts'
@@ -20,8 +21,7 @@ import { Tree, type TreeRow } from './Tree.tsx'
 import { useFieldTree } from './useFieldTree.ts'
 import { VersionDifferences } from './VersionDifferences.tsx'
 
-interface SchemaTabProps {
-  readonly context: ContextId
+interface SchemaTabProps extends ContextProps {
   /** For example `apps/v1/Deployment`. Empty if no kind is selected. */
   readonly kind: string
   readonly path: string

@@ -13,16 +13,16 @@ import {
   Select,
   useAction,
 } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import type { ForwardChoices } from '#shared/ipc/index.ts'
-import { type ContextId, type ObjectRef, toResource, visibleText } from '#shared/kube/index.ts'
+import { type ObjectRef, toResource, visibleText } from '#shared/kube/index.ts'
 import { initialDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
 import styles from './Forwards.module.css'
 import { PortFields } from './PortFields.tsx'
 
-export interface ForwardDialogProps {
-  readonly context: ContextId
+export interface ForwardDialogProps extends ContextProps {
   /** A pod, a Service or a workload. */
   readonly objectRef: ObjectRef
   readonly onClose: () => void
@@ -112,8 +112,7 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
   )
 }
 
-interface TargetSummaryProps {
-  readonly context: ContextId
+interface TargetSummaryProps extends ContextProps {
   readonly namespace: string
   readonly choices: ForwardChoices
 }

@@ -1,14 +1,13 @@
 import type { ReactNode } from 'react'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Button, type DataColumn, DataTable, StatusIcon } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Helm.module.css'
 import { StatusChip } from './status.tsx'
 
-interface HistoryTabProps {
-  readonly context: ContextId
+interface HistoryTabProps extends ContextProps {
   readonly revisions: readonly HelmRevision[]
   readonly onChanges: (revision: number) => void
 }

@@ -2,10 +2,10 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { column, filterRows, focusRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, EmptyState, FilterField, NoMatches, useMinWidth } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Helm.module.css'
 import { gapText, StaleBanner, statusText } from './status.tsx'
@@ -51,7 +51,7 @@ function toRow(release: HelmRevision): LocalRow {
   }
 }
 
-export function ReleaseList({ context }: { readonly context: ContextId }): ReactNode {
+export function ReleaseList({ context }: ContextProps): ReactNode {
   const { value, error } = useStream('helm.releases', { context })
   const [filter, setFilter] = useState('')
   const allRows = useMemo(() => value?.revisions.map(toRow) ?? [], [value])
@@ -103,13 +103,12 @@ export function ReleaseList({ context }: { readonly context: ContextId }): React
   )
 }
 
-function NoRows({
-  value,
-  onClear,
-}: {
+interface NoRowsProps {
   readonly value: HelmRevisions
   readonly onClear: () => void
-}): ReactNode {
+}
+
+function NoRows({ value, onClear }: NoRowsProps): ReactNode {
   if (value.revisions.length > 0) return <NoMatches title="No matching releases" onReset={onClear} />
   if (value.gap !== null)
     return <EmptyState tone="unknown" title="Could not list all Helm releases" detail={gapText(value.gap)} />

@@ -4,11 +4,11 @@ import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { Age, Banner, Button, Chip, EmptyState, Tabs } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { findProblemsForObject, type HelmResource, type HelmRevision } from '#shared/ipc/index.ts'
 import { applicationGroupId } from '#shared/kinds/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { ChangesTab } from './ChangesTab.tsx'
 import { ContentTab, isContentTab } from './ContentTab.tsx'
 import styles from './Helm.module.css'
@@ -17,8 +17,7 @@ import { DriftTab, ResourcesTab } from './ResourceTabs.tsx'
 import { RevisionSelect } from './RevisionSelect.tsx'
 import { gapText, StaleBanner, StatusChip } from './status.tsx'
 
-export interface ReleasePageProps {
-  readonly context: ContextId
+export interface ReleasePageProps extends ContextProps {
   readonly namespace: string
   readonly name: string
   readonly tab: string
@@ -127,8 +126,7 @@ function tabBadge(title: string, resources: readonly HelmResource[]): ReactNode 
   return title === 'Drift' && drifted > 0 && <Chip tone="warning">{drifted}</Chip>
 }
 
-interface HeaderProps {
-  readonly context: ContextId
+interface HeaderProps extends ContextProps {
   readonly latest: HelmRevision
   readonly children: ReactNode
 }

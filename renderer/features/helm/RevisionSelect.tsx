@@ -1,12 +1,11 @@
 import type { ReactNode } from 'react'
 import { Select } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { statusText } from './status.tsx'
 
 /** The revision that a tab shows. */
-export interface RevisionProps {
-  readonly context: ContextId
+export interface RevisionProps extends ContextProps {
   readonly revision: HelmRevision
   readonly reveal: boolean
 }

@@ -26,13 +26,12 @@ export function gapText(gap: AppErrorBody): string {
   return gap.message
 }
 
-export function StaleBanner({
-  value,
-  error,
-}: {
+interface StaleBannerProps {
   readonly value: HelmRevisions
   readonly error: AppErrorBody | null
-}): ReactNode {
+}
+
+export function StaleBanner({ value, error }: StaleBannerProps): ReactNode {
   if (error !== null) return <Banner tone="bad">{`${error.message} This data may be out of date.`}</Banner>
   if (!value.isStale) return null
   return (

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import { SplitPane } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useSettings, useStable } from '#renderer/platform/live/index.ts'
 import type { LogParams } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { LineDetail } from './detail/LineDetail.tsx'
 import { LogNotices } from './LogNotices.tsx'
 import { LogStates } from './LogStates.tsx'
@@ -21,8 +21,7 @@ import { useLogActions } from './useLogActions.ts'
 import { useLogSession } from './useLogSession.ts'
 import { useTargetLabel } from './useTargetLabel.ts'
 
-export interface LogsBodyProps {
-  readonly context: ContextId
+export interface LogsBodyProps extends ContextProps {
   readonly params: LogParams
   readonly isActive: boolean
   readonly onChange: (patch: Partial<Omit<LogParams, 'target'>>) => void

@@ -1,11 +1,10 @@
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { LogsBody } from './LogsBody.tsx'
 import { savePanelParams, usePanelParams } from './panelParams.ts'
 
-export interface LogsPanelProps {
-  readonly context: ContextId
+export interface LogsPanelProps extends ContextProps {
   readonly target: LogTarget
   /** Whether the panel is visible. Background panels update once per second. */
   readonly isActive: boolean

@@ -1,12 +1,11 @@
 import { openLogs } from '#renderer/components/panels/streams.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import { addressOf, type LogParams, navigate } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { LogsBody } from './LogsBody.tsx'
 import { savePanelParams } from './panelParams.ts'
 
-export interface LogsViewProps {
-  readonly context: ContextId
+export interface LogsViewProps extends ContextProps {
   readonly place: LogParams
 }
 

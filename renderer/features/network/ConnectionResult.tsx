@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
 import { StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import {
   type Decision,
@@ -12,8 +12,7 @@ import {
 import styles from './Network.module.css'
 import { RefLink } from './RefLink.tsx'
 
-interface ConnectionResultProps {
-  readonly context: ContextId
+interface ConnectionResultProps extends ContextProps {
   readonly result: ReachabilityResult | string
   readonly isIncomplete: boolean
 }
@@ -58,17 +57,13 @@ export function ConnectionResult({ context, result, isIncomplete }: ConnectionRe
   )
 }
 
-function Path({
-  context,
-  path,
-  showsVerdict,
-  isIncomplete,
-}: {
-  readonly context: ContextId
+interface PathProps extends ContextProps {
   readonly path: NetworkPath
   readonly showsVerdict: boolean
   readonly isIncomplete: boolean
-}): ReactNode {
+}
+
+function Path({ context, path, showsVerdict, isIncomplete }: PathProps): ReactNode {
   return (
     <dl className={styles.path}>
       {(['egress', 'ingress'] as const).map(direction => (
@@ -105,17 +100,13 @@ function Path({
   )
 }
 
-function DecisionLine({
-  context,
-  decision,
-  isRest,
-  isIncomplete,
-}: {
-  readonly context: ContextId
+interface DecisionLineProps extends ContextProps {
   readonly decision: Decision
   readonly isRest: boolean
   readonly isIncomplete: boolean
-}): ReactNode {
+}
+
+function DecisionLine({ context, decision, isRest, isIncomplete }: DecisionLineProps): ReactNode {
   const { ports, policies, field, ruleName, doubt } = decision
   return (
     <div>

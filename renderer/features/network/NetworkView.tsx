@@ -1,12 +1,12 @@
 import { type ReactNode, useRef } from 'react'
 import { Banner, Chip, Tabs, useLastLoaded } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, type NetworkParams, navigate } from '#renderer/routing/index.ts'
 import type { NetworkQuery } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { ConnectionResult } from './ConnectionResult.tsx'
 import styles from './Network.module.css'
 import { NetworkMatrix } from './NetworkMatrix.tsx'
@@ -14,8 +14,7 @@ import { PeerGraph } from './PeerGraph.tsx'
 import { Problems } from './Problems.tsx'
 import { QueryBar } from './QueryBar.tsx'
 
-interface NetworkViewProps {
-  readonly context: ContextId
+interface NetworkViewProps extends ContextProps {
   readonly place: NetworkParams
 }
 

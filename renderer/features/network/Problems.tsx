@@ -1,13 +1,12 @@
 import { Fragment, type ReactNode } from 'react'
 import { EmptyState, StatusIcon } from '#renderer/components/ui/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { NetworkProblem } from '#shared/network/checks.ts'
 import { refId } from '#shared/network/refs.ts'
 import styles from './Network.module.css'
 import { RefLink } from './RefLink.tsx'
 
-interface ProblemsProps {
-  readonly context: ContextId
+interface ProblemsProps extends ContextProps {
   readonly problems: readonly NetworkProblem[]
   readonly isIncomplete: boolean
 }

@@ -1,21 +1,20 @@
 import type { ReactNode } from 'react'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
-import { type ContextId, parseApiVersion, visibleText } from '#shared/kube/index.ts'
+import { parseApiVersion, visibleText } from '#shared/kube/index.ts'
 import type { PeerRef } from '#shared/network/connections.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 
 export const refLabel = ({ namespace, name }: NetworkRef): string =>
   namespace === '' ? name : `${namespace}/${name}`
 
-/** A link to a workload or policy. Addresses, and kinds that the cluster does not serve, are plain text. */
-export function RefLink({
-  context,
-  target,
-}: {
-  readonly context: ContextId
+interface RefLinkProps extends ContextProps {
   readonly target: PeerRef
-}): ReactNode {
+}
+
+/** A link to a workload or policy. Addresses, and kinds that the cluster does not serve, are plain text. */
+export function RefLink({ context, target }: RefLinkProps): ReactNode {
   const resources = useDiscovery(context)?.resources
   if ('cidr' in target) return visibleText(target.cidr)
   const { group } = parseApiVersion(target.apiVersion)

@@ -210,11 +210,11 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
   return { plan, isPlanning, isHidden, failure }
 }
 
-function TargetSummary({
-  request: { type, context, targets },
-}: {
+interface TargetSummaryProps {
   readonly request: OperationDialogRequest
-}) {
+}
+
+function TargetSummary({ request: { type, context, targets } }: TargetSummaryProps) {
   const entry = useContextEntry(context)
   const names = targets
     .slice(0, 5)

@@ -13,14 +13,13 @@ export interface DataKeyRef {
   readonly key: string
 }
 
-/** Saves a key's stored value to a file, byte for byte. */
-export function SaveKeyForm({
-  keyRef,
-  onClose,
-}: {
+interface SaveKeyFormProps {
   readonly keyRef: DataKeyRef
   readonly onClose: () => void
-}) {
+}
+
+/** Saves a key's stored value to a file, byte for byte. */
+export function SaveKeyForm({ keyRef, onClose }: SaveKeyFormProps) {
   const [folder, setFolder] = useState(lastFolder)
   const [saved, setSaved] = useState('')
   const { run, error } = useAction()

@@ -76,14 +76,13 @@ function progressText(loading: readonly OverviewSource[]): string {
     : `${formatNumber(received)} loaded`
 }
 
-/** Explains why a source has no data: it is forbidden, not served or still loading. */
-export function UnavailableNotice({
-  source,
-  plural,
-}: {
+interface UnavailableNoticeProps {
   readonly source: OverviewSource
   readonly plural: string
-}) {
+}
+
+/** Explains why a source has no data: it is forbidden, not served or still loading. */
+export function UnavailableNotice({ source, plural }: UnavailableNoticeProps) {
   const { state, error } = source
   if (state === 'notServed') return <Remark>{`This cluster does not serve ${plural}.`}</Remark>
   if (state === 'loading') return <Remark>{`Loading ${plural}…`}</Remark>
@@ -97,13 +96,12 @@ export function isUnavailable({ state }: OverviewSource): boolean {
   return state === 'unreadable' || state === 'notServed'
 }
 
-export function Remark({
-  children,
-  tone,
-}: {
+interface RemarkProps {
   readonly children: ReactNode
   readonly tone?: Tone | undefined
-}) {
+}
+
+export function Remark({ children, tone }: RemarkProps) {
   return (
     <p className={styles.remark}>
       {tone !== undefined && <StatusIcon tone={tone} />}

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { Button, DataTable, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
@@ -10,8 +11,7 @@ import { Card, CardLink, Remark } from './Card.tsx'
 import { getCertificateLabel, getExpiryTone, getWebhookCaCertificates } from './certificates.ts'
 import styles from './Overview.module.css'
 
-export interface CertificatesCardProps {
-  readonly context: ContextId
+export interface CertificatesCardProps extends ContextProps {
   readonly certificates: ControlPlane['certificates']
 }
 

@@ -1,18 +1,16 @@
 import type { ReactNode } from 'react'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { Overview, Tally } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { Card, CardLink, formatNumber, isUnavailable, Remark, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
 import { getListUrl, TallyTag } from './TallyTag.tsx'
 
-/** Nodes by state, role, version and pressure. */
-export function NodesCard({
-  context,
-  overview,
-}: {
-  readonly context: ContextId
+interface NodesCardProps extends ContextProps {
   readonly overview: Overview
-}) {
+}
+
+/** Nodes by state, role, version and pressure. */
+export function NodesCard({ context, overview }: NodesCardProps) {
   const { source, total, statuses, roles, versions, pressures } = overview.nodes
   const problems = pressures.map(
     ({ condition, nodes, filter }): Tally => ({ state: condition, count: nodes.length, tone: 'bad', filter }),

@@ -4,9 +4,9 @@ import { useIsRecentlyVisible, useVisibleStream } from '#renderer/components/cha
 import { useForegroundProblems, useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { ClockSkewNotice } from '#renderer/components/table/index.ts'
 import { Age, Banner } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { Overview } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { CertificatesCard } from './CertificatesCard.tsx'
 import { NodesCard } from './NodesCard.tsx'
 import styles from './Overview.module.css'
@@ -18,7 +18,7 @@ import { WorkloadsCard } from './WorkloadsCard.tsx'
 const maxPodsForCapacity = 5000
 
 /** The landing page of a context: problems first, then capacity and inventory. */
-export function OverviewView({ context }: { readonly context: ContextId }): ReactNode {
+export function OverviewView({ context }: ContextProps): ReactNode {
   useForegroundProblems(context, useIsRecentlyVisible())
   const report = useProblems(context)
   const { value: overview, error } = useVisibleStream('overview.view', { context })

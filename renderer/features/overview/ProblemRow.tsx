@@ -2,16 +2,16 @@ import { memo, type ReactNode, useState } from 'react'
 import { ObjectName, objectKey } from '#renderer/components/problems/CauseNotice.tsx'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import { healthTone } from '#shared/kinds/index.ts'
-import { type ContextId, isEqual } from '#shared/kube/index.ts'
+import { isEqual } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { CardLink, formatNumber } from './Card.tsx'
 import styles from './Problems.module.css'
 
-interface ProblemRowProps {
-  readonly context: ContextId
+interface ProblemRowProps extends ContextProps {
   readonly problem: ClusterProblem
 }
 

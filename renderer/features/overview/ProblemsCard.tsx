@@ -1,20 +1,19 @@
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { getTargetIndex, rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { Button, Chip, StatusIcon } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ClusterProblems, Coverage } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Card, CardLink, formatNumber } from './Card.tsx'
 import { ProblemRow } from './ProblemRow.tsx'
 import styles from './Problems.module.css'
 import { ViolationsRow } from './ViolationsRow.tsx'
 
-interface ProblemsCardProps {
-  readonly context: ContextId
+interface ProblemsCardProps extends ContextProps {
   readonly report: ClusterProblems | null
   /** The namespaces that the user's access is limited to. Empty without such a limit. */
   readonly namespaces: readonly string[]

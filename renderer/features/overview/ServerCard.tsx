@@ -18,14 +18,13 @@ export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPla
   )
 }
 
-/** A snapshot has no API server, so show its approximate capture time instead. */
-function SnapshotCard({
-  server,
-  takenAt,
-}: {
+interface SnapshotCardProps {
   readonly server: ControlPlane['server']
   readonly takenAt: number
-}) {
+}
+
+/** A snapshot has no API server, so show its approximate capture time instead. */
+function SnapshotCard({ server, takenAt }: SnapshotCardProps) {
   return (
     <Card title="Snapshot">
       <dl className={styles.details}>

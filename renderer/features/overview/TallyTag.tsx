@@ -1,4 +1,5 @@
 import { StatusIcon } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { OverviewSource, Tally } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -14,16 +15,13 @@ export function getListUrl(
   return resource === null ? null : addressOf.list(context, resource, { namespaces, ...query })
 }
 
-/** A count with its state label. Links to the matching objects if they have a list. */
-export function TallyTag({
-  context,
-  source,
-  tally,
-}: {
-  readonly context: ContextId
+interface TallyTagProps extends ContextProps {
   readonly source: OverviewSource
   readonly tally: Tally
-}) {
+}
+
+/** A count with its state label. Links to the matching objects if they have a list. */
+export function TallyTag({ context, source, tally }: TallyTagProps) {
   const to = tally.filter === null ? null : getListUrl(context, source, { filter: tally.filter })
   const className = `${styles.tally} ${tally.tone === null ? styles.plain : styles[tally.tone]}`
   const content = (

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { CardLink } from './Card.tsx'
 
 /** The violations from reports, constraint status and the last audit. Renders nothing without any. */
-export function ViolationsRow({ context }: { readonly context: ContextId }): ReactNode {
+export function ViolationsRow({ context }: ContextProps): ReactNode {
   const summary = useVisibleStream('violations.summary', { context }).value
   const counts = summary?.counts.filter(({ count }) => count > 0) ?? []
   if (summary === null || counts.length === 0) return null

@@ -1,22 +1,21 @@
 import { memo } from 'react'
 import { DataTable } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { KindTallies, Overview } from '#shared/ipc/index.ts'
-import { type ContextId, isEqual } from '#shared/kube/index.ts'
+import { isEqual } from '#shared/kube/index.ts'
 import { Card, CardLink, formatNumber, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
 import { getListUrl, TallyTag } from './TallyTag.tsx'
 
 const columns = [{ title: 'Kind' }, { title: 'Total' }, { title: 'Health' }]
 
-/** Shows workload counts by state, with one row per kind. */
-export function WorkloadsCard({
-  context,
-  workloads,
-}: {
-  readonly context: ContextId
+interface WorkloadsCardProps extends ContextProps {
   readonly workloads: Overview['workloads']
-}) {
+}
+
+/** Shows workload counts by state, with one row per kind. */
+export function WorkloadsCard({ context, workloads }: WorkloadsCardProps) {
   return (
     <Card title="Workloads" sources={workloads.map(({ source }) => source)}>
       <DataTable className={styles.table} caption="Workloads by health" columns={columns} isHeaderHidden>
@@ -30,13 +29,11 @@ export function WorkloadsCard({
   )
 }
 
-const KindLine = memo(function KindLine({
-  context,
-  kind,
-}: {
-  readonly context: ContextId
+interface KindLineProps extends ContextProps {
   readonly kind: KindTallies
-}) {
+}
+
+const KindLine = memo(function KindLine({ context, kind }: KindLineProps) {
   const { source, total, tallies } = kind
   const plural = `${source.kind}s`
   const href = getListUrl(context, source)

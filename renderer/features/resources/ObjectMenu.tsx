@@ -1,18 +1,16 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { copyText, type MenuEntry, PopupMenu, useDelay } from '#renderer/components/ui/index.ts'
+import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { resourceInfo } from '#shared/kinds/index.ts'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { operationEntries } from './OperationButtons.tsx'
 import type { OperationAction } from './operationActions.ts'
 import { usePermissions } from './permissions.ts'
 import { offeredActions, streamActions } from './streamActions.ts'
 
-interface ObjectMenuProps {
-  readonly context: ContextId
-  readonly objectRef: ObjectRef
+interface ObjectMenuProps extends ObjectProps {
   /** In window coordinates. */
   readonly position: { readonly x: number; readonly y: number }
   /** Set if the menu is for several objects, for example `3 selected rows`. */

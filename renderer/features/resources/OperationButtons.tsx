@@ -1,14 +1,13 @@
 import { Button, Icon, Menu, type MenuEntry } from '#renderer/components/ui/index.ts'
 import type { OperationAction } from './operationActions.ts'
 
-/** Shows the first few operations as buttons and the rest in a menu. */
-export function OperationButtons({
-  actions,
-  maxButtons,
-}: {
+interface OperationButtonsProps {
   readonly actions: readonly OperationAction[]
   readonly maxButtons: number
-}) {
+}
+
+/** Shows the first few operations as buttons and the rest in a menu. */
+export function OperationButtons({ actions, maxButtons }: OperationButtonsProps) {
   if (actions.length === 0) return null
   // Delete always goes in the menu, to prevent accidental clicks.
   const buttonActions = actions.filter(({ id }) => id !== 'delete').slice(0, maxButtons)

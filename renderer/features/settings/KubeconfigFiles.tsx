@@ -13,12 +13,12 @@ const sourceLabels = {
   pasted: 'pasted',
 } as const
 
-/** Lists the loaded kubeconfig files and the paths that the user added. */
-export function KubeconfigFiles({
-  onOpenDialog,
-}: {
+interface KubeconfigFilesProps {
   readonly onOpenDialog: (dialog: KubeconfigDialogKind) => void
-}) {
+}
+
+/** Lists the loaded kubeconfig files and the paths that the user added. */
+export function KubeconfigFiles({ onOpenDialog }: KubeconfigFilesProps) {
   const files = useContextList()?.files ?? []
   const addedPaths = useSettings()?.kubeconfigPaths ?? []
   return (

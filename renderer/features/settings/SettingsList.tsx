@@ -2,14 +2,13 @@ import type { ReactNode } from 'react'
 import { Button } from '#renderer/components/ui/index.ts'
 import styles from './SettingsView.module.css'
 
-/** A row of a settings list, with an optional trailing action. */
-export function SettingsRow({
-  children,
-  action,
-}: {
+interface SettingsRowProps {
   readonly children: ReactNode
   readonly action?: ReactNode
-}) {
+}
+
+/** A row of a settings list, with an optional trailing action. */
+export function SettingsRow({ children, action }: SettingsRowProps) {
   return (
     <li className={styles.item}>
       <span className={styles.itemText}>{children}</span>

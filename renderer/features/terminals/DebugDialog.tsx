@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { getStreamDisabledReason } from '#renderer/components/panels/streamAccess.ts'
 import { announceError, Banner, Button, ConfirmDialog, useAction } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import {
   changeSettings,
@@ -10,14 +11,13 @@ import {
   useStream,
 } from '#renderer/platform/live/index.ts'
 import { type DebugPlan, type DebugTarget, defaultSettings } from '#shared/ipc/index.ts'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import { DebugFields, type DebugOptions } from './DebugFields.tsx'
 import { DebugPlanView } from './DebugPlanView.tsx'
 import { LeftoverPods } from './LeftoverPods.tsx'
 import { openDebugTerminal } from './openTerminal.ts'
 
-export interface DebugDialogProps {
-  readonly context: ContextId
+export interface DebugDialogProps extends ContextProps {
   /** A pod, or a node. */
   readonly objectRef: ObjectRef
   readonly onClose: () => void

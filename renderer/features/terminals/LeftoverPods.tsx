@@ -1,11 +1,11 @@
 import { announce, announceError, Banner, Button, useAction } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useLeftoverPods } from '#renderer/platform/live/index.ts'
 import type { LeftoverPod } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 
-export interface LeftoverPodsProps {
-  readonly context: ContextId
+export interface LeftoverPodsProps extends ContextProps {
   readonly node: string
 }
 

@@ -9,6 +9,7 @@ import {
   Loading,
   Select,
 } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import {
   getPodContainers,
   getWatchFailure,
@@ -16,12 +17,11 @@ import {
   useContextEntry,
   useStream,
 } from '#renderer/platform/live/index.ts'
-import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
+import { type ObjectRef, visibleText } from '#shared/kube/index.ts'
 import { Files } from './Files.tsx'
 import styles from './Transfers.module.css'
 
-export interface FilesDialogProps {
-  readonly context: ContextId
+export interface FilesDialogProps extends ContextProps {
   /** A pod. */
   readonly objectRef: ObjectRef
   /** If empty, defaults to the first running container. */
@@ -56,13 +56,12 @@ export function FilesDialog({ context, objectRef, container, onClose }: FilesDia
   )
 }
 
-function Placeholder({
-  errorText,
-  isBlocked,
-}: {
+interface PlaceholderProps {
   readonly errorText: string | null
   readonly isBlocked: boolean
-}) {
+}
+
+function Placeholder({ errorText, isBlocked }: PlaceholderProps) {
   if (errorText !== null)
     return (
       <EmptyState

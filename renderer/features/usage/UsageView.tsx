@@ -4,12 +4,12 @@ import { MetricsNote } from '#renderer/components/charts/MetricsNote.tsx'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { filterRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, Chip, EmptyState, FilterField, Loading, Tabs } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ClusterUsage, OverviewSource } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import {
   allMetricColumns,
   namespaceColumns,
@@ -24,7 +24,7 @@ import {
 type Tab = 'nodes' | 'namespaces' | 'incomplete'
 
 /** Live requests, limits and usage by node and namespace. */
-export function UsageView({ context }: { readonly context: ContextId }) {
+export function UsageView({ context }: ContextProps) {
   const { value, error } = useVisibleStream('usage.cluster', { context })
   if (value === null) {
     if (error !== null) return <EmptyState tone="bad" title="Could not load usage" detail={error.message} />
@@ -38,8 +38,7 @@ export function UsageView({ context }: { readonly context: ContextId }) {
   )
 }
 
-interface PageProps {
-  readonly context: ContextId
+interface PageProps extends ContextProps {
   readonly usage: ClusterUsage
 }
 

@@ -1,12 +1,12 @@
 import { getDraftUrl, openEditor } from '#renderer/components/panels/review.ts'
 import { Age, announceError, Button, Chip, DockTable, EmptyState } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { DiscardButton } from './DiscardButton.tsx'
 import styles from './Writes.module.css'
 
 /** Lists a context's unapplied drafts. */
-export function DraftsView({ context }: { readonly context: ContextId }) {
+export function DraftsView({ context }: ContextProps) {
   const { value, error } = useStream('writes.drafts', {})
   const name = useContextEntry(context)?.label ?? context
   if (value === null)

@@ -53,13 +53,12 @@ export function EditNotices({ liveMerge, ...editor }: EditorProps & { readonly l
   )
 }
 
-function MergeConflict({
-  conflict,
-  liveMerge,
-}: {
+interface MergeConflictProps {
   readonly conflict: FieldConflict
   readonly liveMerge: LiveMerge
-}) {
+}
+
+function MergeConflict({ conflict, liveMerge }: MergeConflictProps) {
   const { field, managers, mine, theirs } = conflict
   const author = managers.filter(name => name !== '').join(', ') || 'another client'
   return (

@@ -7,6 +7,7 @@ import {
   SplitPane,
   useLatest,
 } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ManifestEditor, type ManifestEditorHandle } from '#renderer/components/yaml/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
@@ -28,8 +29,7 @@ import { useLiveMerge } from './useLiveMerge.ts'
 import { type EditorProps, type Planner, usePlanner } from './usePlanner.ts'
 import styles from './Writes.module.css'
 
-export interface EditViewProps {
-  readonly context: ContextId
+export interface EditViewProps extends ContextProps {
   readonly draft: string
   /** Called after the draft is applied or discarded. */
   readonly onDone: () => void

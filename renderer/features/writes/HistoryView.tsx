@@ -8,10 +8,10 @@ import {
   EmptyState,
   FilterField,
 } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { WriteHistoryEntry } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
@@ -19,7 +19,7 @@ const pageSize = 100
 const outcomes = { done: 'good', failed: 'bad', unknown: 'unknown' } as const
 
 /** Lists the changes that Gatehouse applied, newest first, with Undo where available. */
-export function HistoryView({ context }: { readonly context: ContextId }) {
+export function HistoryView({ context }: ContextProps) {
   const [search, setSearch] = useState('')
   const [showAllContexts, setShowAllContexts] = useState(false)
   const [from, setFrom] = useState(0)
@@ -69,15 +69,13 @@ export function HistoryView({ context }: { readonly context: ContextId }) {
   )
 }
 
-function Pagination({
-  from,
-  total,
-  onChange,
-}: {
+interface PaginationProps {
   readonly from: number
   readonly total: number
   readonly onChange: (from: number) => void
-}) {
+}
+
+function Pagination({ from, total, onChange }: PaginationProps) {
   if (total <= pageSize)
     return <span className="hint-text">{`${total} ${total === 1 ? 'entry' : 'entries'}`}</span>
   const end = Math.min(total, from + pageSize)

@@ -126,15 +126,13 @@ function Lines({ lines }: { readonly lines: readonly string[] }): ReactNode {
   )
 }
 
-function ShowMore({
-  count,
-  noun,
-  children,
-}: {
+interface ShowMoreProps {
   readonly count: number
   readonly noun?: string
   readonly children: ReactNode
-}): ReactNode {
+}
+
+function ShowMore({ count, noun, children }: ShowMoreProps): ReactNode {
   if (count <= 0) return null
   return (
     <details aria-live="off">

@@ -37,13 +37,12 @@ const runPhaseLabels = {
 } as const
 const attentionPhases: ReadonlySet<string> = new Set(['failed', 'unknown', 'held'])
 
-function RunDetail({
-  summary,
-  runs,
-}: {
+interface RunDetailProps {
   readonly summary: RunSummary
   readonly runs: readonly RunSummary[]
-}) {
+}
+
+function RunDetail({ summary, runs }: RunDetailProps) {
   const run = useStream('writes.run', { id: summary.id }).value
   const entry = useContextEntry(summary.context)
   if (run === null) return null

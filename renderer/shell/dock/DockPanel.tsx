@@ -2,6 +2,7 @@ import { memo, Suspense, useRef } from 'react'
 import { useDock } from '#renderer/components/panels/dock.ts'
 import { type DockItem, dockKey } from '#renderer/components/panels/dockItems.ts'
 import { Button, EmptyState, Loading, lazyNamed } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import {
   useContextEntry,
   useSession,
@@ -9,7 +10,6 @@ import {
   ViewActiveContext,
 } from '#renderer/platform/live/index.ts'
 import { useContextOpener } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { ErrorBoundary } from '../ErrorBoundary.tsx'
 import styles from './Dock.module.css'
 import { panelId, tabId } from './DockTabs.tsx'
@@ -90,14 +90,12 @@ function Content({ item, isActive, onClose }: ContentProps) {
   }
 }
 
-/** A context may have been closed since, or not be open yet after a restart. */
-function WhenConnected({
-  context,
-  children,
-}: {
-  readonly context: ContextId
+interface WhenConnectedProps extends ContextProps {
   readonly children: React.ReactNode
-}) {
+}
+
+/** A context may have been closed since, or not be open yet after a restart. */
+function WhenConnected({ context, children }: WhenConnectedProps) {
   const entry = useContextEntry(context)
   const session = useSession(context)
   const open = useContextOpener()

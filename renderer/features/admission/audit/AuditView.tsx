@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { Button, EmptyState, MultiSelect, SplitPane } from '#renderer/components/ui/index.ts'
 import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { type AuditParams, addressOf, navigate } from '#renderer/routing/index.ts'
@@ -11,8 +12,7 @@ import { isAuditRunning } from './auditSummary.ts'
 import { DraftTools } from './DraftTools.tsx'
 import { cancelAudit, startAudit, useAuditRun } from './runs.ts'
 
-export interface AuditViewProps {
-  readonly context: ContextId
+export interface AuditViewProps extends ContextProps {
   readonly params: AuditParams
 }
 
@@ -109,8 +109,7 @@ function toAuditRequest(context: ContextId, { policies, namespaces, draft }: Aud
   }
 }
 
-interface AuditFiltersProps {
-  readonly context: ContextId
+interface AuditFiltersProps extends ContextProps {
   readonly params: AuditParams
   readonly onChange: (patch: Partial<AuditParams>) => void
 }

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
 import { announce, Button, SearchSelect, useLatest } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { printYaml, withoutServerFields } from '#shared/diff/index.ts'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import styles from './Audit.module.css'
 
-export interface DraftToolsProps {
-  readonly context: ContextId
+export interface DraftToolsProps extends ContextProps {
   readonly text: string
   readonly onChange: (text: string) => void
 }
@@ -47,8 +47,7 @@ export function DraftTools({ context, text, onChange }: DraftToolsProps) {
   )
 }
 
-interface ImportFromClusterProps {
-  readonly context: ContextId
+interface ImportFromClusterProps extends ContextProps {
   readonly onImport: (text: string) => void
 }
 

@@ -2,10 +2,10 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { ViolationLine, violationRef } from '#renderer/components/problems/ViolationLine.tsx'
 import { VirtualTable } from '#renderer/components/table/index.ts'
 import { ScrollRegion, useMinWidth } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { Row, Violation, ViolationQuery, ViolationsView } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Audit.module.css'
 import {
   draftColumns,
@@ -15,8 +15,7 @@ import {
   violationColumns,
 } from './violationRows.ts'
 
-interface ViolationTableProps {
-  readonly context: ContextId
+interface ViolationTableProps extends ContextProps {
   readonly view: ViolationsView
   /** The query that produced `view`. */
   readonly query: ViolationQuery

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { createPolicy } from '#renderer/components/panels/create.ts'
 import { Button, Menu } from '#renderer/components/ui/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { policyTemplates } from '#shared/policy/authoring/templates.ts'
 import { useCanWrite } from '../useCanWrite.ts'
 
@@ -11,7 +11,7 @@ const resource = {
   resource: 'validatingadmissionpolicies',
 }
 
-export function CreatePolicyButton({ context }: { readonly context: ContextId }): ReactNode {
+export function CreatePolicyButton({ context }: ContextProps): ReactNode {
   if (!useCanWrite(context, { resource, namespace: '', name: '' }, ['create'])) return null
   return (
     <Menu

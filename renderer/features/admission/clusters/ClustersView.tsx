@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react'
 import { Banner, Button, NoMatches, SplitPane } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { CellDetail } from './CellDetail.tsx'
 import { ClusterBanners, NoRows } from './ClusterBanners.tsx'
@@ -14,7 +14,7 @@ import { skippedContexts } from './sources.ts'
 import { useClusterInventories } from './useClusterInventories.ts'
 
 /** Compares the policies and webhooks of all open contexts, using the current one as the reference. */
-export function ClustersView({ context }: { readonly context: ContextId }) {
+export function ClustersView({ context }: ContextProps) {
   const inventories = useClusterInventories(context)
   const { members } = inventories
   const entries = useContextList()?.contexts ?? []

@@ -1,14 +1,13 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '#renderer/components/ui/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { canApply, coverageStates } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
 import styles from './Coverage.module.css'
 import { Reasons, StateLabel } from './CoverageResult.tsx'
 import type { CoverageRow } from './coverageRows.ts'
 
-interface CoverageListProps {
-  readonly context: ContextId
+interface CoverageListProps extends ContextProps {
   readonly rows: readonly CoverageRow[]
   readonly namespace: CatalogNamespace
   /** The number of rows shown before "Show all". */

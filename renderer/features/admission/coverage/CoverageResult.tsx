@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { type Mark, MarkLabel } from '#renderer/components/matrix/Matrix.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
-import type { ContextId } from '#shared/kube/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { Coverage } from '#shared/policy/catalog/coverage.ts'
 import type { CoverageState } from '#shared/policy/catalog/types.ts'
 
@@ -33,8 +33,7 @@ export function StateLabel({ state }: { readonly state: CoverageState }): ReactN
   return <MarkLabel mark={stateMarks[state]} label={stateLabels[state]} />
 }
 
-interface ReasonsProps {
-  readonly context: ContextId
+interface ReasonsProps extends ContextProps {
   /** The policy name. A sole binding with the same name is not labeled. */
   readonly policy: string
   readonly results: Coverage['results']

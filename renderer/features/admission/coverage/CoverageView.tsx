@@ -6,10 +6,10 @@ import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import view from '#renderer/components/view/View.module.css'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { coverageStates } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
 import { namespaceRef } from '../namespaceRef.ts'
@@ -19,8 +19,7 @@ import { Reasons, StateLabel, stateLabels, stateMarks } from './CoverageResult.t
 import type { CoverageRow } from './coverageRows.ts'
 import { useCoverage } from './useCoverage.ts'
 
-interface CoverageViewProps {
-  readonly context: ContextId
+interface CoverageViewProps extends ContextProps {
   /** Empty shows the matrix of all namespaces. */
   readonly namespace: string
 }
@@ -93,8 +92,7 @@ function filterRows(rows: readonly CoverageRow[], text: string, engine: string):
   })
 }
 
-interface MatrixPaneProps {
-  readonly context: ContextId
+interface MatrixPaneProps extends ContextProps {
   readonly rows: readonly CoverageRow[]
   readonly namespaces: readonly CatalogNamespace[]
   readonly onOpenNamespace: (name: string) => void

@@ -1,15 +1,15 @@
 import { type ReactNode, useMemo } from 'react'
 import { Section } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { formatAddress } from '#renderer/routing/index.ts'
 import { notInSnapshot } from '#shared/errors/index.ts'
-import { type ContextId, type KubeObject, textAt } from '#shared/kube/index.ts'
+import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { catalogNamespace } from '#shared/policy/catalog/catalog.ts'
 import { CoverageList } from './CoverageList.tsx'
 import { useCoverage } from './useCoverage.ts'
 
-interface NamespaceCoverageProps {
-  readonly context: ContextId
+interface NamespaceCoverageProps extends ContextProps {
   readonly object: KubeObject
 }
 

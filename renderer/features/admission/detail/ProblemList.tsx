@@ -24,14 +24,13 @@ export function ProblemList({ problems }: { readonly problems: readonly EntryFin
   )
 }
 
-/** Shows problems as compact chips. */
-export function ProblemChips({
-  problems,
-  max,
-}: {
+interface ProblemChipsProps {
   readonly problems: readonly EntryFinding[]
   readonly max: number
-}) {
+}
+
+/** Shows problems as compact chips. */
+export function ProblemChips({ problems, max }: ProblemChipsProps) {
   return (
     <>
       {problems.slice(0, max).map(problem => (

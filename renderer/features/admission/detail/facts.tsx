@@ -4,14 +4,13 @@ import type { Setting } from '#shared/admission/model/setting.ts'
 import type { Writer } from '#shared/kube/index.ts'
 import { CelExpression } from './CelExpression.tsx'
 
-/** Shows a setting's value and marks it if it is the server's default. */
-export function SettingValue({
-  setting,
-  unit = '',
-}: {
+interface SettingValueProps {
   readonly setting: Setting<string | number>
   readonly unit?: string
-}) {
+}
+
+/** Shows a setting's value and marks it if it is the server's default. */
+export function SettingValue({ setting, unit = '' }: SettingValueProps) {
   return (
     <>
       {setting.value === '' ? 'not set' : `${setting.value}${unit}`}
@@ -56,14 +55,13 @@ export function MatchConditions({ conditions }: { readonly conditions: readonly 
   )
 }
 
-/** Shows the first `limit` names and a count of the rest. */
-export function NameList({
-  names,
-  limit = 12,
-}: {
+interface NameListProps {
   readonly names: readonly string[]
   readonly limit?: number
-}) {
+}
+
+/** Shows the first `limit` names and a count of the rest. */
+export function NameList({ names, limit = 12 }: NameListProps) {
   return (
     <span className="mono-text mono-name">
       {names.slice(0, limit).join(', ')}

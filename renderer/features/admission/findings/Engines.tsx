@@ -1,12 +1,11 @@
 import { EmptyState, Panel, ScrollRegion } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { Engine, EngineObject, EngineSource } from '#shared/admission/engines/types.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Findings.module.css'
 
-export interface EnginesProps {
-  readonly context: ContextId
+export interface EnginesProps extends ContextProps {
   readonly engines: readonly Engine[]
   readonly isLoading: boolean
   /** Messages describing the resources that could not be loaded. */
@@ -54,13 +53,11 @@ export function Engines({ context, engines, isLoading, loadErrors }: EnginesProp
 /** The limit per list. Further objects are shown as a count. */
 const maxVisibleObjects = 12
 
-function InstalledObjects({
-  context,
-  objects,
-}: {
-  readonly context: ContextId
+interface InstalledObjectsProps extends ContextProps {
   readonly objects: readonly EngineObject[]
-}) {
+}
+
+function InstalledObjects({ context, objects }: InstalledObjectsProps) {
   return (
     <div>
       <div className={styles.caption}>{pluralize(objects.length, 'admission object')}</div>
@@ -83,13 +80,11 @@ function InstalledObjects({
   )
 }
 
-function Sources({
-  context,
-  sources,
-}: {
-  readonly context: ContextId
+interface SourcesProps extends ContextProps {
   readonly sources: readonly EngineSource[]
-}) {
+}
+
+function Sources({ context, sources }: SourcesProps) {
   return sources.map(({ group, kind, objects, count }) => (
     <div key={`${group} ${kind}`}>
       <div className={styles.caption}>

@@ -1,16 +1,16 @@
 import { Button, Chip, copyText, Section, Select } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type { FindingObject, FindingRow } from '#shared/admission/findings/types.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 import { CodeText } from '../detail/CodeText.tsx'
 import styles from './Findings.module.css'
 import { FixLines } from './FixLines.tsx'
 import { getFindingSubject, getSeverityTone, severityLabels } from './findingsModel.ts'
 
-export interface FindingDetailProps {
-  readonly context: ContextId
+export interface FindingDetailProps extends ContextProps {
   readonly row: FindingRow
   /** The key of the member to show. */
   readonly selectedKey: string
@@ -90,13 +90,11 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
 
 const policyKinds = new Set(['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'])
 
-function ObjectLine({
-  context,
-  object: { kind, ref, field },
-}: {
-  readonly context: ContextId
+interface ObjectLineProps extends ContextProps {
   readonly object: FindingObject
-}) {
+}
+
+function ObjectLine({ context, object: { kind, ref, field } }: ObjectLineProps) {
   return (
     <li className="text-line small">
       <span className="secondary-text">{kind}</span>

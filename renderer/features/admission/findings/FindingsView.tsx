@@ -10,6 +10,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
@@ -36,8 +37,7 @@ import {
 } from './findingsModel.ts'
 import { ReadSecretsButton } from './ReadSecretsButton.tsx'
 
-export interface FindingsViewProps {
-  readonly context: ContextId
+export interface FindingsViewProps extends ContextProps {
   /** The key of the selected finding. Empty selects the first. */
   readonly finding: string
 }
@@ -89,8 +89,7 @@ function Count({ count }: { readonly count: number }) {
   return count === 0 ? null : <Chip>{count}</Chip>
 }
 
-interface FindingsTabProps {
-  readonly context: ContextId
+interface FindingsTabProps extends ContextProps {
   readonly view: FindingsResult
   readonly selectedKey: string
 }

@@ -1,10 +1,9 @@
 import { Button } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { readSecretsForFindings } from '#renderer/platform/live/index.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 
-export interface ReadSecretsButtonProps {
-  readonly context: ContextId
+export interface ReadSecretsButtonProps extends ContextProps {
   readonly view: FindingsView
 }
 

@@ -1,20 +1,19 @@
 import type { ReactNode } from 'react'
 import { openReview } from '#renderer/components/panels/review.ts'
 import { announceError, Button, useAction } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { FixDiff } from '#shared/admission/findings/types.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** Opens a finding's fix in the write review. Snapshots cannot be changed, so they have no button. */
-export function ReviewFixButton({
-  context,
-  diff,
-}: {
-  readonly context: ContextId
+interface ReviewFixButtonProps extends ContextProps {
   readonly diff: FixDiff
-}): ReactNode {
+}
+
+/** Opens a finding's fix in the write review. Snapshots cannot be changed, so they have no button. */
+export function ReviewFixButton({ context, diff }: ReviewFixButtonProps): ReactNode {
   const { run, isBusy } = useAction(announceError)
   if (useContextEntry(context)?.origin === 'snapshot') return null
   const review = () => isBusy || run(() => planFix(context, diff).then(openReview))

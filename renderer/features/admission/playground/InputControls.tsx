@@ -1,11 +1,11 @@
 import { SearchSelect, Select } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
-import { type ContextId, toResource } from '#shared/kube/index.ts'
+import { toResource } from '#shared/kube/index.ts'
 import { ruleRequests } from '../trace/ruleRequests.ts'
 
-export interface InputControlsProps {
-  readonly context: ContextId
+export interface InputControlsProps extends ContextProps {
   readonly input: PlaygroundParams
   readonly onInputChange: (patch: Partial<PlaygroundParams>) => void
   readonly onQueryChange: (patch: Partial<AdmissionQuery>) => void

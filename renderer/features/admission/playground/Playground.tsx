@@ -1,6 +1,7 @@
 import { type ReactNode, Suspense, useMemo } from 'react'
 import { lazyNamed, SplitPane } from '#renderer/components/ui/index.ts'
 import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextEntry, useDiscovery, useSchema, useSession } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
@@ -16,8 +17,7 @@ import { useStoredPolicy } from './useStoredPolicy.ts'
 
 const CelField = lazyNamed(async () => (await import('./CelField.tsx')).CelField)
 
-export interface PlaygroundProps {
-  readonly context: ContextId
+export interface PlaygroundProps extends ContextProps {
   readonly input: PlaygroundParams
   readonly query: AdmissionQuery
   readonly onInputChange: (patch: Partial<PlaygroundParams>) => void

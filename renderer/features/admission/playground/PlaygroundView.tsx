@@ -1,10 +1,9 @@
 import { useLatest } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { type AdmissionQuery, addressOf, navigate, type PlaygroundParams } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { Playground } from './Playground.tsx'
 
-export interface PlaygroundViewProps {
-  readonly context: ContextId
+export interface PlaygroundViewProps extends ContextProps {
   readonly scratch: PlaygroundParams
   readonly question: AdmissionQuery
 }

@@ -149,11 +149,11 @@ function Expression({ expression, schema }: ExpressionProps) {
   )
 }
 
-function ResultChip({
-  expression: { type, result, issues, field },
-}: {
+interface ResultChipProps {
   readonly expression: EvaluatedExpression
-}) {
+}
+
+function ResultChip({ expression: { type, result, issues, field } }: ResultChipProps) {
   if (issues.length > 0) return <Chip tone="bad">does not compile</Chip>
   if (result.type === 'error') return <Chip tone="bad">error</Chip>
   if (result.type === 'unknown') return <Chip tone="unknown">unknown</Chip>

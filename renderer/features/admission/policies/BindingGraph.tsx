@@ -1,14 +1,13 @@
 import { type ReactNode, useMemo } from 'react'
 import { GraphView } from '#renderer/components/graph/GraphView.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { bindingGroup } from './bindingGroup.ts'
 import styles from './Policies.module.css'
 import { getPolicyViolations, type PolicyResults } from './violations.ts'
 
-interface BindingGraphProps {
-  readonly context: ContextId
+interface BindingGraphProps extends ContextProps {
   readonly policy: CatalogPolicy
   readonly namespaces: PolicyCatalog['namespaces']
   readonly run: PolicyResults | null

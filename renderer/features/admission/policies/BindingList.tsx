@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Chip, type Definition, DefinitionList, definitions, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ruleMatrix } from '#shared/admission/model/format.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
@@ -14,8 +15,7 @@ import { scopeTitle } from './bindingGroup.ts'
 const maxLinks = 12
 const titles: Readonly<Record<string, string>> = { Constraint: 'Constraints', Rule: 'Scopes' }
 
-interface BindingListProps {
-  readonly context: ContextId
+interface BindingListProps extends ContextProps {
   readonly bindings: readonly CatalogBinding[]
   readonly namespaces: PolicyCatalog['namespaces']
   readonly selected: string | undefined
@@ -71,13 +71,11 @@ export function toDefinitions(facts: CatalogPolicy['facts']): Definition[] {
   return facts.map(({ term, text }) => ({ term, description: text }))
 }
 
-function Links({
-  context,
-  refs,
-}: {
-  readonly context: ContextId
+interface LinksProps extends ContextProps {
   readonly refs: readonly ObjectRef[]
-}): ReactNode {
+}
+
+function Links({ context, refs }: LinksProps): ReactNode {
   if (refs.length === 0) return 'None'
   return (
     <span className={styles.row}>

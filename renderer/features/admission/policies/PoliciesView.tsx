@@ -2,6 +2,7 @@ import { type ReactNode, useCallback, useMemo } from 'react'
 import { LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
 import { NoMatches, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
@@ -19,8 +20,7 @@ import { PolicyToolbar } from './PolicyToolbar.tsx'
 import { usePolicyResults } from './PolicyViolations.tsx'
 import { buildPolicyTable, filterRows, noFilter, type PolicyRow, policyRows } from './policyRows.ts'
 
-interface PoliciesViewProps {
-  readonly context: ContextId
+interface PoliciesViewProps extends ContextProps {
   readonly selection?: PolicySelection | undefined
 }
 
@@ -161,8 +161,7 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
   )
 }
 
-interface HiddenPoliciesProps {
-  readonly context: ContextId
+interface HiddenPoliciesProps extends ContextProps {
   readonly namespace: string
   readonly count: number
 }

@@ -1,19 +1,17 @@
 import type { ReactNode } from 'react'
 import { DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useFindings } from '#renderer/platform/live/index.ts'
 import { formatLatency, quantile } from '#shared/admission/health/metrics.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 
 const labels = { succeeded: 'Succeeded', deny: 'Denied', warn: 'Warned', audit: 'Audited', errors: 'Errors' }
 
-/** A native policy's results, from API server metrics. */
-export function PolicyCounts({
-  context,
-  id,
-}: {
-  readonly context: ContextId
+interface PolicyCountsProps extends ContextProps {
   readonly id: string
-}): ReactNode {
+}
+
+/** A native policy's results, from API server metrics. */
+export function PolicyCounts({ context, id }: PolicyCountsProps): ReactNode {
   const { value } = useFindings(context)
   const counts = value?.policies.find(policy => policy.id === id)?.counts
   if (!counts) return null

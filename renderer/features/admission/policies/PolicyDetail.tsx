@@ -2,11 +2,12 @@ import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { Banner, Button, DefinitionList, ScrollRegion, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
 import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
-import { type ContextId, toResource } from '#shared/kube/index.ts'
+import { toResource } from '#shared/kube/index.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import detail from '../detail/Detail.module.css'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
@@ -20,8 +21,7 @@ import { PolicyRules } from './PolicyRules.tsx'
 import { PolicyViolations } from './PolicyViolations.tsx'
 import type { PolicyResults } from './violations.ts'
 
-interface PolicyDetailProps {
-  readonly context: ContextId
+interface PolicyDetailProps extends ContextProps {
   readonly policy: CatalogPolicy
   readonly namespaces: PolicyCatalog['namespaces']
   readonly run: PolicyResults | null

@@ -2,14 +2,13 @@ import type { ReactNode } from 'react'
 import { fieldProps } from '#renderer/components/ui/index.ts'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import styles from '#renderer/components/view/View.module.css'
-import type { ContextId } from '#shared/kube/index.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
 import { type PolicyFilter, resourceChoices } from './policyRows.ts'
 
-interface PolicyToolbarProps {
-  readonly context: ContextId
+interface PolicyToolbarProps extends ContextProps {
   readonly catalog: PolicyCatalog
   readonly filter: PolicyFilter
   readonly count: string

@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
 import { Age, Button, Section } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
@@ -27,8 +28,7 @@ export function usePolicyResults(context: ContextId): PolicyResults {
   return useMemo(() => ({ run, summary }), [run?.request, run?.endedAt, run?.error, summary])
 }
 
-interface PolicyViolationsProps {
-  readonly context: ContextId
+interface PolicyViolationsProps extends ContextProps {
   readonly policy: CatalogPolicy
   readonly run: PolicyResults | null
   readonly constraint: string | undefined

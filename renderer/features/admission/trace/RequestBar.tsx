@@ -1,15 +1,15 @@
 import { type ReactNode, useMemo } from 'react'
 import { type SearchOption, SearchSelect, Select } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useNamespaces } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery } from '#renderer/routing/index.ts'
 import type { Discovery, TraceQuery } from '#shared/ipc/index.ts'
-import { apiVersionOf, type ContextId, type ResourceInfo } from '#shared/kube/index.ts'
+import { apiVersionOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { NameSelect, ObjectSelect } from './ObjectSelect.tsx'
 import styles from './RequestBar.module.css'
 import { UserSelect } from './UserSelect.tsx'
 
-export interface RequestBarProps {
-  readonly context: ContextId
+export interface RequestBarProps extends ContextProps {
   readonly discovery: Discovery | null
   readonly query: AdmissionQuery
   /** The request, completed from the manifest and the context. */

@@ -1,10 +1,10 @@
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import { type ContextId, toResource } from '#shared/kube/index.ts'
+import { toResource } from '#shared/kube/index.ts'
 import { type RuleShape, ruleRequests } from './ruleRequests.ts'
 
-export interface RequestLinksProps {
-  readonly context: ContextId
+export interface RequestLinksProps extends ContextProps {
   readonly rules: readonly RuleShape[]
 }
 

@@ -88,14 +88,13 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
   )
 }
 
-/** The offending fields, as paths in the submitted object. */
-function FieldList({
-  marks,
-  onEdit,
-}: {
+interface FieldListProps {
   readonly marks: readonly FieldMark[]
   readonly onEdit: (() => void) | undefined
-}) {
+}
+
+/** The offending fields, as paths in the submitted object. */
+function FieldList({ marks, onEdit }: FieldListProps) {
   if (marks.length === 0) return null
   return (
     <p className="wrapping-row">

@@ -1,7 +1,7 @@
 import { Banner } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
 import { parseManifestIdentity } from './manifestIdentity.ts'
 import { RequestBar } from './RequestBar.tsx'
@@ -10,8 +10,7 @@ import { SaveTestButton } from './SaveTestButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
 import { useRequest } from './useRequest.ts'
 
-interface TraceViewProps {
-  readonly context: ContextId
+interface TraceViewProps extends ContextProps {
   readonly question: AdmissionQuery
 }
 

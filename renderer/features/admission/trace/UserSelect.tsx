@@ -1,13 +1,12 @@
 import { useState } from 'react'
 import { Button, Dialog, Icon, TextField } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useSession } from '#renderer/platform/live/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './UserSelect.module.css'
 
-export interface UserSelectProps {
-  readonly context: ContextId
+export interface UserSelectProps extends ContextProps {
   /** Null for the current user. */
   readonly user: TraceQuery['user']
   readonly onChange: (user: TraceQuery['user']) => void

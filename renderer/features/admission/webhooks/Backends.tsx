@@ -4,6 +4,7 @@ import { DefinitionList, Section, SplitPane } from '#renderer/components/ui/inde
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useFindings, useStream } from '#renderer/platform/live/index.ts'
@@ -11,7 +12,6 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { type Finding, toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { BackendEntry } from '#shared/admission/inventory/backendHealth.ts'
 import type { Column } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import detail from '../detail/Detail.module.css'
 import { ProblemList } from '../detail/ProblemList.tsx'
 import { Status, type StatusProps, statusCell } from '../detail/Status.tsx'
@@ -54,7 +54,7 @@ function toRow(entry: BackendEntry, isOutdated: boolean, findings: readonly Find
 }
 
 /** CRD conversion webhooks and aggregated APIs, with the health of the servers behind them. */
-export function Backends({ context }: { readonly context: ContextId }): ReactNode {
+export function Backends({ context }: ContextProps): ReactNode {
   const { value, error } = useStream('admission.backends', { context })
   const findings = useFindings(context).value?.findings
   const [text, setText] = useState('')
@@ -112,13 +112,11 @@ export function Backends({ context }: { readonly context: ContextId }): ReactNod
   )
 }
 
-function BackendDetail({
-  context,
-  entry,
-}: {
-  readonly context: ContextId
+interface BackendDetailProps extends ContextProps {
   readonly entry: BackendEntry
-}): ReactNode {
+}
+
+function BackendDetail({ context, entry }: BackendDetailProps): ReactNode {
   const { type, ref, address, endpoint, certificate, problems, unavailable } = entry
   return (
     <div className={detail.detail}>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Chip, type Tone } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { ServicePath } from '#shared/admission/inventory/callPath.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { type Certificate, commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
@@ -9,8 +10,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './ConnectionPath.module.css'
 
-export interface ConnectionPathProps {
-  readonly context: ContextId
+export interface ConnectionPathProps extends ContextProps {
   readonly entry: WebhookEntry
 }
 
@@ -37,15 +37,13 @@ export function ConnectionPath({ context, entry }: ConnectionPathProps) {
   )
 }
 
-function Hop({
-  children,
-  state,
-  tone,
-}: {
+interface HopProps {
   readonly children: ReactNode
   readonly state?: string
   readonly tone?: Tone | undefined
-}) {
+}
+
+function Hop({ children, state, tone }: HopProps) {
   return (
     <li className={styles.hop}>
       <span className="growing-cell">{children}</span>

@@ -1,19 +1,17 @@
 import type { ReactNode } from 'react'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
 
 const maxLinks = 20
 
-/** Links to the Kyverno or Gatekeeper policies that run when a webhook is called. */
-export function ServedPolicies({
-  context,
-  webhook,
-}: {
-  readonly context: ContextId
+interface ServedPoliciesProps extends ContextProps {
   readonly webhook: string
-}): ReactNode {
+}
+
+/** Links to the Kyverno or Gatekeeper policies that run when a webhook is called. */
+export function ServedPolicies({ context, webhook }: ServedPoliciesProps): ReactNode {
   const { value, error } = useStream('admission.catalog', { context })
   if (value === null) return error === null ? 'Loading…' : 'Unknown'
   const policies = value.policies.filter(({ webhooks }) => webhooks?.includes(webhook))

@@ -1,5 +1,6 @@
 import { type Definition, DefinitionList, definitions, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { ruleMatrix } from '#shared/admission/model/format.ts'
 import {
@@ -17,8 +18,7 @@ import { ConnectionPath } from './ConnectionPath.tsx'
 import { ServedPolicies } from './ServedPolicies.tsx'
 import { WebhookStatus } from './WebhookStatus.tsx'
 
-export interface WebhookDetailProps {
-  readonly context: ContextId
+export interface WebhookDetailProps extends ContextProps {
   readonly entry: WebhookEntry
 }
 

@@ -11,17 +11,16 @@ import {
   definitions,
   Section,
 } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { probeServersForFindings, useContextEntry, useFindings } from '#renderer/platform/live/index.ts'
 import type { ServingCertificate, WebhookTest } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { errorMessage } from '#shared/errors/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
 import { ReadSecretsButton } from '../findings/ReadSecretsButton.tsx'
 
-interface WebhookStatusProps {
-  readonly context: ContextId
+interface WebhookStatusProps extends ContextProps {
   readonly entry: WebhookEntry
 }
 

@@ -11,13 +11,13 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { FilterText } from '#renderer/components/view/FilterText.tsx'
 import { Pending } from '#renderer/components/view/Pending.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { WebhookInventory, WebhookSelection } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
 import { useLinkedSelection } from '../useLinkedSelection.ts'
@@ -36,8 +36,7 @@ import {
   type WebhookFilter,
 } from './webhookFilter.ts'
 
-interface WebhooksViewProps {
-  readonly context: ContextId
+interface WebhooksViewProps extends ContextProps {
   readonly selection?: WebhookSelection | undefined
 }
 

@@ -156,15 +156,13 @@ function isDenied({ sources }: Notice): boolean {
   return sources.some(({ status, namespace }) => status.phase === 'denied' && namespace === '')
 }
 
-function NoticeActions({
-  notice,
-  onChange,
-  resource,
-}: {
+interface NoticeActionsProps {
   readonly resource: Resource
   readonly notice: Notice
   readonly onChange: ListStateProps['onChange']
-}) {
+}
+
+function NoticeActions({ notice, onChange, resource }: NoticeActionsProps) {
   const { readableNamespaces } = notice
   const showPermissions = ({ context, namespace }: SourceStatus) =>
     navigate(addressOf.forbidden(context, 'list', { resource, namespace, name: '' }))

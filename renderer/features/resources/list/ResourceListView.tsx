@@ -9,12 +9,13 @@ import {
   type VirtualTableProps,
 } from '#renderer/components/table/index.ts'
 import { SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, type ListQuery, navigate } from '#renderer/routing/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
-import { type ContextId, pluralOf, type Resource, type ResourceInfo } from '#shared/kube/index.ts'
+import { pluralOf, type Resource, type ResourceInfo } from '#shared/kube/index.ts'
 import { kindKey } from '../kinds.ts'
 import { Inspector } from './Inspector.tsx'
 import { ListEmptyState, ListNotices } from './ListState.tsx'
@@ -37,8 +38,7 @@ import { useSettledRow } from './useSettledRow.ts'
 import { useTargetRows } from './useTargetRows.ts'
 import { useYamlCopy } from './useYamlCopy.ts'
 
-export interface ResourceListViewProps {
-  readonly context: ContextId
+export interface ResourceListViewProps extends ContextProps {
   readonly resource: Resource
   /** Null until discovery has loaded, or if the kind is not served. */
   readonly kind: ResourceInfo | null

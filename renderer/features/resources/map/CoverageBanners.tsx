@@ -4,14 +4,13 @@ import type { ResourceMap } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Map.module.css'
 
-/** Banners for data that is stale or missing from the map. */
-export function CoverageBanners({
-  map,
-  hasFrames,
-}: {
+interface CoverageBannersProps {
   readonly map: ResourceMap
   readonly hasFrames: boolean
-}): ReactNode {
+}
+
+/** Banners for data that is stale or missing from the map. */
+export function CoverageBanners({ map, hasFrames }: CoverageBannersProps): ReactNode {
   // A frame shows its own count of omitted objects.
   const omitted = hasFrames ? 0 : (map.groups[0]?.omitted ?? 0)
   return (

@@ -9,12 +9,12 @@ import {
   type MenuEntry,
   useDelay,
 } from '#renderer/components/ui/index.ts'
-import type { ObjectProps } from '#renderer/components/view/props.ts'
+import type { ContextProps, ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { Coverage, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
-import { type ContextId, isEqual, type ObjectRef } from '#shared/kube/index.ts'
+import { isEqual, type ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ObjectAdmission } from '../ObjectAdmission.tsx'
 import { usePermissions } from '../permissions.ts'
@@ -24,8 +24,7 @@ import { relationsOf } from './relations.ts'
 import { nodeStatus, stateStatus } from './status.ts'
 import { groupSource, itemId, type MapItem } from './toGraph.ts'
 
-interface MapDetailsProps {
-  readonly context: ContextId
+interface MapDetailsProps extends ContextProps {
   readonly item: MapItem
   readonly coverage: Coverage
   /** The actions of the group or the stack. */
@@ -115,13 +114,11 @@ function StatusFact({ label, status }: { readonly label: string; readonly status
 
 const maxRelations = 6
 
-function FoldedFacts({
-  context,
-  card,
-}: {
-  readonly context: ContextId
+interface FoldedFactsProps extends ContextProps {
   readonly card: WorkloadCard
-}): ReactNode {
+}
+
+function FoldedFacts({ context, card }: FoldedFactsProps): ReactNode {
   return (
     <>
       {card.services.length > 0 && (

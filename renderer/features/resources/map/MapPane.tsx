@@ -125,11 +125,13 @@ export function MapPane({
   )
 }
 
-function Banners(props: {
+interface BannersProps {
   readonly map: ResourceMap
   readonly error: AppErrorBody | null
   readonly hasFrames: boolean
-}) {
+}
+
+function Banners(props: BannersProps) {
   const { error, ...coverage } = props
   return (
     <>

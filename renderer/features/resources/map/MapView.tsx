@@ -1,16 +1,15 @@
 import { type ReactNode, useRef, useState } from 'react'
 import type { GraphViewHandle } from '#renderer/components/graph/GraphView.tsx'
 import { Button, EmptyState, FilterField, Icon, SearchSelect, Select } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useNamespaces } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { MapGroup, ResourceMap } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from './Map.module.css'
 import { MapPane } from './MapPane.tsx'
 import type { MapFilter } from './useMap.ts'
 
-interface MapViewProps {
-  readonly context: ContextId
+interface MapViewProps extends ContextProps {
   /** Null for the context's namespace. Empty for all namespaces. */
   readonly namespace: string | null
   /** The ID of the group to show alone. Empty for all groups. */
@@ -86,13 +85,11 @@ export function MapView({ context, namespace: requested, group }: MapViewProps):
 /** Not a valid namespace name. */
 const allNamespaces = '*'
 
-function NamespacePicker({
-  context,
-  value,
-}: {
-  readonly context: ContextId
+interface NamespacePickerProps extends ContextProps {
   readonly value: string
-}): ReactNode {
+}
+
+function NamespacePicker({ context, value }: NamespacePickerProps): ReactNode {
   const { names, incomplete } = useNamespaces([context])
   return (
     <SearchSelect

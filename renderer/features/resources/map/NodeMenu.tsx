@@ -1,14 +1,12 @@
 import type { ReactNode } from 'react'
 import type { Point } from '#renderer/components/graph/model.ts'
 import { useDelay } from '#renderer/components/ui/index.ts'
+import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { ObjectMenu } from '../ObjectMenu.tsx'
 import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
 
-interface NodeMenuProps {
-  readonly context: ContextId
-  readonly objectRef: ObjectRef
+interface NodeMenuProps extends ObjectProps {
   readonly at: Point
   readonly onClose: () => void
 }

@@ -1,10 +1,11 @@
 import { ClockSkewNotice } from '#renderer/components/table/index.ts'
 import { Age, Banner, Button, ErrorState, Loading } from '#renderer/components/ui/index.ts'
+import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import { DeletionNotice } from './DeletionNotice.tsx'
 import { useSubject } from './subject.ts'
 
@@ -44,9 +45,7 @@ function PhaseNotice({ state: { status } }: { readonly state: ObjectState }) {
   return null
 }
 
-interface NoObjectProps {
-  readonly context: ContextId
-  readonly objectRef: ObjectRef
+interface NoObjectProps extends ObjectProps {
   readonly state: ObjectState | null
   readonly error: AppErrorBody | null
 }

@@ -1,12 +1,13 @@
 import { Suspense, use } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { Loading, lazyNamed, Tabs, useEventListener } from '#renderer/components/ui/index.ts'
+import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { ObjectState, PodSecurityViolation } from '#shared/ipc/index.ts'
-import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
+import type { Resource } from '#shared/kube/index.ts'
 import { FeatureSlots } from '../featureSlots.ts'
 import { usePaletteActions } from '../list/listActions.ts'
 import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
@@ -22,9 +23,7 @@ import { getObjectTabs, getTabForKey, type ObjectTab, parseObjectTab } from './t
 import { ObjectMapContext, useObjectMapStream } from './tree/useObjectMap.ts'
 import { ViolationNotice } from './ViolationNotice.tsx'
 
-export interface ObjectViewProps {
-  readonly context: ContextId
-  readonly objectRef: ObjectRef
+export interface ObjectViewProps extends ObjectProps {
   /** The tab ID from the URL. An unknown ID selects the first tab. */
   readonly tab: string
   readonly violation: PodSecurityViolation | undefined

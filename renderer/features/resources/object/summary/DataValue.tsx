@@ -45,15 +45,13 @@ function MaskedValue({ entry }: { readonly entry: DataEntry }) {
   )
 }
 
-function Base64Value({
-  name,
-  base64,
-  children = null,
-}: {
+interface Base64ValueProps {
   readonly name: string
   readonly base64: string
   readonly children?: ReactNode
-}) {
+}
+
+function Base64Value({ name, base64, children = null }: Base64ValueProps) {
   const bytes = tryDecodeBase64(base64)
   if (bytes === null)
     return (

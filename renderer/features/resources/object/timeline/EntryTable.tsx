@@ -8,14 +8,13 @@ import { getEndTime, type TimelineEntry } from './entries.ts'
 const eventType = ({ tone }: TimelineEntry) =>
   tone === null ? 'Normal' : tone === 'warning' ? 'Warning' : 'Other'
 
-/** Lists timeline entries, newest first. */
-export function EntryTable({
-  entries,
-  caption,
-}: {
+interface EntryTableProps {
   readonly entries: readonly TimelineEntry[]
   readonly caption: string
-}) {
+}
+
+/** Lists timeline entries, newest first. */
+export function EntryTable({ entries, caption }: EntryTableProps) {
   const { context, ref } = useSubject()
   const columns: DataColumn<TimelineEntry>[] = [
     { title: 'Last seen', className: 'no-wrap', cell: entry => <Age since={getEndTime(entry)} /> },

@@ -4,14 +4,13 @@ import { textAt } from '#shared/kube/index.ts'
 import styles from './Crd.module.css'
 import { formatConstraints, formatSchemaType, getSchemaFields, type SchemaField } from './schema.ts'
 
-/** The fields of a schema. Nested fields are rendered only while their parent is open. */
-export function SchemaFields({
-  schema,
-  isRoot = false,
-}: {
+interface SchemaFieldsProps {
   readonly schema: unknown
   readonly isRoot?: boolean
-}): ReactNode {
+}
+
+/** The fields of a schema. Nested fields are rendered only while their parent is open. */
+export function SchemaFields({ schema, isRoot = false }: SchemaFieldsProps): ReactNode {
   const fields = getSchemaFields(schema).filter(
     ({ name }) => !isRoot || (name !== 'apiVersion' && name !== 'kind'),
   )
@@ -24,13 +23,12 @@ export function SchemaFields({
   )
 }
 
-function Field({
-  field,
-  defaultOpen,
-}: {
+interface FieldProps {
   readonly field: SchemaField
   readonly defaultOpen: boolean
-}): ReactNode {
+}
+
+function Field({ field, defaultOpen }: FieldProps): ReactNode {
   const { name, schema, isRequired } = field
   const [isOpen, setIsOpen] = useState(defaultOpen)
   const description = textAt(schema, 'description')

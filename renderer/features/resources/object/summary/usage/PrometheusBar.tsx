@@ -66,11 +66,11 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
 
 type DiscoveredPrometheus = Extract<PrometheusState, { readonly state: 'found' }>
 
-function ConnectionBar({
-  prometheus: { services, approvedId, isReadOnly },
-}: {
+interface ConnectionBarProps {
   readonly prometheus: DiscoveredPrometheus
-}) {
+}
+
+function ConnectionBar({ prometheus: { services, approvedId, isReadOnly } }: ConnectionBarProps) {
   const { context } = useSubject()
   const selectService = (service: string | null) =>
     engine.call('usage.approvePrometheus', { context, service }).catch(announceError)
