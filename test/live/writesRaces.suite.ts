@@ -145,7 +145,7 @@ it('determines the outcome after a lost response and never writes twice', async 
     const methods = [apply(), { type: 'replace' }] as const
     for (const [index, method] of methods.entries()) {
       for (const fault of ['dropResponse', 'drop'] as const) {
-        const name = `cut-${fault}-${index}`
+        const name = `cut-${fault.toLowerCase()}-${index}`
         await other.write(configMap(name, '  a: "1"\n'))
         if (fault === 'dropResponse') lossyProxy.dropNextResponse(name)
         else lossyProxy.dropNextRequest(name)
