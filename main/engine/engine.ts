@@ -1,9 +1,8 @@
 import { join } from 'node:path'
 import {
   type ApiClient,
-  type Contexts,
+  Contexts,
   contextHandlers,
-  createContexts,
   createNamespaceRecorder,
   resourceHandlers,
 } from '#main/cluster/api/index.ts'
@@ -62,10 +61,7 @@ import { withPlanNamespaces } from '#main/features/writes/planSources.ts'
 import { readManifests } from '#main/features/writes/text/folders.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { snapshotHandlers } from '#main/offline/snapshot/files/handlers.ts'
-import {
-  createSnapshotRegistry,
-  type SnapshotRegistry,
-} from '#main/offline/snapshot/files/snapshotRegistry.ts'
+import { SnapshotRegistry } from '#main/offline/snapshot/files/snapshotRegistry.ts'
 import { SampleCluster } from '#main/offline/snapshot/sampleCluster.ts'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import type { BundleContext } from '#main/platform/diagnostics/bundleContent.ts'
@@ -231,7 +227,7 @@ async function createServices(options: EngineOptions) {
   const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
   const base = { settings, kubeconfig, snapshots, env, diagnostics, watches, sample, signIns }
   const sources = createContextSources(base)
-  const contexts: Contexts = createContexts(sources)
+  const contexts: Contexts = new Contexts(sources)
   const paths = { folder, home, settingsFile, logFile }
   return {
     ...base,
@@ -422,7 +418,7 @@ function createSnapshotStore(
 ): SnapshotRegistry {
   const savedSnapshots = new Observable(settings.value.get().snapshots)
   settings.value.subscribe(({ snapshots }) => savedSnapshots.set(snapshots))
-  return createSnapshotRegistry({
+  return new SnapshotRegistry({
     home,
     saved: savedSnapshots,
     save: snapshots =>

@@ -62,11 +62,12 @@ export async function serveStaticFile(
   return { status: 200, headers, body: Buffer.from(html) }
 }
 
-const notFound: StaticResponse = {
-  status: 404,
-  headers: { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' },
-  body: Buffer.from('File not found.'),
+export function errorResponse(status: number, text: string): StaticResponse {
+  const headers = { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' }
+  return { status, headers, body: Buffer.from(text) }
 }
+
+const notFound = errorResponse(404, 'File not found.')
 
 /** Returns the path relative to the renderer folder, or null if it is invalid or escapes the folder. */
 function toRelativePath(path: string): string | null {

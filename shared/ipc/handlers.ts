@@ -4,11 +4,14 @@ import type { Method, ParamsOf, ResultOf, Stream, UpdateOf, ValueOf } from './de
 export type MethodName = { [K in keyof Contract]: Contract[K] extends Method ? K : never }[keyof Contract]
 export type StreamName = { [K in keyof Contract]: Contract[K] extends Stream ? K : never }[keyof Contract]
 
+/** If the result is always null, the handler may return nothing. */
+type HandlerResult<Result> = [Result] extends [null] ? Promise<null> | Promise<void> : Promise<Result>
+
 /** `signal` aborts when the caller cancels or disconnects. */
 export type MethodHandler<M extends MethodName> = (
   params: ParamsOf<Contract[M]>,
   signal: AbortSignal,
-) => Promise<ResultOf<Contract[M]>>
+) => HandlerResult<ResultOf<Contract[M]>>
 
 /**
  * The source of an open state stream. It calls `notify` when a value may be available. `take` is called once

@@ -1,5 +1,5 @@
 import { type ClusterSession, selfAccessReviewRequest } from '#main/cluster/session/index.ts'
-import type { Clock } from '#shared/async/index.ts'
+import { type Clock, mapConcurrent } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import {
   apiVersionOf,
@@ -116,16 +116,10 @@ async function allowedNamespaces(
   resource: Resource,
   candidates: readonly string[],
 ): Promise<readonly string[]> {
-  const allowed = new Set<string>()
-  const queue = [...candidates]
-  const worker = async (): Promise<void> => {
-    for (let namespace = queue.shift(); namespace !== undefined; namespace = queue.shift()) {
-      if (await isAllowed(session, { verb, namespace, group: resource.group, resource: resource.resource }))
-        allowed.add(namespace)
-    }
-  }
-  await Promise.all(Array.from({ length: maxConcurrentReviews }, worker))
-  return candidates.filter(namespace => allowed.has(namespace))
+  const allowed = await mapConcurrent(candidates, maxConcurrentReviews, namespace =>
+    isAllowed(session, { verb, namespace, group: resource.group, resource: resource.resource }),
+  )
+  return candidates.filter((_, index) => allowed[index])
 }
 
 /** The resource attributes of an access review. */

@@ -8,7 +8,7 @@ import { silentLog } from '#main/platform/diagnostics/log.ts'
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { TestCa, TestServer } from '#test/support/session/index.ts'
-import { type Contexts, type ContextsDependencies, contextHandlers, createContexts } from './index.ts'
+import { Contexts, type ContextsDependencies, contextHandlers } from './index.ts'
 
 const ca = new TestCa()
 const pair = ca.issue('IP:127.0.0.1')
@@ -74,7 +74,7 @@ beforeEach(async () => {
       throw error
     },
   }
-  contexts = createContexts(deps)
+  contexts = new Contexts(deps)
 })
 afterEach(async () => {
   contexts.closeAll()
@@ -232,7 +232,7 @@ test('reports an unexpected error for one context and still updates the others',
   const broken = id('c1')
   let isBroken = false
   contexts.closeAll()
-  contexts = createContexts({
+  contexts = new Contexts({
     ...deps,
     resolveTarget: context => {
       if (isBroken && context === broken) throw new TypeError('ours')

@@ -1,13 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Kubeconfig } from '#main/cluster/kubeconfig/index.ts'
 import type { OpenedSession, SessionTarget } from '#main/cluster/session/index.ts'
-import {
-  type Clock,
-  Observable,
-  observeState,
-  type ReadonlyObservable,
-  type Timer,
-} from '#shared/async/index.ts'
+import { type Clock, Observable, observeState, type Timer } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type {
   ConnectionStats,
@@ -38,30 +32,6 @@ export interface ContextsDependencies {
   readonly onBug: (error: unknown) => void
 }
 
-/** Manages the open contexts and their connection state. */
-export interface Contexts extends OpenContexts {
-  readonly sessions: ReadonlyObservable<readonly SessionState[]>
-  /**
-   * Returns the existing client if the context is already open.
-   * @throws AppError if its kubeconfig entry is unusable
-   */
-  open(context: ContextId): Promise<ApiClient>
-  close(context: ContextId): void
-  /** Rechecks all connections, for use after sleep or a network change. */
-  wake(): void
-  /**
-   * Clears the current error and reconnects immediately.
-   * @throws AppError `notOpen`
-   */
-  retry(context: ContextId): void
-  stats(): readonly ConnectionStats[]
-  closeAll(): void
-}
-
-export function createContexts(deps: ContextsDependencies): Contexts {
-  return new ContextRegistry(deps)
-}
-
 interface PendingContext {
   readonly api: Promise<ApiClient>
   /** Aborted if the context is closed while it is opening. */
@@ -84,7 +54,8 @@ interface ActiveContext {
 /** The period over which wake-ups are spread. */
 const wakeSpreadMs = 800
 
-class ContextRegistry implements Contexts {
+/** Manages the open contexts and their connection state. */
+export class Contexts implements OpenContexts {
   readonly sessions = new Observable<readonly SessionState[]>([])
   readonly #deps: ContextsDependencies
   readonly #open = new Map<ContextId, ActiveContext>()
@@ -102,6 +73,10 @@ class ContextRegistry implements Contexts {
     return this.#find(context).api
   }
 
+  /**
+   * Returns the existing client if the context is already open.
+   * @throws AppError if its kubeconfig entry is unusable
+   */
   open(context: ContextId): Promise<ApiClient> {
     const existing = this.#open.get(context)
     if (existing !== undefined) return Promise.resolve(existing.api)
@@ -128,6 +103,7 @@ class ContextRegistry implements Contexts {
     this.#refresh()
   }
 
+  /** Rechecks all connections, for use after sleep or a network change. */
   wake(): void {
     for (const timer of this.#wakeTimers) timer.cancel()
     // Stagger the contexts so that their streams do not all reconnect at once.
@@ -137,6 +113,10 @@ class ContextRegistry implements Contexts {
     )
   }
 
+  /**
+   * Clears the current error and reconnects immediately.
+   * @throws AppError `notOpen`
+   */
   retry(context: ContextId): void {
     this.#find(context).session.retry()
   }
@@ -272,31 +252,12 @@ export function contextHandlers(contexts: Contexts, deps: ContextsDependencies):
     'contexts.sessions': (_params, notify) => observeState(contexts.sessions, notify),
     'contexts.open': async ({ context }) => {
       await contexts.open(context)
-      return null
     },
-    'contexts.close': async ({ context }) => {
-      contexts.close(context)
-      return null
-    },
-    'contexts.retry': async ({ context }) => {
-      contexts.retry(context)
-      return null
-    },
-    'contexts.consent': async ({ context }) => {
-      deps.onConsent(context)
-      return null
-    },
-    'contexts.addPath': async ({ path }) => {
-      await kubeconfig.addPath(path)
-      return null
-    },
-    'contexts.removePath': async ({ path }) => {
-      await kubeconfig.removePath(path)
-      return null
-    },
-    'contexts.paste': async ({ text }) => {
-      await kubeconfig.paste(text)
-      return null
-    },
+    'contexts.close': async ({ context }) => contexts.close(context),
+    'contexts.retry': async ({ context }) => contexts.retry(context),
+    'contexts.consent': async ({ context }) => deps.onConsent(context),
+    'contexts.addPath': async ({ path }) => kubeconfig.addPath(path),
+    'contexts.removePath': async ({ path }) => kubeconfig.removePath(path),
+    'contexts.paste': async ({ text }) => kubeconfig.paste(text),
   }
 }

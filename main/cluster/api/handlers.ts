@@ -7,10 +7,7 @@ export function resourceHandlers(
 ): Omit<HandlersOf<'resources'>, 'resources.namespaces'> {
   return {
     'resources.discovery': ({ context }, notify) => observeState(contexts.get(context).discovery, notify),
-    'resources.refresh': async ({ context }) => {
-      await contexts.get(context).refreshDiscovery()
-      return null
-    },
+    'resources.refresh': async ({ context }) => contexts.get(context).refreshDiscovery(),
     'resources.schema': ({ context, group, version, kind }) =>
       contexts.get(context).schema(group, version, kind),
   }

@@ -4,7 +4,7 @@
  */
 export { getRequestBudget } from './budget.ts'
 export { createApi, getJson, isAllowed, listObjects, type ResourceAttributes, readUpTo } from './client.ts'
-export { type Contexts, type ContextsDependencies, contextHandlers, createContexts } from './contexts.ts'
+export { Contexts, type ContextsDependencies, contextHandlers } from './contexts.ts'
 export { resourceHandlers } from './handlers.ts'
 export { resourcePath } from './paths.ts'
 export { readSelf } from './reviewRequests.ts'

@@ -1,3 +1,4 @@
+import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { DiscoveryFailure } from '#shared/ipc/index.ts'
 import {
@@ -34,22 +35,17 @@ export async function readLegacyDiscovery(
   fetch: Fetch,
 ): Promise<DiscoveryResult> {
   const versions = [...coreVersions(core), ...groupVersions(groups)]
-  const resources: ResourceInfo[][] = versions.map(() => [])
   const failures: DiscoveryFailure[] = []
-  let next = 0
-  const worker = async (): Promise<void> => {
-    for (let index = next++; index < versions.length; index = next++) {
-      const version = versions[index] as ServedVersion
-      const path = `${version.group === '' ? '/api' : `/apis/${version.group}`}/${version.version}`
-      try {
-        resources[index] = readResourceList(await fetch(path), version)
-      } catch (error) {
-        if (!isAppError(error)) throw error
-        failures.push({ groupVersion: apiVersionOf(version), error: error.body })
-      }
+  const resources = await mapConcurrent(versions, maxConcurrency, async version => {
+    const path = `${version.group === '' ? '/api' : `/apis/${version.group}`}/${version.version}`
+    try {
+      return readResourceList(await fetch(path), version)
+    } catch (error) {
+      if (!isAppError(error)) throw error
+      failures.push({ groupVersion: apiVersionOf(version), error: error.body })
+      return []
     }
-  }
-  await Promise.all(Array.from({ length: maxConcurrency }, worker))
+  })
   return { resources: resources.flat(), failures }
 }
 

@@ -9,7 +9,7 @@ import {
   selfRulesReviewRequest,
 } from '#main/cluster/session/index.ts'
 import { toAccessReviewSpec } from '#shared/cel/kubernetes/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import { at, type Fields, fieldsOf, isMapping, listOf, stringOf, stringsOf } from '#shared/kube/index.ts'
 import type { AuthorizationQuery, AuthorizationResult, Subject } from '#shared/rbac/request.ts'
 import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
@@ -23,7 +23,7 @@ export interface OwnRules {
 async function sendReview(session: ClusterSession, request: ApiRequest): Promise<Fields> {
   const status = at(await (await session.request(request)).json(), 'status')
   if (isMapping(status)) return status
-  throw new AppError({ kind: 'serverFault', message: 'The API server returned a review without a status.' })
+  throw appError('serverFault', 'The API server returned a review without a status.')
 }
 
 /** @param isSelf true for a SelfSubjectAccessReview, which needs no extra permission */
@@ -57,7 +57,7 @@ export async function readSelf(session: ClusterSession, signal: AbortSignal): Pr
   })
   const { username, groups, uid, extra } = fieldsOf(userInfo)
   if (typeof username !== 'string')
-    throw new AppError({ kind: 'serverFault', message: 'The API server did not identify the current user.' })
+    throw appError('serverFault', 'The API server did not identify the current user.')
   const extras = Object.entries(fieldsOf(extra)).map(([key, values]) => [key, stringsOf(values)] as const)
   return {
     username,

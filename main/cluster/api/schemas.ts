@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { type AppError, appError } from '#shared/errors/index.ts'
 import type { KindSchema } from '#shared/ipc/index.ts'
 import { apiVersionOf, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 
@@ -64,10 +64,10 @@ export class OpenApiSchemas {
 }
 
 function noSchemaError(group: string, version: string, kind: string): AppError {
-  return new AppError({
-    kind: 'gone',
-    message: `The API server has no OpenAPI schema for ${kind} in ${apiVersionOf({ group, version })}.`,
-  })
+  return appError(
+    'gone',
+    `The API server has no OpenAPI schema for ${kind} in ${apiVersionOf({ group, version })}.`,
+  )
 }
 
 function describesKind(schema: unknown, group: string, version: string, kind: string): boolean {
@@ -92,13 +92,10 @@ function withReferences(schemas: Schemas, root: string): Schemas {
 }
 
 function collectReferences(value: unknown, into: string[]): void {
-  if (Array.isArray(value)) {
-    for (const item of value) collectReferences(item, into)
-  } else if (typeof value === 'object' && value !== null) {
-    for (const [key, item] of Object.entries(value)) {
-      if (key === '$ref' && typeof item === 'string' && item.startsWith(refPrefix))
-        into.push(item.slice(refPrefix.length))
-      else collectReferences(item, into)
-    }
+  if (typeof value !== 'object' || value === null) return
+  for (const [key, item] of Object.entries(value)) {
+    if (key === '$ref' && typeof item === 'string' && item.startsWith(refPrefix))
+      into.push(item.slice(refPrefix.length))
+    else collectReferences(item, into)
   }
 }

@@ -2,7 +2,7 @@ import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { type ProcessTarget, toProcessError } from './outcome.ts'
-import { createRemoteProcess, protocols, type RemoteProcess } from './remoteProcess.ts'
+import { protocols, type RemoteProcess, SocketProcess } from './remoteProcess.ts'
 
 export interface ExecRequest {
   readonly namespace: string
@@ -69,7 +69,7 @@ async function open(
       purpose: `${verb} container ${container} of pod ${pod} in namespace ${namespace}`,
       ...(signal === undefined ? {} : { signal }),
     })
-    const process = createRemoteProcess(socket, hasInput, target)
+    const process = new SocketProcess(socket, hasInput, target)
     const close = (): void => process.close()
     signal?.addEventListener('abort', close, { once: true })
     void socket.closed.then(() => signal?.removeEventListener('abort', close))

@@ -1,5 +1,6 @@
 import type { ChannelSocket } from '#main/cluster/session/index.ts'
 import { AppError } from '#shared/errors/index.ts'
+import { tryParseJson } from '#shared/kube/index.ts'
 import { ByteQueue } from './byteQueue.ts'
 import { type ProcessTarget, parseExitStatus, unknownOutcomeError } from './outcome.ts'
 
@@ -33,15 +34,7 @@ const channel = { input: 0, output: 1, errors: 2, status: 3, resize: 4, close: 2
 const maxChunkBytes = 32 * 1024
 const maxStatusLength = 64 * 1024
 
-export function createRemoteProcess(
-  socket: ChannelSocket,
-  hasInput: boolean,
-  target: ProcessTarget,
-): RemoteProcess {
-  return new SocketProcess(socket, hasInput, target)
-}
-
-class SocketProcess implements RemoteProcess {
+export class SocketProcess implements RemoteProcess {
   readonly output = new ByteQueue()
   readonly errors = new ByteQueue(true)
   readonly exit: Promise<{ readonly code: number }>
@@ -118,7 +111,7 @@ class SocketProcess implements RemoteProcess {
 
   /** The status usually arrives in one message, but may be split. */
   #settle(status: string): void {
-    if (!isCompleteJson(status)) return
+    if (tryParseJson(status) === undefined) return
     const outcome = parseExitStatus(status, this.#target)
     if (outcome instanceof AppError) this.#exitResolvers.reject(outcome)
     else this.#exitResolvers.resolve(outcome)
@@ -150,13 +143,4 @@ function encodeFrame(channelId: number, bytes: Uint8Array): Uint8Array {
   message[0] = channelId
   message.set(bytes, 1)
   return message
-}
-
-function isCompleteJson(text: string): boolean {
-  try {
-    JSON.parse(text)
-    return true
-  } catch {
-    return false
-  }
 }

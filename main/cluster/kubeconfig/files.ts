@@ -52,7 +52,7 @@ export async function findCandidates(
   return [...seen.values()]
 }
 
-function configuredFiles({ env, home }: SearchPaths): readonly Candidate[] {
+export function configuredFiles({ env, home }: SearchPaths): readonly Candidate[] {
   const files = (env.KUBECONFIG ?? '').split(path.delimiter).filter(item => item !== '')
   if (files.length === 0) {
     return [{ path: path.resolve(home, '.kube', 'config'), from: 'default', isFromFolder: false }]

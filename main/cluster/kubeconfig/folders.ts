@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { TimeoutFileSystem } from './fileSystem.ts'
-import { absolutePath, resolveFile, type SearchPaths } from './files.ts'
+import { absolutePath, configuredFiles, type SearchPaths } from './files.ts'
 
 /**
  * Maps each folder to watch to the relevant file names in it. An empty set means all files. Includes both a
@@ -18,21 +18,16 @@ export async function getWatchedFolders(
     if (names === undefined) folders.set(folder, new Set([path.basename(filePath)]))
     else if (names.size > 0) names.add(path.basename(filePath))
   }
-  for (const added of searchPaths.added.map(rawPath => absolutePath(rawPath, searchPaths.home))) {
+  const addedPaths = searchPaths.added.map(rawPath => absolutePath(rawPath, searchPaths.home))
+  for (const added of addedPaths) {
     if ((await disk.tryStat(added))?.isDirectory()) addFolder(added)
   }
   addFolder(searchPaths.pastedFolder)
-  for (const filePath of getConfiguredPaths(searchPaths)) {
+  for (const filePath of [...configuredFiles(searchPaths).map(file => file.path), ...addedPaths]) {
     const target = await disk.realPath(filePath)
     if (disk.isBlocked(filePath)) continue
     addFile(filePath)
     if (target !== filePath) addFile(target)
   }
   return folders
-}
-
-function getConfiguredPaths({ env, home, added }: SearchPaths): readonly string[] {
-  const configured = (env.KUBECONFIG ?? '').split(path.delimiter).filter(item => item !== '')
-  const kubectlFiles = configured.length > 0 ? configured : [path.join(home, '.kube', 'config')]
-  return [...kubectlFiles.map(resolveFile), ...added.map(rawPath => absolutePath(rawPath, home))]
 }

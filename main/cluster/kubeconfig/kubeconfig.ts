@@ -1,8 +1,14 @@
 import { rm } from 'node:fs/promises'
 import path from 'node:path'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
-import { type Clock, Observable, type ReadonlyObservable, type Unsubscribe } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import {
+  type Clock,
+  mapSteps,
+  Observable,
+  type ReadonlyObservable,
+  type Unsubscribe,
+} from '#shared/async/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import type { ContextEntry, ContextList } from '#shared/ipc/index.ts'
 import { ContextAliases } from './aliases.ts'
 import { NotRegularFileError, TimeoutFileSystem } from './fileSystem.ts'
@@ -17,7 +23,7 @@ import {
 import { getWatchedFolders } from './folders.ts'
 import { parseContextId } from './id.ts'
 import { type JoinedContext, joinContexts, type LoadedFile } from './joinContexts.ts'
-import { applyContextSettings, buildEntries, findCurrentContext, toKubeconfigFile } from './list.ts'
+import { applyContextSettings, findCurrentContext, toEntry, toKubeconfigFile } from './list.ts'
 import { savePastedKubeconfig } from './paste.ts'
 import { resolveContext } from './resolve.ts'
 import { runSliced } from './steps.ts'
@@ -121,7 +127,7 @@ class KubeconfigFiles implements Kubeconfig {
     )
     const joined = await runSliced(joinContexts(files))
     const current = findCurrentContext(files, joined)
-    const entries = await runSliced(buildEntries(joined, current.id))
+    const entries = await runSliced(mapSteps(joined, context => toEntry(context, context.id === current.id)))
     if (this.#isClosed) return
     this.#aliases.group(joined)
     const previousFiles = this.#state.files
@@ -207,7 +213,7 @@ class KubeconfigFiles implements Kubeconfig {
 
   /** @throws AppError `badConfig` */
   async #assertReadable(file: string): Promise<void> {
-    const createError = (reason: string) => new AppError({ kind: 'badConfig', message: `${file}: ${reason}` })
+    const createError = (reason: string) => appError('badConfig', `${file}: ${reason}`)
     try {
       const stats = await this.#disk.stat(file)
       if (stats === null) throw createError('The path does not exist.')

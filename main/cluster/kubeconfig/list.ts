@@ -1,4 +1,3 @@
-import type { Steps } from '#shared/async/index.ts'
 import { type ContextEntry, getContextIds, type KubeconfigFile, type Settings } from '#shared/ipc/index.ts'
 import { matchesContextName, ownValue } from '#shared/kube/index.ts'
 import { withDisplayNames } from './displayNames.ts'
@@ -37,20 +36,8 @@ export function isReadOnlyContext(
   )
 }
 
-/** Builds the list entries, before settings are applied. */
-export function* buildEntries(
-  contexts: readonly JoinedContext[],
-  current: string | null,
-): Steps<readonly ContextEntry[]> {
-  const entries: ContextEntry[] = []
-  for (const context of contexts) {
-    entries.push(toEntry(context, context.id === current))
-    yield
-  }
-  return entries
-}
-
-function toEntry(context: JoinedContext, isCurrent: boolean): ContextEntry {
+/** Builds a list entry, before settings are applied. */
+export function toEntry(context: JoinedContext, isCurrent: boolean): ContextEntry {
   const prompt = getConsentPrompt(context)
   return {
     id: context.id,

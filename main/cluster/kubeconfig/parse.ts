@@ -4,7 +4,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import { at, isMapping, listOf } from '#shared/kube/index.ts'
 import { extractBlobs, restoreBlobs } from './blobs.ts'
 import { replaceBareCr } from './decode.ts'
-import { scalarText } from './scalars.ts'
+import { rawText, scalarText } from './scalars.ts'
 import { parseSimpleYaml } from './simpleYaml.ts'
 import type { NamedEntry, ParsedKubeconfig, YamlTree } from './types.ts'
 import { describePasteError, describeYamlError } from './yamlErrors.ts'
@@ -62,13 +62,7 @@ function looksLikeKubeconfig(text: string): boolean {
 function namedEntries({ root, lineOf }: YamlTree, list: string, field: string): readonly NamedEntry[] {
   return listOf(at(root, list))
     .filter(isMapping)
-    .map(item => ({ name: nameOf(item), fields: item[field], line: lineOf(item) }))
-}
-
-/** Uses the name verbatim, because `null` is a valid context name. */
-function nameOf(item: Readonly<Record<string, unknown>>): string {
-  const name = at(item, 'name')
-  return typeof name === 'string' ? name : scalarText(name)
+    .map(item => ({ name: rawText(at(item, 'name')), fields: item[field], line: lineOf(item) }))
 }
 
 type ParseResult =

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
-import { AppError, errorMessage } from '#shared/errors/index.ts'
+import { appError, errorMessage } from '#shared/errors/index.ts'
 import { parseKubeconfig } from './parse.ts'
 
 /**
@@ -13,7 +13,7 @@ export function savePastedKubeconfig(text: string, folder: string): void {
   const parsed = parseKubeconfig(text)
   if (parsed.problem !== undefined || parsed.contexts.length === 0) {
     const reason = parsed.problem?.message ?? 'The kubeconfig has no contexts.'
-    throw new AppError({ kind: 'invalid', message: `Cannot add the pasted kubeconfig. ${reason}` })
+    throw appError('invalid', `Cannot add the pasted kubeconfig. ${reason}`)
   }
   const file = path.join(folder, `${createHash('sha256').update(text).digest('hex').slice(0, 12)}.yaml`)
   try {
@@ -21,6 +21,6 @@ export function savePastedKubeconfig(text: string, folder: string): void {
     writeFileAtomic.sync(file, text, { mode: 0o600 })
   } catch (error) {
     const reason = errorMessage(error)
-    throw new AppError({ kind: 'badConfig', message: `Cannot save the pasted kubeconfig: ${reason}.` })
+    throw appError('badConfig', `Cannot save the pasted kubeconfig: ${reason}.`)
   }
 }

@@ -1,4 +1,4 @@
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { Cluster } from './cluster.ts'
 import type { JoinedContext } from './joinContexts.ts'
 import type { Authentication, Impersonation, ImpersonationOverride, ResolvedContext } from './types.ts'
@@ -37,10 +37,7 @@ function mergeImpersonation(
   const groups = override.groups?.length ? override.groups : (base?.groups ?? [])
   if (user !== '') return { user, uid, groups, extra: base?.extra ?? {} }
   if (uid === '' && groups.length === 0) return undefined
-  throw new AppError({
-    kind: 'badConfig',
-    message: 'Cannot impersonate a group or UID without a user. Add --as.',
-  })
+  throw appError('badConfig', 'Cannot impersonate a group or UID without a user. Add --as.')
 }
 
 /** The `cluster` of KUBERNETES_EXEC_INFO, as client.authentication.k8s.io/v1 defines it. */

@@ -14,5 +14,8 @@ export function parseYamlBoolean(value: unknown): boolean {
 }
 
 export function scalarTexts(value: unknown): readonly string[] {
-  return listOf(value).map(item => (typeof item === 'string' ? item : scalarText(item)))
+  return listOf(value).map(rawText)
 }
+
+/** Like `scalarText`, but keeps strings verbatim, because `null` is a valid name or argument. */
+export const rawText = (value: unknown): string => (typeof value === 'string' ? value : scalarText(value))

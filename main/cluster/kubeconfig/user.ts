@@ -2,7 +2,7 @@ import path from 'node:path'
 import type { SignIn } from '#shared/ipc/index.ts'
 import { at, isMapping, listOf } from '#shared/kube/index.ts'
 import { readTlsMaterial } from './cluster.ts'
-import { parseYamlBoolean, scalarText, scalarTexts } from './scalars.ts'
+import { parseYamlBoolean, rawText, scalarText, scalarTexts } from './scalars.ts'
 import type {
   Authentication,
   ClientCertificate,
@@ -86,10 +86,6 @@ function readExec(exec: unknown, folder: string): ExecPlugin {
     interactiveMode: scalarText(at(exec, 'interactiveMode')) || 'IfAvailable',
     clusterInfo: {},
   }
-}
-
-function rawText(value: unknown): string {
-  return typeof value === 'string' ? value : scalarText(value)
 }
 
 function readOidc(config: unknown, file: string, user: string): OidcProvider {

@@ -37,10 +37,8 @@ export class FolderWatcher {
       else merged.clear()
     }
     if (this.#isClosed) return
-    for (const [folder, watcher] of this.#watches) {
-      watcher.close()
-      this.#watches.delete(folder)
-    }
+    for (const watcher of this.#watches.values()) watcher.close()
+    this.#watches.clear()
     for (const [folder, names] of targets) this.#watchFolder(folder, names)
   }
 

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import { isatty } from 'node:tty'
 import { type Clock, Observable, observeState, pause } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf, RunningSignIn } from '#shared/ipc/index.ts'
 import { parsePluginOutput } from './pluginOutput.ts'
 import { type ProcessOptions, type ProcessOutcome, runProcess } from './process.ts'
@@ -35,15 +35,11 @@ export class SignIns {
     'signIns.running': (_params, notify) => observeState(this.running, notify),
     'signIns.input': async ({ id, line }) => {
       const controls = this.#controls.get(id)
-      if (controls === undefined)
-        throw new AppError({ kind: 'gone', message: 'The exec plugin has already exited.' })
+      if (controls === undefined) throw appError('gone', 'The exec plugin has already exited.')
       controls.send(line)
       return null
     },
-    'signIns.cancel': async ({ id }) => {
-      this.#controls.get(id)?.cancel()
-      return null
-    },
+    'signIns.cancel': async ({ id }) => this.#controls.get(id)?.cancel(),
   }
 
   get canPrompt(): boolean {

@@ -1,4 +1,4 @@
-import { tryParseJson } from '#shared/kube/index.ts'
+import { fieldsOf, tryParseJson } from '#shared/kube/index.ts'
 
 /** A rectangle in desktop coordinates, in device-independent pixels. */
 export interface Rectangle {
@@ -80,18 +80,11 @@ function isTitleBarVisible(bounds: Rectangle, area: Rectangle): boolean {
 
 /** Returns null if the text is not a valid window state. */
 export function parseWindowState(text: string): WindowState | null {
-  const value = tryParseJson(text)
-  if (typeof value !== 'object' || value === null || !('bounds' in value)) return null
-  const bounds = parseRectangle(value.bounds)
-  if (bounds === null) return null
-  return { bounds, isMaximised: 'isMaximised' in value && value.isMaximised === true }
-}
-
-function parseRectangle(value: unknown): Rectangle | null {
-  if (typeof value !== 'object' || value === null) return null
-  const { x, y, width, height } = value as Record<string, unknown>
+  const { bounds, isMaximised } = fieldsOf(tryParseJson(text))
+  const { x, y, width, height } = fieldsOf(bounds)
   if (!isCoordinate(x) || !isCoordinate(y) || !isCoordinate(width) || !isCoordinate(height)) return null
-  return width > 0 && height > 0 ? { x, y, width, height } : null
+  if (width <= 0 || height <= 0) return null
+  return { bounds: { x, y, width, height }, isMaximised: isMaximised === true }
 }
 
 function isCoordinate(value: unknown): value is number {

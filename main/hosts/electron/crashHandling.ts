@@ -39,16 +39,14 @@ export function handleRendererFailures(window: BrowserWindow, log: RouterLog): v
 
 async function showCrashDialog(window: BrowserWindow, reason: string): Promise<'reload' | 'quit'> {
   const cause = reason === 'oom' ? 'The window ran out of memory.' : `Reason: ${reason}.`
-  const response = await showMessage(
-    {
-      type: 'error',
-      message: 'The Gatehouse window crashed',
-      detail: `${cause} Details are in the log. Reload to restore your tabs.`,
-      buttons: ['Reload', 'Quit'],
-      cancelId: 0,
-    },
-    window,
-  )
+  const response = await showMessage({
+    parent: window,
+    type: 'error',
+    message: 'The Gatehouse window crashed',
+    detail: `${cause} Details are in the log. Reload to restore your tabs.`,
+    buttons: ['Reload', 'Quit'],
+    cancelId: 0,
+  })
   return response === 1 ? 'quit' : 'reload'
 }
 
@@ -56,17 +54,15 @@ async function showUnresponsiveDialog(
   window: BrowserWindow,
   signal: AbortSignal,
 ): Promise<'wait' | 'reload'> {
-  const response = await showMessage(
-    {
-      type: 'warning',
-      message: 'Gatehouse is not responding',
-      detail: 'You can wait, or reload the window. Reloading restores your tabs.',
-      buttons: ['Wait', 'Reload'],
-      cancelId: 0,
-      signal,
-    },
-    window,
-  )
+  const response = await showMessage({
+    parent: window,
+    type: 'warning',
+    message: 'Gatehouse is not responding',
+    detail: 'You can wait, or reload the window. Reloading restores your tabs.',
+    buttons: ['Wait', 'Reload'],
+    cancelId: 0,
+    signal,
+  })
   return response === 1 ? 'reload' : 'wait'
 }
 

@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { app } from 'electron'
+import { app, powerMonitor } from 'electron'
 import type { RouterLog } from '#main/platform/ipc/router.ts'
 import { type ReadonlyObservable, systemClock } from '#shared/async/index.ts'
 import type { EngineHandlers, RunningSignIn, Settings } from '#shared/ipc/index.ts'
@@ -14,7 +14,6 @@ import { forwardToCli } from './installedCli.ts'
 import { acquireInstanceLock } from './instance.ts'
 import { LaunchHandler } from './launchHandler.ts'
 import { showMenuBar } from './menuBar.ts'
-import { watchPowerEvents } from './power.ts'
 import { registerScheme, servePage } from './protocol.ts'
 import { lockDown } from './security.ts'
 import { closeBeforeQuit, guardQuit } from './shutdown.ts'
@@ -136,7 +135,9 @@ function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows
     run: command => windows.send({ type: 'command', command }),
     newWindow: () => windows.openNew(),
   })
-  watchPowerEvents(wake.trigger)
+  // Connections may have been lost while the machine was asleep or locked.
+  powerMonitor.on('resume', wake.trigger)
+  powerMonitor.on('unlock-screen', wake.trigger)
   syncNativeTheme(settings)
   closeBeforeQuit(() => {
     wake.cancel()

@@ -1,5 +1,7 @@
 import { type BrowserWindow, dialog, type MessageBoxOptions } from 'electron'
 
+type MessageOptions = MessageBoxOptions & { readonly parent?: BrowserWindow }
+
 let defaultParent = async (): Promise<BrowserWindow | null> => null
 
 /** Sets the function that finds the parent window for app-wide dialogs. */
@@ -11,7 +13,7 @@ export function setDefaultDialogParent(find: () => Promise<BrowserWindow | null>
  * Shows a message box on a window and returns the index of the chosen button. On macOS a box
  * without a parent window blocks the main process, and with it all watches and port forwards.
  */
-export async function showMessage(options: MessageBoxOptions, parent?: BrowserWindow): Promise<number> {
+export async function showMessage({ parent, ...options }: MessageOptions): Promise<number> {
   const window = parent ?? (await defaultParent())
   const box = { title: 'Gatehouse', buttons: ['Close'], defaultId: 0, noLink: true, ...options }
   const { response } = await (window ? dialog.showMessageBox(window, box) : dialog.showMessageBox(box))

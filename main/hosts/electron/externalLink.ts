@@ -1,4 +1,4 @@
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 
 /** The limit of `shell.openExternal` on Windows. */
 const maxLength = 2081
@@ -11,14 +11,11 @@ const maxLength = 2081
 export function parseExternalLink(text: string): URL {
   const url = URL.parse(text)
   if (url === null || (url.protocol !== 'http:' && url.protocol !== 'https:'))
-    throw new AppError({
-      kind: 'invalid',
-      message: 'Cannot open the link: it is not a valid HTTP or HTTPS URL.',
-    })
+    throw appError('invalid', 'Cannot open the link: it is not a valid HTTP or HTTPS URL.')
   if (url.href.length > maxLength)
-    throw new AppError({
-      kind: 'invalid',
-      message: `Cannot open the link: it is longer than ${maxLength} characters. Select and copy it instead.`,
-    })
+    throw appError(
+      'invalid',
+      `Cannot open the link: it is longer than ${maxLength} characters. Select and copy it instead.`,
+    )
   return url
 }

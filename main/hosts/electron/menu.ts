@@ -1,30 +1,14 @@
+import type { MenuItemConstructorOptions } from 'electron'
 import type { HostCommand } from '#shared/ipc/index.ts'
 
-/** Electron's built-in menu roles. */
-export type MenuRole =
-  | 'about'
-  | 'services'
-  | 'hide'
-  | 'hideOthers'
-  | 'unhide'
-  | 'quit'
-  | 'undo'
-  | 'redo'
-  | 'cut'
-  | 'copy'
-  | 'paste'
-  | 'delete'
-  | 'selectAll'
-  | 'resetZoom'
-  | 'zoomIn'
-  | 'zoomOut'
-  | 'togglefullscreen'
-  | 'minimize'
-  | 'zoom'
-  | 'front'
-  | 'close'
-  | 'reload'
-  | 'toggleDevTools'
+type MenuRole = NonNullable<MenuItemConstructorOptions['role']>
+
+interface CommandOptions {
+  readonly accelerator?: string
+  /** The renderer handles the shortcut, so the menu only displays it. */
+  readonly isRendererShortcut?: boolean
+  readonly isRadio?: boolean
+}
 
 export type MenuEntry =
   | { readonly type: 'separator' }
@@ -36,15 +20,7 @@ export type MenuEntry =
       readonly isHidden?: boolean
     }
   /** Handled by the renderer. The command is also the menu item's ID. */
-  | {
-      readonly type: 'command'
-      readonly command: HostCommand
-      readonly label: string
-      readonly accelerator?: string
-      /** The renderer handles the shortcut, so the menu only displays it. */
-      readonly isRendererShortcut?: boolean
-      readonly isRadio?: boolean
-    }
+  | ({ readonly type: 'command'; readonly command: HostCommand; readonly label: string } & CommandOptions)
   /** Runs in the main process. With `checked` it is a checkbox. */
   | {
       readonly type: 'action'
@@ -78,15 +54,12 @@ const hiddenShortcut = (name: MenuRole, accelerator: string): MenuEntry => ({
   accelerator,
   isHidden: true,
 })
-const command = (
-  name: HostCommand,
-  label: string,
-  options: {
-    readonly accelerator?: string
-    readonly isRendererShortcut?: boolean
-    readonly isRadio?: boolean
-  } = {},
-): MenuEntry => ({ type: 'command', command: name, label, ...options })
+const command = (name: HostCommand, label: string, options: CommandOptions = {}): MenuEntry => ({
+  type: 'command',
+  command: name,
+  label,
+  ...options,
+})
 const submenu = (label: string, entries: readonly MenuEntry[]): MenuEntry => ({
   type: 'submenu',
   label,
@@ -189,17 +162,11 @@ function viewEntries(isPackaged: boolean): readonly MenuEntry[] {
 }
 
 function goEntries(isMac: boolean): readonly MenuEntry[] {
+  const shortcut = (mac: string, other: string): CommandOptions =>
+    isMac ? { accelerator: mac } : { accelerator: other, isRendererShortcut: true }
   return [
-    command(
-      'back',
-      'Back',
-      isMac ? { accelerator: 'Cmd+[' } : { accelerator: 'Alt+Left', isRendererShortcut: true },
-    ),
-    command(
-      'forward',
-      'Forward',
-      isMac ? { accelerator: 'Cmd+]' } : { accelerator: 'Alt+Right', isRendererShortcut: true },
-    ),
+    command('back', 'Back', shortcut('Cmd+[', 'Alt+Left')),
+    command('forward', 'Forward', shortcut('Cmd+]', 'Alt+Right')),
     separator,
     command('nextTab', 'Next Tab', { accelerator: 'Ctrl+Tab' }),
     command('previousTab', 'Previous Tab', { accelerator: 'Ctrl+Shift+Tab' }),

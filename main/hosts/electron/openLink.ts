@@ -11,16 +11,14 @@ export async function confirmAndOpenLink(window: BrowserWindow, text: string): P
   const { href, host } = parseExternalLink(text)
   if (windowsWithPrompt.has(window)) return null
   windowsWithPrompt.add(window)
-  const button = await showMessage(
-    {
-      type: 'question',
-      message: `Open ${host} in your browser?`,
-      detail: `This link comes from a process in the cluster. The URL may differ from the link text in the terminal.\n\n${excerpt(href, 600)}`,
-      buttons: ['Cancel', 'Copy Link', 'Open Link'],
-      cancelId: 0,
-    },
-    window,
-  ).finally(() => windowsWithPrompt.delete(window))
+  const button = await showMessage({
+    parent: window,
+    type: 'question',
+    message: `Open ${host} in your browser?`,
+    detail: `This link comes from a process in the cluster. The URL may differ from the link text in the terminal.\n\n${excerpt(href, 600)}`,
+    buttons: ['Cancel', 'Copy Link', 'Open Link'],
+    cancelId: 0,
+  }).finally(() => windowsWithPrompt.delete(window))
   if (button === 1) await clipboard.writeText(href)
   if (button === 2)
     await shell.openExternal(href).catch((error: unknown) => {

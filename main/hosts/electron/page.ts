@@ -1,4 +1,4 @@
-import { type StaticResponse, serveStaticFile } from '../staticFiles.ts'
+import { errorResponse, type StaticResponse, serveStaticFile } from '../staticFiles.ts'
 import { isAppUrl } from './origin.ts'
 
 /** Responds to an `app://gatehouse/…` request with a renderer asset or a plain-text error. */
@@ -10,12 +10,4 @@ export async function handlePageRequest(
   if (method !== 'GET' && method !== 'HEAD') return errorResponse(405, 'Only GET is allowed.')
   if (!isAppUrl(url)) return errorResponse(404, 'Page not found.')
   return serveStaticFile(folder, new URL(url).pathname, [])
-}
-
-function errorResponse(status: number, text: string): StaticResponse {
-  return {
-    status,
-    headers: { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' },
-    body: new TextEncoder().encode(text),
-  }
 }

@@ -46,15 +46,13 @@ const properties: Readonly<Record<PickMode, NonNullable<OpenDialogOptions['prope
 
 /** Only macOS can select both files and folders in one dialog. */
 async function promptForMode(window: BrowserWindow, title: string): Promise<'files' | 'folder' | null> {
-  const response = await showMessage(
-    {
-      type: 'question',
-      message: title,
-      detail: 'Choose whether to open files or a folder.',
-      buttons: ['Files…', 'Folder…', 'Cancel'],
-      cancelId: 2,
-    },
-    window,
-  )
+  const response = await showMessage({
+    parent: window,
+    type: 'question',
+    message: title,
+    detail: 'Choose whether to open files or a folder.',
+    buttons: ['Files…', 'Folder…', 'Cancel'],
+    cancelId: 2,
+  })
   return response === 0 ? 'files' : response === 1 ? 'folder' : null
 }

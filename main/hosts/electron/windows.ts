@@ -146,24 +146,15 @@ export class Windows {
       'signIns.running': (_params, notify) => observeState(signIns, notify),
       'host.window': (_params, notify) => observeState(new Observable(index), notify),
       'host.requests': (_params, notify) => observeState(requests.pending, notify),
-      'host.acknowledge': async ({ id }) => {
-        requests.acknowledge(id)
-        return null
-      },
+      'host.acknowledge': async ({ id }) => requests.acknowledge(id),
       'host.setMenuState': async ({ commands, context }) => {
         appWindow.commands = commands
         appWindow.context = context
         this.#refresh()
         return null
       },
-      'host.online': async () => {
-        this.#options.onOnline()
-        return null
-      },
-      'host.newWindow': async () => {
-        this.openNew()
-        return null
-      },
+      'host.online': async () => this.#options.onOnline(),
+      'host.newWindow': async () => this.openNew(),
       'host.openLink': ({ url }) => confirmAndOpenLink(window, url),
       'host.pickPaths': ({ title, mode }) => pickPaths(window, title, mode),
     }

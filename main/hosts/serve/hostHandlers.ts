@@ -1,5 +1,5 @@
 import { Observable, observeState } from '#shared/async/index.ts'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { Throttled } from '../throttle.ts'
 import { WindowIndexes } from './windowIndexes.ts'
@@ -11,7 +11,7 @@ import { WindowIndexes } from './windowIndexes.ts'
 export function browserHostHandlers(wake: Pick<Throttled, 'trigger'>): HandlersOf<'host'> {
   const indexes = new WindowIndexes()
   const desktopOnly = async (): Promise<never> => {
-    throw new AppError({ kind: 'invalid', message: 'This action is available only in the desktop app.' })
+    throw appError('invalid', 'This action is available only in the desktop app.')
   }
   return {
     'host.window': ({ page }, notify) => {
@@ -23,15 +23,12 @@ export function browserHostHandlers(wake: Pick<Throttled, 'trigger'>): HandlersO
     'host.requests': (_params, notify) => observeState(new Observable([]), notify),
     'host.acknowledge': async () => null,
     'host.setMenuState': async () => null,
-    'host.online': async () => {
-      wake.trigger()
-      return null
-    },
+    'host.online': async () => wake.trigger(),
     'host.pickPaths': async () => {
-      throw new AppError({
-        kind: 'invalid',
-        message: 'The file picker is unavailable in a browser. Type or paste the path instead.',
-      })
+      throw appError(
+        'invalid',
+        'The file picker is unavailable in a browser. Type or paste the path instead.',
+      )
     },
   }
 }

@@ -1,4 +1,5 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import { once } from 'node:events'
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
@@ -33,7 +34,7 @@ const authTimeoutMs = 5000
 export async function serve(options: ServeOptions): Promise<ServeHost> {
   const authenticator = new Authenticator()
   const server = createServer()
-  await listen(server, options.port)
+  await once(server.listen(options.port, '127.0.0.1'), 'listening')
   const port = (server.address() as AddressInfo).port
   const allowedHosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`, `[::1]:${port}`])
   const sockets = new WebSocketServer({ noServer: true, maxPayload: 1024 * 1024, perMessageDeflate: false })
@@ -67,16 +68,6 @@ export async function serve(options: ServeOptions): Promise<ServeHost> {
       await new Promise<void>(resolve => server.close(() => resolve()))
     },
   }
-}
-
-function listen(server: Server, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject)
-    server.listen(port, '127.0.0.1', () => {
-      server.off('error', reject)
-      resolve()
-    })
-  })
 }
 
 async function handleRequest(

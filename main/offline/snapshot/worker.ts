@@ -1,7 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { systemClock } from '#shared/async/index.ts'
-import { assertNever } from '#shared/errors/index.ts'
-import type { SnapshotWorkerData, SnapshotWorkerMessage } from './workerProtocol.ts'
+import type { SampleWorkerOptions, SnapshotWorkerData, SnapshotWorkerMessage } from './workerProtocol.ts'
 
 // Serves the sample cluster or one snapshot until the worker is terminated.
 const port = parentPort
@@ -9,46 +8,28 @@ if (port === null) throw new Error('the in-memory server runs in a worker thread
 const postMessage = (message: SnapshotWorkerMessage): void => port.postMessage(message)
 const options = workerData as SnapshotWorkerData
 
-switch (options.mode) {
-  case 'sample':
-    await serveSample(options)
-    break
-  case 'snapshot': {
-    // Import lazily so that each worker loads only the code for its mode.
-    const { serveSnapshot } = await import('./reading/index.ts')
-    await serveSnapshot(options, postMessage)
-    break
-  }
-  default:
-    assertNever(options)
+// Import lazily so that each worker loads only the code for its mode.
+if (options.mode === 'sample') await serveSample(options)
+else {
+  const { serveSnapshot } = await import('./reading/index.ts')
+  await serveSnapshot(options, postMessage)
 }
 
-async function serveSample({
-  socketPath,
-  isStatic,
-  seed,
-}: Extract<SnapshotWorkerData, { readonly mode: 'sample' }>): Promise<void> {
-  const {
-    updateMetrics,
-    metricsKinds,
-    samplePodLogs,
-    createSampleStore,
-    sampleWebhooks,
-    startSampleActivity,
-  } = await import('#main/offline/sample/index.ts')
+async function serveSample({ socketPath, isStatic, seed }: SampleWorkerOptions): Promise<void> {
+  const sample = await import('#main/offline/sample/index.ts')
   const { createSnapshotServer } = await import('#main/offline/simulator/server/index.ts')
-  const store = createSampleStore(systemClock.now())
-  updateMetrics(store, systemClock.now())
+  const store = sample.createSampleStore(systemClock.now())
+  sample.updateMetrics(store, systemClock.now())
   const server = createSnapshotServer(store, {
     versionSuffix: 'sample',
-    kinds: metricsKinds,
-    dryRuns: { webhooks: sampleWebhooks },
+    kinds: sample.metricsKinds,
+    dryRuns: { webhooks: sample.sampleWebhooks },
     isWritable: true,
     seed,
-    logs: samplePodLogs(systemClock),
+    logs: sample.samplePodLogs(systemClock),
     log: text => postMessage({ kind: 'log', text }),
   })
-  if (!isStatic) startSampleActivity(store, systemClock, { seed, isManaged: server.isManaged })
+  if (!isStatic) sample.startSampleActivity(store, systemClock, { seed, isManaged: server.isManaged })
   await server.listen(socketPath)
   postMessage({ kind: 'ready' })
 }

@@ -2,22 +2,24 @@ import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SnapshotProblem } from '#shared/ipc/index.ts'
 
-export type SnapshotWorkerData =
-  | {
-      readonly mode: 'sample'
-      readonly socketPath: string
-      readonly isStatic: boolean
-      readonly seed: number
-    }
-  | {
-      readonly mode: 'snapshot'
-      readonly socketPath: string
-      readonly paths: readonly string[]
-      /** Display name used in messages. */
-      readonly name: string
-      /** Treats the files as the whole cluster, so a missing kind is empty rather than unknown. */
-      readonly assumeComplete?: boolean
-    }
+export type SnapshotWorkerData = SampleWorkerOptions | SnapshotWorkerOptions
+
+export interface SampleWorkerOptions {
+  readonly mode: 'sample'
+  readonly socketPath: string
+  readonly isStatic: boolean
+  readonly seed: number
+}
+
+export interface SnapshotWorkerOptions {
+  readonly mode: 'snapshot'
+  readonly socketPath: string
+  readonly paths: readonly string[]
+  /** Display name used in messages. */
+  readonly name: string
+  /** Treats the files as the whole cluster, so a missing kind is empty rather than unknown. */
+  readonly assumeComplete?: boolean
+}
 
 export interface SnapshotLoadProgress {
   readonly files: number

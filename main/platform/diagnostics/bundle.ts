@@ -1,7 +1,7 @@
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import { pack } from 'tar-stream'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { BundlePreview } from '#shared/ipc/index.ts'
 import type { BundleEntry } from './bundleContent.ts'
 import { writeNewFile } from './newFile.ts'
@@ -55,8 +55,7 @@ export class SupportBundles {
   /** @throws AppError `gone` if a newer bundle has replaced this one, or the file does not exist */
   text(id: number, name: string): string {
     const entry = this.#find(id).entries.find(file => file.name === name)
-    if (entry === undefined)
-      throw new AppError({ kind: 'gone', message: `The support bundle has no file named ${name}.` })
+    if (entry === undefined) throw appError('gone', `The support bundle has no file named ${name}.`)
     return entry.text
   }
 
@@ -72,7 +71,7 @@ export class SupportBundles {
 
   #find(id: number): PreparedBundle {
     if (this.#prepared?.id === id) return this.#prepared
-    throw new AppError({ kind: 'gone', message: 'This support bundle has expired. Create it again.' })
+    throw appError('gone', 'This support bundle has expired. Create it again.')
   }
 }
 

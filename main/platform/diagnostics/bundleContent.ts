@@ -205,7 +205,7 @@ function createAnonymizer({ contexts, files, settings }: BundleSources): Anonymi
     anonymizer.add('cluster', entry.cluster)
     anonymizer.add('user', entry.user)
     anonymizer.add('server', entry.server)
-    anonymizer.add('server', hostOf(entry.server))
+    anonymizer.add('server', URL.parse(entry.server)?.hostname ?? '')
     anonymizer.add('namespace', entry.namespace)
     anonymizer.add('user', session?.userName ?? '')
   }
@@ -231,14 +231,6 @@ function addSettingNames(anonymizer: Anonymizer, settings: unknown): void {
 function collectStrings(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value]
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(collectStrings) : []
-}
-
-function hostOf(server: string): string {
-  try {
-    return new URL(server).hostname
-  } catch {
-    return ''
-  }
 }
 
 function readme(files: readonly BundleEntry[], hidesNames: boolean, info: AppInfo): BundleEntry {

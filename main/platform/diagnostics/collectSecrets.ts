@@ -57,12 +57,8 @@ function findSecretsInString(text: string, path: readonly string[]): readonly st
 }
 
 function findSecretsInUrl(text: string): readonly string[] {
-  let url: URL
-  try {
-    url = new URL(text)
-  } catch {
-    return []
-  }
+  const url = URL.parse(text)
+  if (url === null) return []
   const { username, password } = url
   const userInfo = password === '' ? (looksLikeSecret(username) ? [username] : []) : [password]
   const parameters = [...url.searchParams].flatMap(([name, value]) =>

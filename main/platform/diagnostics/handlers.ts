@@ -36,10 +36,8 @@ export function diagnosticsHandlers(sources: DiagnosticsSources): HandlersOf<'di
   const { bundles } = sources
   return {
     'diagnostics.info': async () => sources.info,
-    'diagnostics.report': async ({ message, stack }) => {
-      sources.log.error('renderer', { report: message, stack })
-      return null
-    },
+    'diagnostics.report': async ({ message, stack }) =>
+      sources.log.error('renderer', { report: message, stack }),
     'diagnostics.connectionStats': (_params, notify) => statsStream(sources, notify),
     'diagnostics.log': (_params, notify) => logStream(sources, notify),
     'diagnostics.timings': ({ context }, notify) => timingsStream(sources, context, notify),

@@ -1,7 +1,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import path from 'node:path'
-import { AppError, errorMessage } from '#shared/errors/index.ts'
+import { appError, errorMessage } from '#shared/errors/index.ts'
 
 export interface NewFile {
   /** An absolute path, or one that starts with `~/`. */
@@ -20,24 +20,20 @@ export interface NewFile {
 export async function writeNewFile({ folder, name, content, description }: NewFile): Promise<string> {
   const directory = absoluteFolder(folder)
   const file = path.basename(name)
-  if (['', '.', '..'].includes(file))
-    throw new AppError({ kind: 'invalid', message: `“${name}” is not a valid file name.` })
+  if (['', '.', '..'].includes(file)) throw appError('invalid', `“${name}” is not a valid file name.`)
   try {
     await mkdir(directory, { recursive: true, mode: 0o700 })
     return await writeNumbered(path.join(directory, file), content)
   } catch (error) {
     const reason = errorMessage(error)
-    throw new AppError({ kind: 'badConfig', message: `${description} could not be saved: ${reason}.` })
+    throw appError('badConfig', `${description} could not be saved: ${reason}.`)
   }
 }
 
 function absoluteFolder(folder: string): string {
   const expanded = folder.replace(/^~(?=[/\\]|$)/, homedir())
   if (path.isAbsolute(expanded)) return path.normalize(expanded)
-  throw new AppError({
-    kind: 'invalid',
-    message: `“${folder}” is not an absolute path. Start it with / or ~/.`,
-  })
+  throw appError('invalid', `“${folder}” is not an absolute path. Start it with / or ~/.`)
 }
 
 async function writeNumbered(file: string, content: Uint8Array | string): Promise<string> {

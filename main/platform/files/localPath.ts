@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { AppError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 
 /**
  * Normalizes an absolute path, expanding a leading `~`.
@@ -8,8 +8,5 @@ import { AppError } from '#shared/errors/index.ts'
 export function resolveLocalPath(input: string, home: string): string {
   const expanded = input.replace(/^~(?=[/\\]|$)/, () => home)
   if (path.isAbsolute(expanded) && !expanded.includes('\0')) return path.normalize(expanded)
-  throw new AppError({
-    kind: 'invalid',
-    message: `“${input}” is not an absolute path. Start it with / or ~/.`,
-  })
+  throw appError('invalid', `“${input}” is not an absolute path. Start it with / or ~/.`)
 }

@@ -1,4 +1,4 @@
-import { AppError, type AppErrorBody, isCancelled } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, appError, isCancelled } from '#shared/errors/index.ts'
 import { contract, FrameDecoder, type Handlers, type Reply, type Request } from '#shared/ipc/index.ts'
 import { Outbox } from './outbox.ts'
 import { parseRequest } from './parse.ts'
@@ -115,13 +115,13 @@ class Router implements Connection {
     const isOverLimit = this.#calls.size >= maxActive
     this.#calls.set(id, controller)
     try {
-      if (isOverLimit) throw new AppError({ kind: 'invalid', message: 'too many concurrent calls' })
+      if (isOverLimit) throw appError('invalid', 'too many concurrent calls')
       const parsed = parseParams('method', name, params)
       const handler = this.#handlers[name as keyof Handlers] as (
         params: unknown,
         signal: AbortSignal,
       ) => Promise<unknown>
-      const value = await handler(parsed, controller.signal)
+      const value = (await handler(parsed, controller.signal)) ?? null
       this.#reply({ type: 'result', id, value })
     } catch (error) {
       this.#reply({ type: 'error', id, error: this.#errorBody(error, name) })
@@ -132,8 +132,7 @@ class Router implements Connection {
 
   #open(id: number, name: string, params: unknown): void {
     try {
-      if (this.#streams.size >= maxActive)
-        throw new AppError({ kind: 'invalid', message: 'too many open streams' })
+      if (this.#streams.size >= maxActive) throw appError('invalid', 'too many open streams')
       const parsed = parseParams('stream', name, params)
       const handler = this.#handlers[name as keyof Handlers] as OpenStream['handler']
       const stream = new OpenStream(name, handler, parsed, {
@@ -184,7 +183,7 @@ function parseParams(target: 'method' | 'stream' | 'update', name: string, param
   const definition = Object.hasOwn(contract, name) ? contract[name as keyof typeof contract] : undefined
   const type = target === 'method' ? 'method' : 'stream'
   if (definition === undefined || definition.type !== type) {
-    throw new AppError({ kind: 'invalid', message: `unknown ${type} “${name.slice(0, 100)}”` })
+    throw appError('invalid', `unknown ${type} “${name.slice(0, 100)}”`)
   }
   const schema = target === 'update' && definition.type === 'stream' ? definition.update : definition.params
   const parsed = schema.safeParse(params)

@@ -13,10 +13,8 @@ export function settingsHandlers(settings: SettingsStore, paths: StoragePaths): 
       settings.change(patch)
       return null
     },
-    'settings.saveLayout': async ({ window, ...layout }) => {
-      settings.change(layoutPatch(settings.value.get(), window, layout))
-      return null
-    },
+    'settings.saveLayout': async ({ window, ...layout }) =>
+      settings.change(layoutPatch(settings.value.get(), window, layout)),
     'settings.stored': async () => getStorageUsage(paths),
     'settings.licenses': readLicenses,
     'settings.clear': async ({ category }) => {

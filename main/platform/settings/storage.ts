@@ -1,6 +1,6 @@
 import { readdirSync, rmSync, statSync, truncateSync } from 'node:fs'
 import path from 'node:path'
-import { AppError, errorMessage } from '#shared/errors/index.ts'
+import { type AppError, appError, errorMessage } from '#shared/errors/index.ts'
 import type { StoredItem } from '#shared/ipc/index.ts'
 
 export interface StoragePaths {
@@ -84,5 +84,5 @@ function clearOrThrow(target: string, clear: () => void): void {
 
 function clearError(target: string, error: unknown): AppError {
   const reason = errorMessage(error)
-  return new AppError({ kind: 'badConfig', message: `Could not clear ${target}: ${reason}.` })
+  return appError('badConfig', `Could not clear ${target}: ${reason}.`)
 }

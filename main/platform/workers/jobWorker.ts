@@ -1,6 +1,6 @@
 import type { Worker } from 'node:worker_threads'
 import { type BirpcReturn, createBirpc } from 'birpc'
-import { AppError } from '#shared/errors/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import { nestedTooDeeply, type WorkerApi } from './serveJobs.ts'
 import { isOutOfMemory, spawnWorker, type WorkerLimits } from './spawn.ts'
 
@@ -142,7 +142,7 @@ export class JobWorker<Job> {
 }
 
 function cancelled(): AppError {
-  return new AppError({ kind: 'cancelled', message: 'The operation was canceled.' })
+  return appError('cancelled', 'The operation was canceled.')
 }
 
 function timedOut(timeoutMs: number): AppError {

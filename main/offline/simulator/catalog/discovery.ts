@@ -1,4 +1,4 @@
-import type { GroupVersionKind } from '#shared/kube/index.ts'
+import { apiVersionOf, type GroupVersionKind } from '#shared/kube/index.ts'
 
 /** The subset of `apidiscovery.k8s.io/v2` that the simulator reads. Other fields pass through unchanged. */
 export interface GroupDiscovery {
@@ -29,16 +29,12 @@ interface SubresourceDiscovery {
   readonly verbs: readonly string[]
 }
 
-function groupVersion(group: string, version: string): string {
-  return group === '' ? version : `${group}/${version}`
-}
-
 /** Builds a legacy `APIResourceList`, with subresources named `resource/subresource`. */
 export function legacyResources(group: string, { version, resources }: VersionDiscovery): object {
   return {
     kind: 'APIResourceList',
     ...(group === '' ? {} : { apiVersion: 'v1' }),
-    groupVersion: groupVersion(group, version),
+    groupVersion: apiVersionOf({ group, version }),
     resources: resources.flatMap(resource => [
       {
         name: resource.resource,
@@ -69,6 +65,9 @@ function groupVersionOverride(kind: GroupVersionKind, group: string, version: st
 
 export function legacyGroup({ metadata, versions }: GroupDiscovery): object {
   const name = metadata.name ?? ''
-  const listed = versions.map(({ version }) => ({ groupVersion: groupVersion(name, version), version }))
+  const listed = versions.map(({ version }) => ({
+    groupVersion: apiVersionOf({ group: name, version }),
+    version,
+  }))
   return { name, versions: listed, preferredVersion: listed[0] }
 }

@@ -72,8 +72,7 @@ export class Cluster {
   /** Lists the objects that `owner` controls, sorted by name. */
   listControlled(resource: StoredResource, owner: KubeObject): readonly KubeObject[] {
     return this.store
-      .collection(resource)
-      .list(owner.metadata.namespace)
+      .list(resource, owner.metadata.namespace)
       .filter(item => controllerOf(item)?.uid === owner.metadata.uid)
   }
 
@@ -192,4 +191,9 @@ export const maxPods = 500
 function isSameObject(a: KubeObject, b: KubeObject): boolean {
   const toJson = (item: KubeObject): never => JSON.parse(JSON.stringify(item)) as never
   return isEqual(toJson(a), toJson(b))
+}
+
+export interface ResourceObject {
+  readonly resource: StoredResource
+  readonly object: KubeObject
 }

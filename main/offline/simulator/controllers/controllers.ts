@@ -1,7 +1,13 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Change, StoredResource } from '../store/index.ts'
-import { Cluster, type ControllerOptions, isTerminating, resourceTypes } from './cluster.ts'
+import {
+  Cluster,
+  type ControllerOptions,
+  isTerminating,
+  type ResourceObject,
+  resourceTypes,
+} from './cluster.ts'
 import { reconcileCrd } from './crds.ts'
 import { reconcileDaemonSet } from './daemonSets.ts'
 import { reconcileDeployment } from './deployments.ts'
@@ -32,11 +38,6 @@ const reconcilers: ReadonlyMap<string, Reconciler> = new Map([
   ['batch/cronjobs', reconcileCronJob],
 ])
 
-interface ManagedObject {
-  readonly resource: StoredResource
-  readonly object: KubeObject
-}
-
 /**
  * Simulated controllers that react to client writes. A workload is reconciled only after a client has written
  * it or one of its dependents. Other workloads keep their initial state.
@@ -47,7 +48,7 @@ export class Controllers {
   readonly #garbageCollector: GarbageCollector
   readonly #kubelet: Kubelet
   readonly #unsubscribe: () => void
-  readonly #managed = new Map<string, ManagedObject>()
+  readonly #managed = new Map<string, ResourceObject>()
   /** UIDs of managed workloads that need reconciling. */
   readonly #dirty = new Set<string>()
   /** Namespaces and CRDs to reconcile in the next run, keyed by UID. */
@@ -167,14 +168,17 @@ export class Controllers {
     const next = this.#kubelet.run()
     this.#garbageCollector.run()
     reconcileStorage(this.#cluster)
-    this.#reconcilePdbs()
-    this.#reconcileServices()
+    for (const namespace of drain(this.#pdbNamespaces))
+      for (const pdb of this.#cluster.store.list(resourceTypes.pdbs, namespace))
+        if (!isTerminating(pdb)) reconcilePdb(this.#cluster, pdb)
+    for (const namespace of drain(this.#serviceNamespaces))
+      for (const service of this.#cluster.store.list(resourceTypes.services, namespace))
+        reconcileService(this.#cluster, service)
     if (next !== null) this.#schedule(Math.max(reconcileDelayMs, next))
   }
 
   #reconcileCrds(): void {
-    const crds = drain(this.#crds)
-    for (const queued of crds) {
+    for (const queued of drain(this.#crds)) {
       const crd = this.#cluster.getLatest(resourceTypes.crds, queued)
       if (crd === null) continue
       reconcileCrd(this.#cluster, crd)
@@ -207,25 +211,9 @@ export class Controllers {
         if (current !== null) reconcile(this.#cluster, current)
       }
   }
-
-  #reconcileServices(): void {
-    const namespaces = [...this.#serviceNamespaces]
-    this.#serviceNamespaces.clear()
-    for (const namespace of namespaces)
-      for (const service of this.#cluster.store.collection(resourceTypes.services).list(namespace))
-        reconcileService(this.#cluster, service)
-  }
-
-  #reconcilePdbs(): void {
-    const namespaces = [...this.#pdbNamespaces]
-    this.#pdbNamespaces.clear()
-    for (const namespace of namespaces)
-      for (const pdb of this.#cluster.store.collection(resourceTypes.pdbs).list(namespace))
-        if (!isTerminating(pdb)) reconcilePdb(this.#cluster, pdb)
-  }
 }
 
-function drain(queue: Map<string, KubeObject>): readonly KubeObject[] {
+function drain<Item>(queue: Map<string, Item> | Set<Item>): readonly Item[] {
   const objects = [...queue.values()]
   queue.clear()
   return objects

@@ -13,11 +13,13 @@ export function reconcileCrd(cluster: Cluster, crd: KubeObject): void {
 function establishedStatus(crd: KubeObject, now: string): object {
   const { spec, status } = crd
   const existing = listOf(at(status, 'conditions'))
-  const condition = (type: string, reason: string, message: string): object =>
-    (existing.find(item => at(item, 'type') === type && at(item, 'status') === 'True') as
-      | object
-      | undefined) ?? {
-      ...{ type, status: 'True', lastTransitionTime: now, reason, message },
+  const condition = (type: string, reason: string, message: string): unknown =>
+    existing.find(item => at(item, 'type') === type && at(item, 'status') === 'True') ?? {
+      type,
+      status: 'True',
+      lastTransitionTime: now,
+      reason,
+      message,
     }
   const storage = listOf(at(spec, 'versions')).find(item => at(item, 'storage') === true)
   const stored = listOf(at(status, 'storedVersions')).map(item => text(item))
@@ -38,7 +40,7 @@ function removeObjects(cluster: Cluster, crd: KubeObject): void {
     group: text(at(crd, 'spec', 'group')),
     resource: text(at(crd, 'spec', 'names', 'plural')),
   }
-  const objects = () => cluster.store.collection(resource).list()
+  const objects = () => cluster.store.list(resource)
   for (const object of objects()) if (!isTerminating(object)) cluster.delete(resource, object)
   const current = cluster.getLatest(resourceTypes.crds, crd)
   if (current === null) return

@@ -15,8 +15,7 @@ export function reconcileDaemonSet(cluster: Cluster, set: KubeObject): void {
   const hash = hashOf(ensureCurrentRevision(cluster, set))
   const template = at(set, 'spec', 'template')
   const nodes = cluster.store
-    .collection(resourceTypes.nodes)
-    .list()
+    .list(resourceTypes.nodes)
     .filter(node => canRunDaemonPod(node, podFromTemplate(set, template, '')))
     .map(({ metadata }) => metadata.name)
   for (const name of nodes) {

@@ -1,4 +1,4 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, findCondition, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 import { integer, text } from '../tables/index.ts'
 import { type Cluster, isTerminating, newControllerRef, resourceTypes, specNumber } from './cluster.ts'
 import { adopt } from './replicas.ts'
@@ -12,9 +12,7 @@ export function reconcileDeployment(cluster: Cluster, deployment: KubeObject): v
   if (isTerminating(deployment)) return
   adopt(cluster, resourceTypes.replicaSets, deployment)
   const template = normalizePodTemplate(at(deployment, 'spec', 'template'))
-  const sets = cluster
-    .listControlled(resourceTypes.replicaSets, deployment)
-    .filter(set => !isTerminating(set))
+  const sets = activeReplicaSets(cluster, deployment)
   const current = sets.find(set => hasTemplate(set, template)) ?? null
   const others = sets.filter(set => set !== current)
   if (at(deployment, 'spec', 'paused') === true) scalePaused(cluster, deployment, sets)
@@ -26,6 +24,9 @@ export function reconcileDeployment(cluster: Cluster, deployment: KubeObject): v
   }
   updateStatus(cluster, deployment, template)
 }
+
+const activeReplicaSets = (cluster: Cluster, deployment: KubeObject): readonly KubeObject[] =>
+  cluster.listControlled(resourceTypes.replicaSets, deployment).filter(set => !isTerminating(set))
 
 const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[revisionKey] ?? 0)
 
@@ -119,13 +120,8 @@ function rollOut(
   const { surge, unavailable } = getRolloutLimits(deployment, replicas)
   const headroom = replicas + surge - size(current) - sum(old.map(size))
   const target = Math.min(replicas, size(current) + Math.max(0, headroom))
-  if (target === size(current))
-    scaleDownOld(
-      cluster,
-      deployment,
-      old,
-      available(current) + sum(old.map(available)) - (replicas - unavailable),
-    )
+  const spare = available(current) + sum(old.map(available)) - (replicas - unavailable)
+  if (target === size(current)) scaleDownOld(cluster, deployment, old, spare)
   else scale(cluster, deployment, current, target)
 }
 
@@ -166,16 +162,10 @@ function prune(cluster: Cluster, deployment: KubeObject, others: readonly KubeOb
     cluster.delete(resourceTypes.replicaSets, set)
 }
 
-function updateStatus(
-  cluster: Cluster,
-  original: KubeObject,
-  template: ReturnType<typeof normalizePodTemplate>,
-): void {
+function updateStatus(cluster: Cluster, original: KubeObject, template: JsonObject): void {
   const deployment = cluster.getLatest(resourceTypes.deployments, original)
   if (deployment === null) return
-  const sets = cluster
-    .listControlled(resourceTypes.replicaSets, deployment)
-    .filter(set => !isTerminating(set))
+  const sets = activeReplicaSets(cluster, deployment)
   const current = sets.find(set => hasTemplate(set, template))
   const sumStatus = (field: string): number => sum(sets.map(set => integer(at(set, 'status', field))))
   const [replicas, ready, availableCount] = ['replicas', 'readyReplicas', 'availableReplicas'].map(
@@ -204,39 +194,24 @@ function buildConditions(
   isAvailable: boolean,
   isDone: boolean,
 ): readonly unknown[] {
-  const existing = listOf(at(deployment, 'status', 'conditions'))
   const condition = (type: string, status: string, reason: string, message: string): unknown => {
-    const before = existing.find(item => at(item, 'type') === type)
-    if (
-      at(before, 'status') === status &&
-      at(before, 'reason') === reason &&
-      at(before, 'message') === message
-    )
-      return before
+    const before = findCondition(deployment, type)
     const isSame = at(before, 'status') === status
+    if (isSame && at(before, 'reason') === reason && at(before, 'message') === message) return before
     const since = isSame ? at(before, 'lastTransitionTime') : timestamp
     return { type, status, lastUpdateTime: timestamp, lastTransitionTime: since, reason, message }
   }
-  const verb = isAvailable ? 'has' : 'does not have'
-  const progress =
-    at(deployment, 'spec', 'paused') === true
-      ? condition('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused')
-      : isDone
-        ? condition(
-            'Progressing',
-            'True',
-            'NewReplicaSetAvailable',
-            `ReplicaSet "${set}" has successfully progressed.`,
-          )
-        : condition('Progressing', 'True', 'ReplicaSetUpdated', `ReplicaSet "${set}" is progressing.`)
-  const reason = isAvailable ? 'MinimumReplicasAvailable' : 'MinimumReplicasUnavailable'
-  return [
-    condition(
-      'Available',
-      isAvailable ? 'True' : 'False',
-      reason,
-      `Deployment ${verb} minimum availability.`,
-    ),
-    progress,
-  ]
+  const availability = isAvailable
+    ? condition('Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.')
+    : condition(
+        'Available',
+        'False',
+        'MinimumReplicasUnavailable',
+        'Deployment does not have minimum availability.',
+      )
+  if (at(deployment, 'spec', 'paused') === true)
+    return [availability, condition('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused')]
+  const reason = isDone ? 'NewReplicaSetAvailable' : 'ReplicaSetUpdated'
+  const progress = isDone ? 'has successfully progressed' : 'is progressing'
+  return [availability, condition('Progressing', 'True', reason, `ReplicaSet "${set}" ${progress}.`)]
 }

@@ -11,13 +11,11 @@ export function reconcileService(cluster: Cluster, service: KubeObject): void {
   if (isTerminating(service) || Object.keys(selector).length === 0) return
   const { name, namespace = '' } = service.metadata
   const pods = cluster.store
-    .collection(resourceTypes.pods)
-    .list(namespace)
+    .list(resourceTypes.pods, namespace)
     .filter(pod => selects({ matchLabels: selector }, pod) && !isPodFinished(pod))
     .filter(pod => text(at(pod, 'status', 'podIP')) !== '')
   const [slice] = cluster.store
-    .collection(resourceTypes.slices)
-    .list(namespace)
+    .list(resourceTypes.slices, namespace)
     .filter(({ metadata }) => metadata.labels?.[serviceNameLabel] === name)
   const endpoints = pods.map(toEndpoint)
   if (slice === undefined)
@@ -76,11 +74,6 @@ function newSlice(
 function resolvePort(port: unknown, pod: KubeObject | undefined): number | null {
   if (typeof port === 'number') return port
   const ports = listOf(at(pod, 'spec', 'containers')).flatMap(item => listOf(at(item, 'ports')))
-  const containerPort = integer(
-    at(
-      ports.find(item => at(item, 'name') === port),
-      'containerPort',
-    ),
-  )
-  return containerPort === 0 ? null : containerPort
+  const named = ports.find(item => at(item, 'name') === port)
+  return integer(at(named, 'containerPort')) || null
 }

@@ -24,7 +24,7 @@ export class GarbageCollector {
   constructor(cluster: Cluster) {
     this.#cluster = cluster
     for (const resource of cluster.store.resources())
-      for (const object of cluster.store.collection(resource).list()) this.#add(resource, object)
+      for (const object of cluster.store.list(resource)) this.#add(resource, object)
     this.#queue.clear()
   }
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, findCondition, type KubeObject, listOf } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../lifecycle/deletion.ts'
 import type { Change, StoredResource } from '../store/index.ts'
 import { integer, text } from '../tables/index.ts'
@@ -127,7 +127,7 @@ const otherConditions = (pod: KubeObject): readonly unknown[] =>
   listOf(at(pod, 'status', 'conditions')).filter(item => at(item, 'type') !== 'PodScheduled')
 
 function lastTransitionTimeIfUnchanged(pod: KubeObject, type: string, isTrue: boolean): unknown {
-  const existing = listOf(at(pod, 'status', 'conditions')).find(item => at(item, 'type') === type)
+  const existing = findCondition(pod, type)
   return at(existing, 'status') === (isTrue ? 'True' : 'False')
     ? at(existing, 'lastTransitionTime')
     : undefined

@@ -1,6 +1,6 @@
 import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
-import { type Cluster, isTerminating, resourceTypes } from './cluster.ts'
+import { type Cluster, isTerminating, type ResourceObject, resourceTypes } from './cluster.ts'
 
 /** Creates the default ServiceAccount and root CA ConfigMap in a new namespace. */
 export function initializeNamespace(cluster: Cluster, { metadata: { name: namespace } }: KubeObject): void {
@@ -19,11 +19,6 @@ export function initializeNamespace(cluster: Cluster, { metadata: { name: namesp
     })
 }
 
-interface NamespaceItem {
-  readonly resource: StoredResource
-  readonly object: KubeObject
-}
-
 /**
  * Deletes a terminating namespace's contents and reports what remains in its conditions. Removes the
  * finalizer once it is empty. Source: kubernetes/pkg/controller/namespace/deletion.
@@ -35,11 +30,8 @@ export function finalizeNamespace(cluster: Cluster, namespace: KubeObject): void
   const current = cluster.getLatest(resourceTypes.namespaces, namespace)
   if (current === null) return
   if (contents.length > 0) {
-    const status = {
-      ...fieldsOf(current.status),
-      conditions: buildConditions(current, contents, cluster.timestamp),
-    }
-    cluster.update(resourceTypes.namespaces, { ...current, status })
+    const conditions = buildConditions(current, contents, cluster.timestamp)
+    cluster.setStatus(resourceTypes.namespaces, current, { conditions })
     return
   }
   const finalizers = listOf(at(current, 'spec', 'finalizers')).filter(item => item !== 'kubernetes')
@@ -53,21 +45,16 @@ export function finalizeNamespace(cluster: Cluster, namespace: KubeObject): void
 /** These groups are derived from other objects and disappear with them. */
 const derivedGroups = new Set(['metrics.k8s.io'])
 
-function listContents({ store }: Cluster, { metadata }: KubeObject): readonly NamespaceItem[] {
+function listContents({ store }: Cluster, { metadata }: KubeObject): readonly ResourceObject[] {
   return store
     .resources()
     .filter(({ group }) => !derivedGroups.has(group))
-    .flatMap(resource =>
-      store
-        .collection(resource)
-        .list(metadata.name)
-        .map(object => ({ resource, object })),
-    )
+    .flatMap(resource => store.list(resource, metadata.name).map(object => ({ resource, object })))
 }
 
 function buildConditions(
   namespace: KubeObject,
-  contents: readonly NamespaceItem[],
+  contents: readonly ResourceObject[],
   now: string,
 ): readonly object[] {
   const before = listOf(at(namespace, 'status', 'conditions'))

@@ -15,8 +15,7 @@ import { isReady } from './replicas.ts'
 /** Updates a PodDisruptionBudget's status. Source: kubernetes/pkg/controller/disruption. */
 export function reconcilePdb(cluster: Cluster, pdb: KubeObject): void {
   const pods = cluster.store
-    .collection(resourceTypes.pods)
-    .list(pdb.metadata.namespace)
+    .list(resourceTypes.pods, pdb.metadata.namespace)
     .filter(pod => selects(at(pdb, 'spec', 'selector'), pod) && !isPodFinished(pod))
   const expected = expectedPods(cluster, pods)
   const { minAvailable, maxUnavailable } = fieldsOf(pdb.spec)

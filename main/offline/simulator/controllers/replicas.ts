@@ -43,7 +43,7 @@ export function podFromTemplate(
 /** Adopts objects that match the owner's selector and have no controller. */
 export function adopt(cluster: Cluster, resource: StoredResource, owner: KubeObject): void {
   if (isTerminating(owner)) return
-  for (const object of cluster.store.collection(resource).list(owner.metadata.namespace)) {
+  for (const object of cluster.store.list(resource, owner.metadata.namespace)) {
     if (isTerminating(object) || controllerOf(object) !== undefined) continue
     if (!selects(at(owner, 'spec', 'selector'), object)) continue
     const ownerReferences = [...(object.metadata.ownerReferences ?? []), newControllerRef(owner)]

@@ -1,4 +1,4 @@
-import { at, fieldsOf, isEqual, type KubeObject } from '#shared/kube/index.ts'
+import { at, fieldsOf, isEqual, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 import { integer, text } from '../tables/index.ts'
 import { type Cluster, newControllerRef, resourceTypes, specNumber } from './cluster.ts'
 import { normalizePodTemplate } from './templates.ts'
@@ -25,7 +25,7 @@ export const hashOf = (revision: KubeObject): string =>
 function addRevision(
   cluster: Cluster,
   owner: KubeObject,
-  template: ReturnType<typeof normalizePodTemplate>,
+  template: JsonObject,
   revision: number,
 ): KubeObject {
   const { name, namespace = '' } = owner.metadata

@@ -10,28 +10,22 @@ export function chooseNode(
   cluster: Cluster,
   pod: KubeObject,
 ): { readonly node: string } | { readonly reason: string } {
-  const nodes = cluster.store.collection(resourceTypes.nodes).list()
+  const nodes = cluster.store.list(resourceTypes.nodes)
   const reasonCounts = new Map<string, number>()
-  const load = podsByNode(cluster)
+  const podsByNode = Map.groupBy(cluster.store.list(resourceTypes.pods), pod =>
+    text(at(pod, 'spec', 'nodeName')),
+  )
+  const load = (node: string): number => podsByNode.get(node)?.length ?? 0
   let best: string | null = null
   for (const node of nodes) {
     const reason = getUnfitReason(node, pod)
     const { name } = node.metadata
     if (reason !== null) reasonCounts.set(reason, (reasonCounts.get(reason) ?? 0) + 1)
-    else if (best === null || (load.get(name) ?? 0) < (load.get(best) ?? 0)) best = name
+    else if (best === null || load(name) < load(best)) best = name
   }
   if (best !== null) return { node: best }
   const summary = [...reasonCounts].map(([reason, count]) => `${count} ${reason}`).join(', ')
   return { reason: `0/${nodes.length} nodes are available: ${summary === '' ? 'there is none' : summary}.` }
-}
-
-function podsByNode(cluster: Cluster): ReadonlyMap<string, number> {
-  const load = new Map<string, number>()
-  for (const pod of cluster.store.collection(resourceTypes.pods).list()) {
-    const node = text(at(pod, 'spec', 'nodeName'))
-    load.set(node, (load.get(node) ?? 0) + 1)
-  }
-  return load
 }
 
 function getUnfitReason(node: KubeObject, pod: KubeObject): string | null {
@@ -74,16 +68,11 @@ export function canRunDaemonPod(node: KubeObject, pod: KubeObject): boolean {
 
 /** Source: kubernetes/pkg/controller/daemon/util. */
 export function daemonTolerations(pod: KubeObject): readonly unknown[] {
-  const existing = listOf(at(pod, 'spec', 'tolerations'))
-  const noExecute = ['not-ready', 'unreachable'].map(name => ({
-    key: `node.kubernetes.io/${name}`,
-    operator: 'Exists',
-    effect: 'NoExecute',
-  }))
-  const noSchedule = ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable'].map(name => ({
-    key: `node.kubernetes.io/${name}`,
-    operator: 'Exists',
-    effect: 'NoSchedule',
-  }))
-  return [...existing, ...noExecute, ...noSchedule]
+  const tolerate = (effect: string, names: readonly string[]) =>
+    names.map(name => ({ key: `node.kubernetes.io/${name}`, operator: 'Exists', effect }))
+  return [
+    ...listOf(at(pod, 'spec', 'tolerations')),
+    ...tolerate('NoExecute', ['not-ready', 'unreachable']),
+    ...tolerate('NoSchedule', ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable']),
+  ]
 }

@@ -6,21 +6,13 @@ import { withoutFinalizer } from './garbageCollector.ts'
 /** Removes protection finalizers from unused PVCs and unbound volumes, and applies reclaim policies. */
 export function reconcileStorage(cluster: Cluster): void {
   const { store } = cluster
-  for (const claim of store.collection(resourceTypes.claims).list().filter(isTerminating))
-    if (
-      !store
-        .collection(resourceTypes.pods)
-        .list(claim.metadata.namespace)
-        .some(pod => usesClaim(pod, claim))
-    )
+  for (const claim of store.list(resourceTypes.claims).filter(isTerminating))
+    if (!store.list(resourceTypes.pods, claim.metadata.namespace).some(pod => usesClaim(pod, claim)))
       cluster.update(resourceTypes.claims, withoutFinalizer(claim, 'kubernetes.io/pvc-protection'))
-  for (const volume of [...store.collection(resourceTypes.volumes).list()]) {
+  for (const volume of [...store.list(resourceTypes.volumes)]) {
     const claimRef = (field: string): string => text(at(volume, 'spec', 'claimRef', field))
-    if (
-      store.get(resourceTypes.claims, claimRef('namespace'), claimRef('name'))?.metadata.uid ===
-      claimRef('uid')
-    )
-      continue
+    const claim = store.get(resourceTypes.claims, claimRef('namespace'), claimRef('name'))
+    if (claim?.metadata.uid === claimRef('uid')) continue
     if (isTerminating(volume))
       cluster.update(resourceTypes.volumes, withoutFinalizer(volume, 'kubernetes.io/pv-protection'))
     else if (claimRef('uid') === '') continue

@@ -1,4 +1,4 @@
-import { at, fieldsOf, type Json, type JsonObject, listOf } from '#shared/kube/index.ts'
+import { at, type Json, type JsonObject, listOf, objectOf } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
 import { text } from '../tables/index.ts'
 
@@ -29,7 +29,7 @@ export function applyDeletion(
   now: number,
 ): Deletion {
   if (isResource(resource, '', 'namespaces')) return namespaceDeletion(object, now)
-  const metadata = fieldsOf(object.metadata) as JsonObject
+  const metadata = objectOf(object.metadata)
   const isCrd = isResource(resource, 'apiextensions.k8s.io', 'customresourcedefinitions')
   const finalizers = [
     ...new Set([...computeFinalizers(metadata, resource, options), ...(isCrd ? [crdFinalizer] : [])]),
@@ -112,19 +112,19 @@ function computeFinalizers(
 
 /** A namespace enters the Terminating phase and is removed only after its finalizers are cleared. */
 function namespaceDeletion(object: JsonObject, now: number): Deletion {
-  const metadata = fieldsOf(object.metadata) as JsonObject
+  const metadata = objectOf(object.metadata)
   const hasFinalizers = [object.metadata, object.spec].some(part => listOf(at(part, 'finalizers')).length > 0)
   if (text(metadata.deletionTimestamp) !== '') return { object, isRemoved: !hasFinalizers }
   const deleted: JsonObject = {
     ...object,
     metadata: { ...metadata, deletionTimestamp: formatTimestamp(now) },
-    status: { ...(fieldsOf(object.status) as JsonObject), phase: 'Terminating' },
+    status: { ...objectOf(object.status), phase: 'Terminating' },
   }
   return { object: deleted, isRemoved: false }
 }
 
 function withTerminatingCondition(object: JsonObject, now: number): JsonObject {
-  const status = fieldsOf(object.status) as JsonObject
+  const status = objectOf(object.status)
   const condition = {
     type: 'Terminating',
     status: 'True',
@@ -159,7 +159,7 @@ export function deletionResponse(
 ): object {
   if (!isRemoved || (group === '' && resource === 'pods')) return object
   if (group === '' && returnsDeletedObject.has(resource)) return before
-  const metadata = fieldsOf(object.metadata) as JsonObject
+  const metadata = objectOf(object.metadata)
   const details = {
     name: metadata.name,
     ...(group === '' ? {} : { group }),

@@ -1,7 +1,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import { type Cell, type ColumnDefinition, rowConditions } from '../tables/index.ts'
-import { StatusError } from './status.ts'
+import { badRequest, StatusError } from './status.ts'
 
 /** The response format: full objects, metadata only, or Table rows. */
 export type ResponseFormat =
@@ -60,21 +60,12 @@ export function negotiateFormat(
 }
 
 function readInclude(value: string | null): 'None' | 'Metadata' | 'Object' {
-  switch (value ?? '') {
-    case '':
-    case 'Metadata':
-      return 'Metadata'
-    case 'None':
-    case 'Object':
-      return value as 'None' | 'Object'
-    default:
-      throw new StatusError(
-        400,
-        'BadRequest',
-        `Unable to convert to Table as requested: includeObject: Invalid value: ${JSON.stringify(value)}: ` +
-          `must be 'Metadata', 'Object', 'None', or empty`,
-      )
-  }
+  if (!value) return 'Metadata'
+  if (value === 'Metadata' || value === 'None' || value === 'Object') return value
+  throw badRequest(
+    `Unable to convert to Table as requested: includeObject: Invalid value: ${JSON.stringify(value)}: ` +
+      `must be 'Metadata', 'Object', 'None', or empty`,
+  )
 }
 
 const toPartialMetadata = (object: KubeObject): object => ({

@@ -2,14 +2,14 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { toScale } from '#shared/apiserver/request/subresources.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
-import type { JsonObject, KubeObject } from '#shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import type { Catalog } from '../catalog/catalog.ts'
 import { type GroupDiscovery, legacyGroup, legacyResources } from '../catalog/discovery.ts'
 import { openApiDocument, openApiIndex } from '../catalog/openapi.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import type { SnapshotStore, StoredResource } from '../store/index.ts'
-import { mediaType, parseJson, readBody } from './body.ts'
+import { mediaType, readBody } from './body.ts'
 import { formatObject, negotiateFormat, parseAccept } from './format.ts'
 import { atVersion, listPage, serializeList } from './list.ts'
 import { type PodLogs, sendPodLog } from './podLog.ts'
@@ -191,8 +191,8 @@ async function write(exchange: Exchange, resource: ServedResource, route: Resour
   if (writes === undefined)
     throw notAllowed(query.has('dryRun') ? context.noDryRunReason : context.readOnlyReason)
   const body = await readBody(request)
-  const { isDryRun, resolveFieldManager } = await import('./writes/index.ts')
-  const options = await parseWriteOptions(request.method ?? '', query, body)
+  const { isDryRun, parseWriteOptions, resolveFieldManager } = await import('./writes/index.ts')
+  const options = parseWriteOptions(request.method ?? '', query, body)
   if (options === null || !(context.acceptsWrites || isDryRun(options)))
     throw notAllowed(context.readOnlyReason)
   const writeRequest = {
@@ -211,32 +211,6 @@ async function write(exchange: Exchange, resource: ServedResource, route: Resour
   sendJson(response, responseBody, result.code, headers)
 }
 
-/**
- * Returns null for methods that are not writes.
- * @throws StatusError 400 or 422
- */
-async function parseWriteOptions(
-  method: string,
-  query: URLSearchParams,
-  body: string,
-): Promise<JsonObject | null> {
-  const { parseDeleteBody, parseQueryOptions } = await import('./writes/index.ts')
-  const kind = optionKinds.get(method)
-  if (kind === undefined) return null
-  // If a DELETE has a body, its query parameters are ignored.
-  return kind === 'DeleteOptions' && body.trim() !== ''
-    ? parseDeleteBody(parseJson(body, 'invalid request options'))
-    : parseQueryOptions(query, kind)
-}
-
-const optionKinds: ReadonlyMap<string, 'CreateOptions' | 'UpdateOptions' | 'PatchOptions' | 'DeleteOptions'> =
-  new Map([
-    ['POST', 'CreateOptions'],
-    ['PUT', 'UpdateOptions'],
-    ['PATCH', 'PatchOptions'],
-    ['DELETE', 'DeleteOptions'],
-  ])
-
 async function sendObject(
   { context, request, response, query }: Exchange,
   resource: ServedResource,
@@ -246,7 +220,7 @@ async function sendObject(
   const isLog = subresource === 'log' && resource.group === '' && resource.resource === 'pods'
   if (isLog && context.logs !== null) {
     const pod = context.store.get(resource.stored ?? resource, namespace, name)
-    if (pod === null) throw objectNotFound(resource.group, resource.resource, name)
+    if (pod === null) throw objectNotFound(resource, name)
     return sendPodLog(context.logs, pod, query, request, response, context.clock.now())
   }
   if (
@@ -256,7 +230,7 @@ async function sendObject(
     throw unknownResource()
   const format = negotiateFormat(request.headers.accept, query.get('includeObject'), false)
   const object = context.store.get(resource.stored ?? resource, namespace, name)
-  if (object === null) throw objectNotFound(resource.group, resource.resource, name)
+  if (object === null) throw objectNotFound(resource, name)
   if (subresource === 'scale') {
     const { serializeScale } = await import('./writes/index.ts')
     return sendJson(response, serializeScale(toScale(object)))

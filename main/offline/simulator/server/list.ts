@@ -1,10 +1,17 @@
 import { bisect } from '#shared/async/index.ts'
-import type { KubeObject } from '#shared/kube/index.ts'
+import { fieldsOf, type KubeObject, tryParseJson } from '#shared/kube/index.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import { type Collection, keyOf, type StoredObject, unpack } from '../store/index.ts'
 import { formatListItem, type ResponseFormat } from './format.ts'
 import { type ObjectPredicate, readCount, readVersion } from './query.ts'
-import { badRequest, continueExpired, invalidListOptions, versionTooLarge, versionTooOld } from './status.ts'
+import {
+  badRequest,
+  continueExpired,
+  forbiddenVersionMatch,
+  unsupportedOption,
+  versionTooLarge,
+  versionTooOld,
+} from './status.ts'
 
 export interface ListRequest {
   readonly resource: ServedResource
@@ -74,17 +81,9 @@ function startList({ collection, namespace, query, version }: ListRequest): List
   const requested = readVersion(query)
   const match = query.get('resourceVersionMatch') ?? ''
   if (match !== '' && match !== 'Exact' && match !== 'NotOlderThan')
-    throw invalidListOptions(
-      'FieldValueNotSupported',
-      'resourceVersionMatch',
-      `Unsupported value: ${JSON.stringify(match)}: supported values: "Exact", "NotOlderThan", ""`,
-    )
+    throw unsupportedOption('ListOptions', 'resourceVersionMatch', match, ['Exact', 'NotOlderThan', ''])
   if (match !== '' && requested === null)
-    throw invalidListOptions(
-      'FieldValueForbidden',
-      'resourceVersionMatch',
-      'Forbidden: resourceVersionMatch is forbidden unless resourceVersion is provided',
-    )
+    throw forbiddenVersionMatch('resourceVersionMatch is forbidden unless resourceVersion is provided')
   if (requested !== null && requested > version) throw versionTooLarge(requested, version)
   if (match !== 'Exact' || requested === null) return { objects: collection.listStored(namespace), version }
   const objects = collection.listStoredAt(requested, namespace)
@@ -110,16 +109,8 @@ function encodeToken({ version, after }: Cursor): string {
 
 function decodeToken(token: string): Cursor | null {
   if (token === '') return null
-  try {
-    const cursor = JSON.parse(Buffer.from(token, 'base64url').toString('utf8')) as {
-      readonly rv?: unknown
-      readonly start?: unknown
-    }
-    if (typeof cursor.rv === 'number' && typeof cursor.start === 'string')
-      return { version: cursor.rv, after: cursor.start }
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error
-  }
+  const { rv, start } = fieldsOf(tryParseJson(Buffer.from(token, 'base64url').toString('utf8')))
+  if (typeof rv === 'number' && typeof start === 'string') return { version: rv, after: start }
   throw badRequest('invalid continue token: continue key is not valid')
 }
 
@@ -143,16 +134,13 @@ export function* serializeList(
     ...(page.token === '' ? {} : { continue: page.token }),
     ...(page.remaining === null ? {} : { remainingItemCount: page.remaining }),
   }
+  const columnDefinitions = format.kind === 'table' ? resource.columns : undefined
+  const head = { ...listHead(format, resource), metadata, columnDefinitions }
   if (format.kind === 'table' && page.objects.length === 0 && isDefaultTable(resource)) {
-    yield JSON.stringify({
-      ...listHead(format, resource),
-      metadata,
-      ...listColumns(format, resource),
-      rows: null,
-    })
+    yield JSON.stringify({ ...head, rows: null })
     return
   }
-  let chunk = `${JSON.stringify({ ...listHead(format, resource), metadata, ...listColumns(format, resource) }).slice(0, -1)}`
+  let chunk = JSON.stringify(head).slice(0, -1)
   chunk += format.kind === 'table' ? ',"rows":[' : ',"items":['
   let separator = ''
   for (const stored of page.objects) {
@@ -176,10 +164,6 @@ function listHead(format: ResponseFormat, { group, version, kind }: ServedResour
     case 'table':
       return { kind: 'Table', apiVersion: 'meta.k8s.io/v1' }
   }
-}
-
-function listColumns(format: ResponseFormat, { columns }: ServedResource): object {
-  return format.kind === 'table' ? { columnDefinitions: columns } : {}
 }
 
 /** For kinds that use the default Table printer, the API server returns `rows: null` when empty. */

@@ -31,14 +31,8 @@ const handlers: ReadonlyMap<string, ReviewHandler> = new Map<string, ReviewHandl
     'authorization.k8s.io/selfsubjectaccessreviews',
     (review, context) => reviewAccess(review, context, context.user),
   ],
-  [
-    'authorization.k8s.io/subjectaccessreviews',
-    (review, context) => reviewAccess(review, context, parseSubject(review)),
-  ],
-  [
-    'authorization.k8s.io/localsubjectaccessreviews',
-    (review, context) => reviewAccess(review, context, parseSubject(review)),
-  ],
+  ['authorization.k8s.io/subjectaccessreviews', reviewAccess],
+  ['authorization.k8s.io/localsubjectaccessreviews', reviewAccess],
   ['authorization.k8s.io/selfsubjectrulesreviews', reviewRules],
   [
     'authentication.k8s.io/selfsubjectreviews',
@@ -65,7 +59,7 @@ export async function handleReview(context: ReviewContext): Promise<object | nul
   return { ...review, metadata: {}, ...(await handler(review, context)) }
 }
 
-function reviewAccess(review: Review, { cluster }: ReviewContext, subject: Subject): object {
+function reviewAccess(review: Review, { cluster }: ReviewContext, subject = parseSubject(review)): object {
   if (cluster === null) return { status: { allowed: true } }
   const result = cluster.authorize(parseAttributes(review, subject))
   const reason = result?.reason ?? ''

@@ -1,3 +1,4 @@
+import { decodeUrlPart } from '#shared/text/index.ts'
 export type Route =
   | { readonly kind: 'version' }
   | { readonly kind: 'health' }
@@ -25,8 +26,8 @@ const unknownRoute: Route = { kind: 'unknown' }
 
 /** @param path absolute request path, still URL-encoded */
 export function parseRoute(path: string): Route {
-  const segments = decodeSegments(path)
-  if (segments === null) return unknownRoute
+  const segments = path.split('/').filter(Boolean).map(decodeUrlPart)
+  if (!segments.every(segment => segment !== null)) return unknownRoute
   const [root = '', ...rest] = segments
   switch (root) {
     case 'version':
@@ -46,18 +47,6 @@ export function parseRoute(path: string): Route {
     }
     default:
       return unknownRoute
-  }
-}
-
-function decodeSegments(path: string): readonly string[] | null {
-  try {
-    return path
-      .split('/')
-      .filter(segment => segment !== '')
-      .map(segment => decodeURIComponent(segment))
-  } catch (error) {
-    if (error instanceof URIError) return null
-    throw error
   }
 }
 

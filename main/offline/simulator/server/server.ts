@@ -1,9 +1,10 @@
+import { EventEmitter } from 'node:events'
 import { createServer } from 'node:http'
-import { type Clock, systemClock } from '#shared/async/index.ts'
+import { type Clock, once, systemClock } from '#shared/async/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { Catalog } from '../catalog/catalog.ts'
 import type { ExtraKinds } from '../catalog/inferred.ts'
-import type { ControllerOptions, Controllers } from '../controllers/index.ts'
+import type { Controllers } from '../controllers/index.ts'
 import type { SnapshotStore } from '../store/index.ts'
 import { type HandlerContext, handle } from './handler.ts'
 import type { PodLogs } from './podLog.ts'
@@ -69,17 +70,23 @@ export function createSnapshotServer(
   const clock = options.clock ?? systemClock
   const { dryRuns } = options
   const readOnlyReason = options.readOnlyReason ?? 'this simulated cluster is read-only'
-  const controllers = options.isWritable
-    ? new LazyControllers({ store, catalog, clock, seed: options.seed ?? 1 })
-    : null
+  let controllers: Controllers | undefined
+  let isClosed = false
+  // Loaded on first use, because this code is large and most sessions never write.
+  const loadWrites = async (webhooks: ReadonlyMap<string, WebhookScript>): Promise<WriteHandler> => {
+    const writes = await import('./writes/index.ts')
+    if (options.isWritable) {
+      const loaded = await import('../controllers/index.ts')
+      if (!isClosed) controllers = new loaded.Controllers({ store, catalog, clock, seed: options.seed ?? 1 })
+    }
+    const onWrite: WriteListener = (resource, before, after) => controllers?.onWrite(resource, before, after)
+    return new writes.WriteHandler({ store, catalog, clock, webhooks, minor: builtInMinor(), onWrite })
+  }
   const context: HandlerContext = {
     store,
     catalog,
     clock,
-    writes:
-      dryRuns === undefined
-        ? null
-        : createWritesLoader({ store, catalog, clock, webhooks: dryRuns.webhooks }, controllers),
+    writes: dryRuns === undefined ? null : once(() => loadWrites(dryRuns.webhooks)),
     acceptsWrites: options.isWritable ?? false,
     noDryRunReason: options.noDryRunReason ?? readOnlyReason,
     readOnlyReason,
@@ -94,28 +101,15 @@ export function createSnapshotServer(
     handle(context, request, response).catch((error: unknown) => {
       if (!(error instanceof StatusError))
         log(error instanceof Error ? (error.stack ?? error.message) : String(error))
-      const status =
-        error instanceof StatusError
-          ? error
-          : new StatusError(
-              500,
-              'InternalError',
-              'internal error in the simulated API server; see the log in Diagnostics',
-            )
       if (response.headersSent) response.destroy()
-      else sendStatus(response, status)
+      else sendStatus(response, error instanceof StatusError ? error : internalError())
     })
   })
   server.keepAliveTimeout = 60_000
   return {
-    listen: socketPath =>
-      new Promise((resolve, reject) => {
-        server.once('error', reject)
-        server.listen(socketPath, () => {
-          server.off('error', reject)
-          resolve()
-        })
-      }),
+    listen: async socketPath => {
+      await EventEmitter.once(server.listen(socketPath), 'listening')
+    },
     close: async () => {
       for (const watch of context.watches) watch.end()
       const closed = new Promise<void>(resolve => server.close(() => resolve()))
@@ -124,6 +118,7 @@ export function createSnapshotServer(
       const forceCloseTimer = setTimeout(() => server.closeAllConnections(), 200)
       await closed
       clearTimeout(forceCloseTimer)
+      isClosed = true
       controllers?.stop()
       catalog.close()
     },
@@ -132,47 +127,9 @@ export function createSnapshotServer(
   }
 }
 
-/** Loads the write handlers on first use, because they are large and most sessions never write. */
-function createWritesLoader(
-  setup: Omit<ConstructorParameters<typeof WriteHandler>[0], 'minor' | 'onWrite'>,
-  controllers: LazyControllers | null,
-): () => Promise<WriteHandler> {
-  let loading: Promise<WriteHandler> | null = null
-  const load = async (): Promise<WriteHandler> => {
-    const { WriteHandler: Handler } = await import('./writes/index.ts')
-    const onWrite: WriteListener = (await controllers?.start()) ?? (() => undefined)
-    return new Handler({ ...setup, minor: builtInMinor(), onWrite })
-  }
-  return () => {
-    loading ??= load()
-    return loading
-  }
-}
-
-/** Starts the controllers on the first write. Until then they have nothing to reconcile. */
-class LazyControllers {
-  readonly #setup: ControllerOptions
-  #controllers: Controllers | null = null
-  #isStopped = false
-
-  constructor(setup: ControllerOptions) {
-    this.#setup = setup
-  }
-
-  async start(): Promise<WriteListener> {
-    const { Controllers: ControllersClass } = await import('../controllers/index.ts')
-    if (this.#isStopped) return () => undefined
-    const controllers = new ControllersClass(this.#setup)
-    this.#controllers = controllers
-    return (resource, before, after) => controllers.onWrite(resource, before, after)
-  }
-
-  isManaged(uid: string): boolean {
-    return this.#controllers?.isManaged(uid) ?? false
-  }
-
-  stop(): void {
-    this.#isStopped = true
-    this.#controllers?.stop()
-  }
-}
+const internalError = (): StatusError =>
+  new StatusError(
+    500,
+    'InternalError',
+    'internal error in the simulated API server; see the log in Diagnostics',
+  )

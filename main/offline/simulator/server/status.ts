@@ -1,4 +1,5 @@
 import { notInSnapshot } from '#shared/errors/index.ts'
+import type { StoredResource } from '../store/index.ts'
 
 /** A non-2xx response. Handlers throw it, and the server sends it as a `Status` object. */
 export class StatusError extends Error {
@@ -62,20 +63,42 @@ export const cannotConnectToPod = (isSnapshot: boolean): StatusError =>
       : 'Cannot connect to a Pod in the sample cluster, because its Pods are simulated.',
   )
 
-export function objectNotFound(group: string, resource: string, name: string): StatusError {
-  const qualified = group === '' ? resource : `${resource}.${group}`
-  return new StatusError(404, 'NotFound', `${qualified} "${name}" not found`, {
-    details: { name, ...(group === '' ? {} : { group }), kind: resource },
-  })
+export const qualifiedName = ({ group, resource }: StoredResource): string =>
+  group === '' ? resource : `${resource}.${group}`
+
+/** The `details` of a Status about one object. */
+export function objectDetails({ group, resource }: StoredResource, name: string): object {
+  return { name, ...(group === '' ? {} : { group }), kind: resource }
+}
+
+export function objectNotFound(resource: StoredResource, name: string): StatusError {
+  const details = objectDetails(resource, name)
+  return new StatusError(404, 'NotFound', `${qualifiedName(resource)} "${name}" not found`, { details })
 }
 
 export const notAllowed = (message: string): StatusError =>
   new StatusError(405, 'MethodNotAllowed', message, { details: {} })
 
-export function invalidListOptions(reason: string, field: string, message: string): StatusError {
-  return new StatusError(422, 'Invalid', `ListOptions.meta.k8s.io "" is invalid: ${field}: ${message}`, {
-    details: { group: 'meta.k8s.io', kind: 'ListOptions', causes: [{ reason, message, field }] },
+export function invalidOptions(kind: string, reason: string, field: string, message: string): StatusError {
+  return new StatusError(422, 'Invalid', `${kind}.meta.k8s.io "" is invalid: ${field}: ${message}`, {
+    details: { group: 'meta.k8s.io', kind, causes: [{ reason, message, field }] },
   })
+}
+
+export const forbiddenOption = (kind: string, field: string, detail: string): StatusError =>
+  invalidOptions(kind, 'FieldValueForbidden', field, `Forbidden: ${detail}`)
+
+export const forbiddenVersionMatch = (detail: string): StatusError =>
+  forbiddenOption('ListOptions', 'resourceVersionMatch', detail)
+
+export function unsupportedOption(
+  kind: string,
+  field: string,
+  value: unknown,
+  supported: string[],
+): StatusError {
+  const message = `Unsupported value: ${JSON.stringify(value)}: supported values: ${supported.map(option => `"${option}"`).join(', ')}`
+  return invalidOptions(kind, 'FieldValueNotSupported', field, message)
 }
 
 export function versionTooLarge(requested: number, current: number): StatusError {

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import { parseServiceAccountUsername, withImplicitGroups } from '#shared/kube/index.ts'
-import type { AuthorizationLookup, AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
-import { badRequest, StatusError } from './status.ts'
+import type { AuthorizationLookup, Subject } from '#shared/rbac/request.ts'
+import { badRequest, objectDetails, qualifiedName, StatusError } from './status.ts'
 
 /**
  * Returns the impersonated user if the request has impersonation headers, otherwise `user`.
@@ -21,50 +21,21 @@ export function resolveEffectiveUser(
     return user
   }
   const impersonated = withImplicitGroups(decodeUtf8(username), groups)
-  const checks = [
-    createUserCheck(user, impersonated.username),
-    ...groups.map(name => createCheck(user, { group: '', resource: 'groups', namespace: '', name })),
-    ...(uid === ''
-      ? []
-      : [
-          createCheck(user, {
-            group: 'authentication.k8s.io',
-            resource: 'uids',
-            namespace: '',
-            name: decodeUtf8(uid),
-          }),
-        ]),
-  ]
-  for (const check of checks) if (authorize(check)?.decision !== 'allow') throw forbiddenError(check)
+  const assertAllowed = (group: string, resource: string, name: string, namespace = ''): void => {
+    const target = { group, resource, namespace, name, subresource: '', fieldSelector: '', labelSelector: '' }
+    const result = authorize({ kind: 'resource', subject: user, verb: 'impersonate', resource: target })
+    if (result?.decision === 'allow') return
+    const scope = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`
+    const message = `${qualifiedName(target)} "${name}" is forbidden: User "${user.username}" cannot impersonate resource "${resource}" in API group "${group}" ${scope}`
+    throw new StatusError(403, 'Forbidden', message, { details: objectDetails(target, name) })
+  }
+  const account = parseServiceAccountUsername(impersonated.username)
+  if (account === null) assertAllowed('', 'users', impersonated.username)
+  else assertAllowed('', 'serviceaccounts', account.name, account.namespace)
+  for (const name of groups) assertAllowed('', 'groups', name)
+  if (uid !== '') assertAllowed('authentication.k8s.io', 'uids', decodeUtf8(uid))
   return uid === '' ? impersonated : { ...impersonated, uid: decodeUtf8(uid) }
 }
 
 /** Node decodes headers as Latin-1, but clients send UTF-8. */
 const decodeUtf8 = (header: string): string => Buffer.from(header, 'latin1').toString('utf8')
-
-type ImpersonationTarget = Pick<
-  Extract<AuthorizationQuery, { kind: 'resource' }>['resource'],
-  'group' | 'resource' | 'namespace' | 'name'
->
-
-function createUserCheck(user: Subject, username: string): AuthorizationQuery {
-  const account = parseServiceAccountUsername(username)
-  return account === null
-    ? createCheck(user, { group: '', resource: 'users', namespace: '', name: username })
-    : createCheck(user, { group: '', resource: 'serviceaccounts', ...account })
-}
-
-function createCheck(subject: Subject, target: ImpersonationTarget): AuthorizationQuery {
-  const resource = { ...target, subresource: '', fieldSelector: '', labelSelector: '' }
-  return { kind: 'resource', subject, verb: 'impersonate', resource }
-}
-
-function forbiddenError(check: AuthorizationQuery): StatusError {
-  if (check.kind === 'path') throw new Error('impersonation is about resources')
-  const { group, resource, namespace, name } = check.resource
-  const qualified = group === '' ? resource : `${resource}.${group}`
-  const scope = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`
-  const message = `${qualified} "${name}" is forbidden: User "${check.subject.username}" cannot impersonate resource "${resource}" in API group "${group}" ${scope}`
-  const details = { name, ...(group === '' ? {} : { group }), kind: resource }
-  return new StatusError(403, 'Forbidden', message, { details })
-}

@@ -6,7 +6,7 @@ import { type Change, type Collection, PackedObject, unpack } from '../store/ind
 import { formatObject, type ResponseFormat } from './format.ts'
 import { atVersion } from './list.ts'
 import { type ObjectPredicate, readCount, readFlag, readVersion } from './query.ts'
-import { invalidListOptions, type StatusError, versionTooOld } from './status.ts'
+import { forbiddenVersionMatch, type StatusError, versionTooOld } from './status.ts'
 
 export interface WatchRequest {
   readonly resource: ServedResource
@@ -92,16 +92,10 @@ export class WatchStream {
     const sendInitialEvents = query.get('sendInitialEvents')
     const match = query.get('resourceVersionMatch') ?? ''
     if (sendInitialEvents !== null && match !== 'NotOlderThan')
-      throw invalidListOptions(
-        'FieldValueForbidden',
-        'resourceVersionMatch',
-        'Forbidden: sendInitialEvents requires setting resourceVersionMatch to NotOlderThan',
-      )
+      throw forbiddenVersionMatch('sendInitialEvents requires setting resourceVersionMatch to NotOlderThan')
     if (sendInitialEvents === null && match !== '')
-      throw invalidListOptions(
-        'FieldValueForbidden',
-        'resourceVersionMatch',
-        'Forbidden: resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided',
+      throw forbiddenVersionMatch(
+        'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided',
       )
     if (readFlag(query, 'sendInitialEvents')) return 'objects'
     if (version === null || version === 0) return sendInitialEvents === null ? 'objects' : 'now'

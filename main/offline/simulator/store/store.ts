@@ -49,6 +49,11 @@ export class SnapshotStore {
     return this.collection(resource).get(namespace, name)
   }
 
+  /** Returns objects sorted by namespace and name. An empty namespace means all namespaces. */
+  list(resource: StoredResource, namespace = ''): KubeObject[] {
+    return this.collection(resource).list(namespace)
+  }
+
   /** Adds an initial object without emitting an event. Watches from earlier versions must relist. */
   load(resource: StoredResource, object: KubeObject): KubeObject {
     const version = ++this.#version

@@ -1,9 +1,7 @@
 import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
 import { text } from './cells.ts'
-import { ageCell } from './duration.ts'
+import { age } from './duration.ts'
 import { createdAt, type Printer } from './print.ts'
-
-const age = (object: KubeObject, now: number): string => ageCell(object.metadata.creationTimestamp, now)
 
 const printWebhooks: Printer = (object, now) => [listOf(at(object, 'webhooks')).length, age(object, now)]
 
@@ -46,7 +44,7 @@ const printBinding: Printer = (object, now) => [
 ]
 
 /** Returns the Users, Groups and ServiceAccounts cells. */
-function subjectCells(object: KubeObject): readonly [string, string, string] {
+function subjectCells(object: KubeObject): readonly string[] {
   const namesByKind = (kind: string): readonly string[] =>
     listOf(at(object, 'subjects'))
       .filter(subject => at(subject, 'kind') === kind)
@@ -54,11 +52,7 @@ function subjectCells(object: KubeObject): readonly [string, string, string] {
         const name = text(at(subject, 'name'))
         return kind === 'ServiceAccount' ? `${text(at(subject, 'namespace'))}/${name}` : name
       })
-  return [
-    namesByKind('User').join(', '),
-    namesByKind('Group').join(', '),
-    namesByKind('ServiceAccount').join(', '),
-  ]
+  return ['User', 'Group', 'ServiceAccount'].map(kind => namesByKind(kind).join(', '))
 }
 
 const printRoleBinding: Printer = (object, now) => [

@@ -1,12 +1,18 @@
-import { at, fieldsOf, formatAge, type KubeObject, listOf } from '#shared/kube/index.ts'
+import {
+  at,
+  fieldsOf,
+  findCondition,
+  formatAge,
+  type KubeObject,
+  listOf,
+  objectsAt,
+} from '#shared/kube/index.ts'
 import { countKeys, integer, text } from './cells.ts'
-import { ageCell } from './duration.ts'
+import { age, ageCell } from './duration.ts'
 import { accessModesCell, createdAt, type Printer } from './print.ts'
 
-const age = (object: KubeObject, now: number): string => ageCell(object.metadata.creationTimestamp, now)
-
 function nodeStatus(node: KubeObject): string {
-  const ready = listOf(at(node, 'status', 'conditions')).find(condition => at(condition, 'type') === 'Ready')
+  const ready = findCondition(node, 'Ready')
   const states = [
     ready === undefined ? 'Unknown' : at(ready, 'status') === 'True' ? 'Ready' : 'NotReady',
     ...(at(node, 'spec', 'unschedulable') === true ? ['SchedulingDisabled'] : []),
@@ -25,14 +31,9 @@ function nodeRoles(node: KubeObject): string {
 }
 
 const printNode: Printer = (node, now) => {
+  const addresses = objectsAt(node, 'status', 'addresses')
   const address = (type: string): string =>
-    text(
-      at(
-        listOf(at(node, 'status', 'addresses')).find(entry => at(entry, 'type') === type),
-        'address',
-      ),
-      '<none>',
-    )
+    text(addresses.find(entry => entry.type === type)?.address, '<none>')
   const architecture = text(at(node, 'status', 'nodeInfo', 'architecture'))
   const nodeInfo = (name: string): string => text(at(node, 'status', 'nodeInfo', name), '<unknown>')
   return [
@@ -101,7 +102,8 @@ function quotaCells(quota: KubeObject): readonly [string, string] {
   return [cell(false), cell(true)]
 }
 
-const printEvent: Printer = (event, now) => {
+/** Event rows start with the time instead of the name. */
+export const printEventRow: Printer = (event, now) => {
   const series = at(event, 'series')
   const eventTime = at(event, 'eventTime')
   const first = ageCell(at(event, 'firstTimestamp') ?? eventTime, now)
@@ -143,9 +145,7 @@ const printSigningRequest: Printer = (object, now) => {
 }
 
 const printFlowSchema: Printer = (object, now) => {
-  const dangling = listOf(at(object, 'status', 'conditions')).find(
-    condition => at(condition, 'type') === 'Dangling',
-  )
+  const dangling = findCondition(object, 'Dangling')
   return [
     text(at(object, 'spec', 'priorityLevelConfiguration', 'name')),
     integer(at(object, 'spec', 'matchingPrecedence')),
@@ -189,6 +189,3 @@ export const clusterPrinters: Readonly<Record<string, Printer>> = {
     age(object, now),
   ],
 }
-
-/** Event rows start with the time instead of the name. */
-export const printEventRow = printEvent

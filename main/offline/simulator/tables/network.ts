@@ -1,9 +1,7 @@
 import { at, type KubeObject, listOf } from '#shared/kube/index.ts'
 import { integer, joinTruncated, text } from './cells.ts'
-import { ageCell } from './duration.ts'
+import { age } from './duration.ts'
 import { labelsCell, type Printer, selectorCell } from './print.ts'
-
-const age = (object: KubeObject, now: number): string => ageCell(object.metadata.creationTimestamp, now)
 
 function loadBalancerAddresses(object: KubeObject): string[] {
   const addresses = listOf(at(object, 'status', 'loadBalancer', 'ingress')).map(ingress =>

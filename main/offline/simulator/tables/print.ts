@@ -1,4 +1,4 @@
-import { at, type Fields, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, type Fields, fieldsOf, type KubeObject, listOf, ownValue } from '#shared/kube/index.ts'
 import { text } from './cells.ts'
 
 export type Cell = string | number | boolean | null
@@ -24,20 +24,14 @@ export function selectorCell(selector: unknown): string {
       .map(value => text(value))
       .sort()
       .join(',')
-    switch (at(expression, 'operator')) {
-      case 'In':
-        terms.push({ key, term: `${key} in (${values})` })
-        break
-      case 'NotIn':
-        terms.push({ key, term: `${key} notin (${values})` })
-        break
-      case 'Exists':
-        terms.push({ key, term: key })
-        break
-      case 'DoesNotExist':
-        terms.push({ key, term: `!${key}` })
-        break
+    const forms = {
+      In: `${key} in (${values})`,
+      NotIn: `${key} notin (${values})`,
+      Exists: key,
+      DoesNotExist: `!${key}`,
     }
+    const term = ownValue(forms, text(at(expression, 'operator')))
+    if (term !== undefined) terms.push({ key, term })
   }
   terms.sort((a, b) => (a.key < b.key ? -1 : 1))
   return terms.length === 0 ? '<none>' : terms.map(({ term }) => term).join(',')

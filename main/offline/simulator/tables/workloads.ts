@@ -1,10 +1,9 @@
 import { jobStatus } from '#shared/kinds/index.ts'
 import { at, formatAge, type KubeObject, listOf } from '#shared/kube/index.ts'
 import { integer, text } from './cells.ts'
-import { ageCell } from './duration.ts'
+import { age, ageCell } from './duration.ts'
 import { booleanCell, containerCells, labelsCell, type Printer, selectorCell } from './print.ts'
 
-const age = (object: KubeObject, now: number): string => ageCell(object.metadata.creationTimestamp, now)
 const template = (object: KubeObject): unknown => at(object, 'spec', 'template')
 const status = (object: KubeObject, field: string): number => integer(at(object, 'status', field))
 

@@ -11,14 +11,9 @@ export function snapshotHandlers(registry: SnapshotRegistry, home: string): Hand
   return {
     'snapshots.list': (_params, notify) => observeState(registry.list, notify),
     'snapshots.add': async ({ paths }) => ({ context: await registry.add(paths, { persist: true }) }),
-    'snapshots.assumeComplete': async ({ context, assumeComplete }) => {
-      registry.setComplete(context, assumeComplete)
-      return null
-    },
-    'snapshots.remove': async ({ context }) => {
-      registry.remove(context)
-      return null
-    },
+    'snapshots.assumeComplete': async ({ context, assumeComplete }) =>
+      registry.setComplete(context, assumeComplete),
+    'snapshots.remove': async ({ context }) => registry.remove(context),
     'snapshots.completePath': ({ prefix }) => completePath(prefix, home),
   }
 }

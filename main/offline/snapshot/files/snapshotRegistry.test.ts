@@ -9,7 +9,7 @@ import { reportBudget } from '#test/support/budget.ts'
 import { getJson, sendRequest, tableMediaType } from '#test/support/simulator/client.ts'
 import { configMap, configMapYaml, setUpTempFolder } from '#test/support/snapshotReader.ts'
 import { OpenSnapshot } from './openSnapshot.ts'
-import { createSnapshotRegistry, type SavedSnapshot, type SnapshotRegistry } from './snapshotRegistry.ts'
+import { type SavedSnapshot, SnapshotRegistry } from './snapshotRegistry.ts'
 
 const folder = setUpTempFolder()
 /** Windows uses named pipes, which have no folder. */
@@ -21,7 +21,7 @@ afterEach(async () => {
 })
 
 function createRegistry(saved = new Observable<readonly SavedSnapshot[]>([])): SnapshotRegistry {
-  const registry = createSnapshotRegistry({
+  const registry = new SnapshotRegistry({
     home: folder.path,
     saved,
     save: snapshots => saved.set(snapshots),
@@ -215,7 +215,7 @@ it('reports an error instead of crashing when out of memory', async () => {
 })
 
 it.runIf(hasSocketFolder)('leaves no socket folder behind', async () => {
-  const registry = createSnapshotRegistry({
+  const registry = new SnapshotRegistry({
     home: folder.path,
     saved: new Observable<readonly SavedSnapshot[]>([]),
     save: () => undefined,

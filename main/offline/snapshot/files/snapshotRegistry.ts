@@ -37,40 +37,6 @@ export interface SnapshotTarget {
   readonly getLoadError: () => AppErrorBody | undefined
 }
 
-/** Tracks the known snapshots and which of them are open. */
-export interface SnapshotRegistry {
-  readonly list: ReadonlyObservable<readonly Snapshot[]>
-  /** The snapshots as contexts. Each is loaded on first connection. */
-  readonly entries: ReadonlyObservable<readonly ContextEntry[]>
-  has(context: ContextId): boolean
-  /**
-   * Registers the paths as one context.
-   * @throws AppError `invalid` if a path does not exist
-   */
-  add(paths: readonly string[], options: { readonly persist: boolean }): Promise<ContextId>
-  remove(context: ContextId): void
-  /** Whether the files are assumed to be the whole cluster. */
-  isComplete(context: ContextId): boolean
-  /** Changes that assumption, and closes the snapshot so that it is read again. */
-  setComplete(context: ContextId, isComplete: boolean, options?: { readonly persist: boolean }): void
-  /** @throws AppError `gone` if the snapshot is not registered */
-  target(context: ContextId): Promise<SnapshotTarget>
-  /** Allows a snapshot that failed to load to be read again. Has no effect otherwise. */
-  retry(context: ContextId): void
-  /**
-   * The latest timestamp in the snapshot, in milliseconds since the epoch. Null if the context is not a
-   * loaded snapshot.
-   */
-  takenAt(context: ContextId): number | null
-  /** Stops loading or serving the snapshot immediately. */
-  close(context: ContextId): void
-  closeAll(): Promise<void>
-}
-
-export function createSnapshotRegistry(options: SnapshotRegistryOptions): SnapshotRegistry {
-  return new DefaultSnapshotRegistry(options)
-}
-
 const corruptionError: AppErrorBody = {
   kind: 'invalid',
   reason: 'DamagedSnapshot',
@@ -80,8 +46,10 @@ const corruptionError: AppErrorBody = {
 
 const closedState = { status: { phase: 'closed' }, problems: [], problemCount: 0 } as const
 
-class DefaultSnapshotRegistry implements SnapshotRegistry {
+/** Tracks the known snapshots and which of them are open. */
+export class SnapshotRegistry {
   readonly list = new Observable<readonly Snapshot[]>([])
+  /** The snapshots as contexts. Each is loaded on first connection. */
   readonly entries = new Observable<readonly ContextEntry[]>([])
   readonly #options: SnapshotRegistryOptions
   readonly #openSnapshots = new Map<ContextId, OpenSnapshot>()
@@ -102,6 +70,10 @@ class DefaultSnapshotRegistry implements SnapshotRegistry {
     return this.#find(context) !== undefined
   }
 
+  /**
+   * Registers the paths as one context.
+   * @throws AppError `invalid` if a path does not exist
+   */
   async add(inputs: readonly string[], { persist }: { readonly persist: boolean }): Promise<ContextId> {
     const paths = await Promise.all(inputs.map(input => resolveExistingPath(input, this.#options.home)))
     const snapshot = { id: computeContextId(paths), paths: [...new Set(paths)] }
@@ -125,10 +97,12 @@ class DefaultSnapshotRegistry implements SnapshotRegistry {
     this.#publishAll()
   }
 
+  /** Whether the files are assumed to be the whole cluster. */
   isComplete(context: ContextId): boolean {
     return this.#completeOverrides.get(context) ?? this.#find(context)?.assumeComplete === true
   }
 
+  /** Changes that assumption, and closes the snapshot so that it is read again. */
   setComplete(context: ContextId, isComplete: boolean, { persist } = { persist: true }): void {
     if (!this.has(context) || this.isComplete(context) === isComplete) return
     const { saved, save, closeContext } = this.#options
@@ -141,6 +115,7 @@ class DefaultSnapshotRegistry implements SnapshotRegistry {
     this.#publishList()
   }
 
+  /** @throws AppError `gone` if the snapshot is not registered */
   async target(context: ContextId): Promise<SnapshotTarget> {
     const snapshot = this.#find(context)
     if (snapshot === undefined)
@@ -158,15 +133,21 @@ class DefaultSnapshotRegistry implements SnapshotRegistry {
     }
   }
 
+  /** Allows a snapshot that failed to load to be read again. Has no effect otherwise. */
   retry(context: ContextId): void {
     this.#openSnapshots.get(context)?.retry()
   }
 
+  /**
+   * The latest timestamp in the snapshot, in milliseconds since the epoch. Null if the context is not a
+   * loaded snapshot.
+   */
   takenAt(context: ContextId): number | null {
     const status = this.#openSnapshots.get(context)?.state.status
     return status?.phase === 'ready' ? status.newest : null
   }
 
+  /** Stops loading or serving the snapshot immediately. */
   close(context: ContextId): void {
     const open = this.#openSnapshots.get(context)
     if (open === undefined) return

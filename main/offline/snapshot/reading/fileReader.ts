@@ -34,7 +34,7 @@ export interface ReadStats {
   bytes: number
   skippedLogs: number
   skippedFiles: number
-  readonly archiveEntries: { count: number }
+  archiveEntries: number
 }
 
 interface FileReaderOptions {
@@ -157,7 +157,7 @@ export class FileReader {
 
   async #readEntry({ name, size, bytes }: ArchiveEntry, origin: Source): Promise<void> {
     const { stats, limits } = this.#options
-    if (++stats.archiveEntries.count > limits.files) throw tooManyFiles(limits)
+    if (++stats.archiveEntries > limits.files) throw tooManyFiles(limits)
     if (isHiddenEntry(name)) return
     if (classifyFile(`/${name}`) === 'log') {
       await this.#recordErrors(`${origin.label} » ${name}`, async () => {

@@ -90,13 +90,7 @@ function countFiles(roots: readonly string[], limit: number): number {
 }
 
 /** Returns null if there is no real path, as with some system symlinks. */
-async function tryRealpath(file: string): Promise<string | null> {
-  try {
-    return await realpath(file)
-  } catch {
-    return null
-  }
-}
+const tryRealpath = (file: string): Promise<string | null> => realpath(file).catch(() => null)
 
 function isWithin(file: string, folder: string): boolean {
   const relative = path.relative(folder, file)

@@ -33,12 +33,12 @@ export function finalizeSnapshot(collector: ObjectCollector, builtIn: BuiltInKin
   const referencedNamespaces = new Set<string>()
   for (const [bucket, mapping] of mappings) {
     normalizeNamespaces(bucket, mapping, collector)
-    for (const { namespace } of bucket.objectCount.values())
+    for (const { namespace } of bucket.objects.values())
       if (namespace !== '') referencedNamespaces.add(namespace)
   }
   for (const [bucket, { stored }] of mappings) loadObjects(store, stored, bucket, mappings)
   const addedNamespaces = addNamespaces(store, referencedNamespaces, collector)
-  const nonEmpty = [...collector.kinds.values()].filter(({ objectCount }) => objectCount.size > 0)
+  const nonEmpty = [...collector.kinds.values()].filter(({ objects }) => objects.size > 0)
   const kindCount = new Set(nonEmpty.map(({ group, kind }) => `${group}/${kind}`)).size
   const includedKinds = new Set([...mappings.values()].map(discoveryKey))
   const { objectCount } = collector
@@ -61,29 +61,23 @@ function discoveryKey({ stored, inferred }: KindMapping): string {
 
 /** Adds v1 copies of older CRDs and admission configurations, because the views expect v1. */
 function convertOldVersions(collector: ObjectCollector): void {
-  for (const { group, version, kind, objectCount } of [...collector.kinds.values()]) {
+  for (const { group, version, kind, objects } of [...collector.kinds.values()]) {
     if (version === 'v1' || (group !== 'admissionregistration.k8s.io' && group !== 'apiextensions.k8s.io'))
       continue
     const key = `${group}/v1/${kind}`
-    const target = collector.kinds.get(key) ?? {
-      group,
-      version: 'v1',
-      kind,
-      objectCount: new Map(),
-      plural: '',
+    const target = collector.kinds.get(key) ?? { group, version: 'v1', kind, objects: new Map(), plural: '' }
+    for (const [name, entry] of objects) {
+      const converted = target.objects.has(name) ? null : convertToV1(group, version, parseObject(entry))
+      if (converted !== null) target.objects.set(name, collector.pack(converted, entry))
     }
-    for (const [name, entry] of objectCount) {
-      const converted = target.objectCount.has(name) ? null : convertToV1(group, version, parseObject(entry))
-      if (converted !== null) target.objectCount.set(name, collector.pack(converted, entry))
-    }
-    if (target.objectCount.size > 0) collector.kinds.set(key, target)
+    if (target.objects.size > 0) collector.kinds.set(key, target)
   }
 }
 
 function collectCrdKinds(collector: ObjectCollector): ReadonlyMap<string, CrdKind> {
   const crdKinds = new Map<string, CrdKind>()
   const crds = collector.kinds.get('apiextensions.k8s.io/v1/CustomResourceDefinition')
-  for (const entry of crds?.objectCount.values() ?? []) {
+  for (const entry of crds?.objects.values() ?? []) {
     const kind = parseCrdKind(parseObject(entry))
     if (kind !== null) crdKinds.set(`${kind.group}/${kind.kind}`, kind)
   }
@@ -96,38 +90,38 @@ function parseObject({ bytes }: CollectedObject): KubeObject {
 
 /** Adds or removes namespaces to match the kind's scope, which is known only after all CRDs are read. */
 function normalizeNamespaces(
-  { objectCount, kind }: KindBucket,
+  { objects, kind }: KindBucket,
   { namespaced }: KindMapping,
   collector: ObjectCollector,
 ): void {
-  for (const [key, entry] of [...objectCount]) {
+  for (const [key, entry] of [...objects]) {
     if ((entry.namespace !== '') === namespaced) continue
-    objectCount.delete(key)
+    objects.delete(key)
     const object = parseObject(entry)
     const { namespace: _namespace, ...metadata } = object.metadata
     const normalized = { ...object, metadata: namespaced ? { ...metadata, namespace: 'default' } : metadata }
-    collector.merge(objectCount, collector.pack(normalized, entry), kind)
+    collector.merge(objects, collector.pack(normalized, entry), kind)
   }
 }
 
 function loadObjects(
   store: SnapshotStore,
   stored: StoredResource,
-  { objectCount }: KindBucket,
+  { objects }: KindBucket,
   mappings: ReadonlyMap<KindBucket, KindMapping>,
 ): void {
   // If an object appears in several versions of the same CRD, keep the newest copy.
   const otherVersions = [...mappings]
     .filter(
       ([entry, other]) =>
-        entry.objectCount !== objectCount &&
+        entry.objects !== objects &&
         other.stored.group === stored.group &&
         other.stored.resource === stored.resource,
     )
     .map(([entry]) => entry)
-  for (const entry of objectCount.values()) {
+  for (const entry of objects.values()) {
     const key = `${entry.namespace}/${entry.name}`
-    if (otherVersions.every(other => !isOlder(entry, other.objectCount.get(key))))
+    if (otherVersions.every(other => !isOlder(entry, other.objects.get(key))))
       store.loadPacked(stored, new PackedObject(key, entry.bytes))
   }
 }
@@ -138,9 +132,8 @@ function isOlder(entry: CollectedObject, other: CollectedObject | undefined): bo
 
 function latestVersion(collector: ObjectCollector): number {
   let latest = 1
-  for (const { objectCount } of collector.kinds.values())
-    for (const { resourceVersion } of objectCount.values())
-      if (resourceVersion > latest) latest = resourceVersion
+  for (const { objects } of collector.kinds.values())
+    for (const { resourceVersion } of objects.values()) if (resourceVersion > latest) latest = resourceVersion
   return latest
 }
 

@@ -40,7 +40,7 @@ export function resolveKindMapping(
   }
   const unserved = builtIn.findUnserved(group, kind)
   if (unserved !== null) return createInferredMapping(bucket, unserved.resource, unserved.namespaced, '')
-  const isNamespaced = [...bucket.objectCount.values()].some(({ namespace }) => namespace !== '')
+  const isNamespaced = [...bucket.objects.values()].some(({ namespace }) => namespace !== '')
   return createInferredMapping(bucket, bucket.plural || resourceOfKind(kind), isNamespaced, '')
 }
 
@@ -52,19 +52,14 @@ function createInferredMapping(
 ): KindMapping {
   // Store each version separately, because no conversion between them is available.
   const stored = { group, resource: `${version}/${resource}` }
-  return {
-    stored,
-    namespaced,
-    inferred: { group, version, kind, resource, namespaced, stored },
-    replaces,
-  }
+  return { stored, namespaced, inferred: { group, version, kind, resource, namespaced, stored }, replaces }
 }
 
 /** Returns the kinds to add to and hide from discovery. */
 export function getExtraKinds(mappings: ReadonlyMap<KindBucket, KindMapping>): ExtraKinds {
   const nonEmpty = new Set(
     [...mappings]
-      .filter(([{ objectCount }, { inferred }]) => inferred === null && objectCount.size > 0)
+      .filter(([{ objects }, { inferred }]) => inferred === null && objects.size > 0)
       .map(([{ version }, { stored }]) => `${stored.group}/${version}/${stored.resource}`),
   )
   const all = [...mappings.values()]

@@ -46,7 +46,7 @@ export interface KindBucket {
   readonly version: string
   readonly kind: string
   /** By namespace and name. */
-  readonly objectCount: Map<string, CollectedObject>
+  readonly objects: Map<string, CollectedObject>
   /** Plural inferred from a file path, or empty. */
   plural: string
 }
@@ -160,7 +160,7 @@ export class ObjectCollector {
     if (hint !== null && hint.group === gvk.group && bucket.plural === '') bucket.plural = hint.plural
     this.#recordKubeletVersion(object)
     this.#latestTimestamp = Math.max(this.#latestTimestamp, findLatestTimestamp(fieldsOf(object), entry.time))
-    if (this.merge(bucket.objectCount, entry, gvk.kind)) this.#objectCount++
+    if (this.merge(bucket.objects, entry, gvk.kind)) this.#objectCount++
   }
 
   pack(object: KubeObject, { file, line }: Pick<SourceLocation, 'file' | 'line'>): CollectedObject {
@@ -208,7 +208,7 @@ export class ObjectCollector {
 
   #getBucket({ group, version, kind }: Pick<KindBucket, 'group' | 'version' | 'kind'>): KindBucket {
     const key = `${group}/${version}/${kind}`
-    const bucket = this.kinds.get(key) ?? { group, version, kind, objectCount: new Map(), plural: '' }
+    const bucket = this.kinds.get(key) ?? { group, version, kind, objects: new Map(), plural: '' }
     this.kinds.set(key, bucket)
     return bucket
   }

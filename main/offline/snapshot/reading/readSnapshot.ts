@@ -41,13 +41,7 @@ export async function readSnapshot(
 ): Promise<ReadSnapshotResult> {
   const builtIn = new BuiltInKinds()
   const collector = new ObjectCollector(problems, builtIn, limits.totalObjectBytes)
-  const stats: ReadStats = {
-    files: 0,
-    bytes: 0,
-    skippedLogs: 0,
-    skippedFiles: 0,
-    archiveEntries: { count: 0 },
-  }
+  const stats: ReadStats = { files: 0, bytes: 0, skippedLogs: 0, skippedFiles: 0, archiveEntries: 0 }
   let bytesTotal: number | null = null
   let lastReportedAt = 0
   const reportProgress = (): void => {
@@ -97,31 +91,19 @@ function buildNotes(
   logFiles: LogFiles,
   warnings: readonly string[],
 ): readonly string[] {
+  const { size, truncatedCount, skippedCount } = logFiles
   return [
-    ...(logFiles.size === 0
-      ? []
-      : [
-          `${pluralize(logFiles.size, 'container log can be viewed from its Pod', 'container logs can be viewed from their Pods')}.`,
-        ]),
-    ...(logFiles.truncatedCount === 0
-      ? []
-      : [
-          `Only the last 1 MB of ${pluralize(logFiles.truncatedCount, 'archived log', 'archived logs')} was loaded. Extract the archive to see the full logs.`,
-        ]),
-    ...(logFiles.skippedCount === 0
-      ? []
-      : [
-          `${pluralize(logFiles.skippedCount, 'archived log was', 'archived logs were')} skipped to limit memory use. Extract the archive to see all logs.`,
-        ]),
-    ...(skippedLogs === 0 ? [] : [`${pluralize(skippedLogs, 'log was', 'logs were')} skipped.`]),
-    ...(skippedFiles === 0
-      ? []
-      : [`${pluralize(skippedFiles, 'other file contains', 'other files contain')} no objects.`]),
+    size > 0 &&
+      `${pluralize(size, 'container log can be viewed from its Pod', 'container logs can be viewed from their Pods')}.`,
+    truncatedCount > 0 &&
+      `Only the last 1 MB of ${pluralize(truncatedCount, 'archived log')} was loaded. Extract the archive to see the full logs.`,
+    skippedCount > 0 &&
+      `${pluralize(skippedCount, 'archived log was', 'archived logs were')} skipped to limit memory use. Extract the archive to see all logs.`,
+    skippedLogs > 0 && `${pluralize(skippedLogs, 'log was', 'logs were')} skipped.`,
+    skippedFiles > 0 &&
+      `${pluralize(skippedFiles, 'other file contains', 'other files contain')} no objects.`,
     ...warnings,
-    ...(addedNamespaces === 0
-      ? []
-      : [
-          `${pluralize(addedNamespaces, 'namespace was', 'namespaces were')} inferred from the metadata of other objects.`,
-        ]),
-  ]
+    addedNamespaces > 0 &&
+      `${pluralize(addedNamespaces, 'namespace was', 'namespaces were')} inferred from the metadata of other objects.`,
+  ].filter(note => note !== false)
 }

@@ -4,8 +4,8 @@ import { getMemoryLimit } from '../memory.ts'
 import type {
   SnapshotLoadProgress,
   SnapshotLoadReport,
-  SnapshotWorkerData,
   SnapshotWorkerMessage,
+  SnapshotWorkerOptions,
 } from '../workerProtocol.ts'
 import { LimitExceededError } from './files.ts'
 import { defaultLimits } from './limits.ts'
@@ -16,12 +16,7 @@ import { createSnapshotPodLogs } from './snapshotLogs.ts'
 
 /** Reads a snapshot, reports the result and serves it until the worker is terminated. */
 export async function serveSnapshot(
-  {
-    paths,
-    name,
-    socketPath,
-    assumeComplete = false,
-  }: Extract<SnapshotWorkerData, { readonly mode: 'snapshot' }>,
+  { paths, name, socketPath, assumeComplete = false }: SnapshotWorkerOptions,
   postMessage: (message: SnapshotWorkerMessage) => void,
 ): Promise<void> {
   const problems = new Problems()

@@ -1,5 +1,13 @@
 import { createHash } from 'node:crypto'
-import { at, fieldsOf, type Json, type JsonObject, type KubeObject, listOf } from '#shared/kube/index.ts'
+import {
+  at,
+  fieldsOf,
+  type Json,
+  type JsonObject,
+  type KubeObject,
+  listOf,
+  objectOf,
+} from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import { integer, text } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'
@@ -48,7 +56,7 @@ const defaultExpirationSeconds = 3600
  * @param now milliseconds since the epoch
  */
 export function createSimulatedToken(account: KubeObject, request: JsonObject, now: number): JsonObject {
-  const spec = fieldsOf(request.spec) as JsonObject
+  const spec = objectOf(request.spec)
   const seconds = integer(spec.expirationSeconds, defaultExpirationSeconds)
   const { namespace = '', name, uid = '' } = account.metadata
   const subject = `system:serviceaccount:${namespace}:${name}`
@@ -69,19 +77,19 @@ export function createSimulatedToken(account: KubeObject, request: JsonObject, n
  * Generates a new Job's selector and template labels. Source: kubernetes/pkg/registry/batch/job/strategy.go.
  */
 export function generateJobSelector(job: JsonObject): JsonObject {
-  const spec = fieldsOf(job.spec) as JsonObject
+  const spec = objectOf(job.spec)
   if (spec.manualSelector === true) return job
   const { uid, name } = fieldsOf(job.metadata) as { readonly uid?: string; readonly name?: string }
-  const template = fieldsOf(spec.template) as JsonObject
-  const metadata = fieldsOf(template.metadata) as JsonObject
+  const template = objectOf(spec.template)
+  const metadata = objectOf(template.metadata)
   const labels = {
     'batch.kubernetes.io/controller-uid': uid ?? '',
     'batch.kubernetes.io/job-name': name ?? '',
     'controller-uid': uid ?? '',
     'job-name': name ?? '',
   }
-  const jobMetadata = fieldsOf(job.metadata) as JsonObject
-  const templateLabels = { ...(fieldsOf(metadata.labels) as JsonObject), ...labels }
+  const jobMetadata = objectOf(job.metadata)
+  const templateLabels = { ...objectOf(metadata.labels), ...labels }
   const hasLabels = Object.keys(fieldsOf(jobMetadata.labels)).length > 0
   return {
     ...job,

@@ -1,5 +1,5 @@
 import type { Trace, TraceRequest, TraceStatus } from '#shared/apiserver/request/types.ts'
-import { ownValue } from '#shared/kube/index.ts'
+import { textAt } from '#shared/kube/index.ts'
 import { StatusError } from '../status.ts'
 
 /** Converts an admission failure to the API server's Status, including its `details`. */
@@ -58,10 +58,7 @@ function buildInvalidDetails(
   { kind, name }: TraceRequest,
   trace: Trace,
 ): object {
-  const metadata = trace.objects.at(-1)?.metadata
-  const hasMetadata = typeof metadata === 'object' && metadata !== null && !Array.isArray(metadata)
-  const objectName = hasMetadata ? ownValue(metadata as Readonly<Record<string, unknown>>, 'name') : undefined
-  const effectiveName = typeof objectName === 'string' && objectName !== '' ? objectName : name
+  const effectiveName = textAt(trace.objects.at(-1), 'metadata', 'name') || name
   return {
     ...(effectiveName === '' ? {} : { name: effectiveName }),
     ...(kind.group === '' ? {} : { group: kind.group }),

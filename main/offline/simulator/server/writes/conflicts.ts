@@ -1,18 +1,9 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { ServedResource } from '../../catalog/served.ts'
 import { text } from '../../tables/index.ts'
-import { StatusError } from '../status.ts'
+import { objectDetails, qualifiedName, StatusError } from '../status.ts'
 
 type GroupResource = Pick<ServedResource, 'group' | 'resource'>
-
-const qualifiedName = ({ group, resource }: GroupResource): string =>
-  group === '' ? resource : `${resource}.${group}`
-
-const buildDetails = ({ group, resource }: GroupResource, name: string): object => ({
-  name,
-  ...(group === '' ? {} : { group }),
-  kind: resource,
-})
 
 export function alreadyExists(
   resource: ServedResource,
@@ -20,7 +11,7 @@ export function alreadyExists(
   warnings: readonly string[],
 ): StatusError {
   const message = `${qualifiedName(resource)} "${name}" already exists`
-  return new StatusError(409, 'AlreadyExists', message, { details: buildDetails(resource, name), warnings })
+  return new StatusError(409, 'AlreadyExists', message, { details: objectDetails(resource, name), warnings })
 }
 
 /** Returns a Conflict error if the UID or resource version differs from the stored object's. */
@@ -45,7 +36,7 @@ export function findUpdateConflict(
 
 function conflict(resource: GroupResource, name: string, reason: string): StatusError {
   const message = `Operation cannot be fulfilled on ${qualifiedName(resource)} "${name}": ${reason}`
-  return new StatusError(409, 'Conflict', message, { details: buildDetails(resource, name) })
+  return new StatusError(409, 'Conflict', message, { details: objectDetails(resource, name) })
 }
 
 /**

@@ -4,7 +4,7 @@ import type { SnapshotStore } from '../../store/index.ts'
 import { hasCondition, integer, selects, text } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'
 
-const pdbResource = { group: 'policy', resource: 'poddisruptionbudgets' }
+export const pdbResource = { group: 'policy', resource: 'poddisruptionbudgets' }
 
 /**
  * Checks an eviction against PodDisruptionBudgets. Source:
@@ -18,8 +18,7 @@ export function checkEviction(store: SnapshotStore, pod: KubeObject): KubeObject
     ['Succeeded', 'Failed', 'Pending'].includes(phase) || pod.metadata.deletionTimestamp !== undefined
   if (canIgnorePdb) return null
   const matchingPdbs = store
-    .collection(pdbResource)
-    .list(pod.metadata.namespace)
+    .list(pdbResource, pod.metadata.namespace)
     .filter(({ spec }) => selects(at(spec, 'selector'), pod))
   const [pdb, secondPdb] = matchingPdbs
   if (pdb === undefined) return null

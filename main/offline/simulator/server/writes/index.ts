@@ -4,7 +4,7 @@
  */
 export { serializeScale } from './actions.ts'
 export { resolveFieldManager } from './managers.ts'
-export { isDryRun, parseDeleteBody, parseQueryOptions } from './options.ts'
+export { isDryRun, parseWriteOptions } from './options.ts'
 export type { WriteListener } from './storeWriter.ts'
 export type { WebhookScript } from './webhooks.ts'
 export { WriteHandler } from './writeHandler.ts'

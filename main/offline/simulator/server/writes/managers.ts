@@ -5,8 +5,7 @@ import { type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts
 import { type KubeObject, listOf } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import { text } from '../../tables/index.ts'
-import { badRequest, StatusError } from '../status.ts'
-import { invalidOptions } from './options.ts'
+import { badRequest, invalidOptions, StatusError } from '../status.ts'
 
 /**
  * Returns the merge shape of a kind.
@@ -72,16 +71,10 @@ function createEmptyObject({ apiVersion, kind, spec }: KubeObject): KubeObject |
 export function serverSideApply(
   applied: KubeObject,
   force: boolean,
-  { live, manager, shape, now }: FieldManagerContext,
+  context: FieldManagerContext,
 ): KubeObject {
-  const { object, conflicts } = predictApply({
-    live,
-    applied,
-    manager,
-    force,
-    shape,
-    now: formatTimestamp(now),
-  })
+  const { live, now } = context
+  const { object, conflicts } = predictApply({ ...context, applied, force, now: formatTimestamp(now) })
   if (conflicts.length === 0) return object
   throw applyConflict(
     conflicts.flatMap(({ path, managers }) =>
@@ -131,11 +124,12 @@ function formatConflicts(conflicts: readonly Conflict[]): string {
  */
 export function checkApply(applied: KubeObject, manager: unknown): void {
   if (text(manager) === '')
-    throw invalidOptions('PatchOptions', {
-      reason: 'FieldValueRequired',
-      message: 'Required value: is required for apply patch',
-      field: 'fieldManager',
-    })
+    throw invalidOptions(
+      'PatchOptions',
+      'FieldValueRequired',
+      'fieldManager',
+      'Required value: is required for apply patch',
+    )
   if (listOf(applied.metadata.managedFields).length > 0)
     throw badRequest('metadata.managedFields must be nil')
 }

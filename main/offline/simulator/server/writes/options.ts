@@ -1,13 +1,14 @@
 import { type JsonObject, listOf, objectOf } from '#shared/kube/index.ts'
 import { text } from '../../tables/index.ts'
-import { badRequest, StatusError } from '../status.ts'
+import { parseJson } from '../body.ts'
+import { badRequest, invalidOptions, type StatusError, unsupportedOption } from '../status.ts'
 
-export type OptionsKind = 'CreateOptions' | 'UpdateOptions' | 'PatchOptions' | 'DeleteOptions'
+type OptionsKind = 'CreateOptions' | 'UpdateOptions' | 'PatchOptions' | 'DeleteOptions'
 
 const group = 'meta.k8s.io'
 
 /** @throws StatusError 400 or 422 for invalid options */
-export function parseQueryOptions(query: URLSearchParams, kind: OptionsKind): JsonObject {
+function parseQueryOptions(query: URLSearchParams, kind: OptionsKind): JsonObject {
   const manager = query.get('fieldManager') ?? ''
   const validation = query.get('fieldValidation') ?? ''
   const isDelete = kind === 'DeleteOptions'
@@ -32,26 +33,35 @@ function parseDeleteQuery(query: URLSearchParams): JsonObject {
   }
 }
 
-/** @throws StatusError 422 for invalid options */
-export function parseDeleteBody(body: unknown): JsonObject {
-  const { kind: _kind, apiVersion: _version, ...rest } = objectOf(body)
-  return validateOptions('DeleteOptions', rest)
+const optionKinds: ReadonlyMap<string, OptionsKind> = new Map([
+  ['POST', 'CreateOptions'],
+  ['PUT', 'UpdateOptions'],
+  ['PATCH', 'PatchOptions'],
+  ['DELETE', 'DeleteOptions'],
+])
+
+/**
+ * Returns null for methods that are not writes.
+ * @throws StatusError 400 or 422
+ */
+export function parseWriteOptions(method: string, query: URLSearchParams, body: string): JsonObject | null {
+  const kind = optionKinds.get(method)
+  if (kind === undefined) return null
+  if (kind !== 'DeleteOptions' || body.trim() === '') return parseQueryOptions(query, kind)
+  // If a DELETE has a body, its query parameters are ignored.
+  const { kind: _kind, apiVersion: _version, ...rest } = objectOf(parseJson(body, 'invalid request options'))
+  return validateOptions(kind, rest)
 }
 
 function validateOptions(kind: OptionsKind, options: JsonObject): JsonObject {
   const dryRun = listOf(options.dryRun)
-  if (dryRun.some(value => value !== 'All')) throw unsupportedValueError(kind, 'dryRun', dryRun, ['All'])
+  if (dryRun.some(value => value !== 'All')) throw unsupportedOption(kind, 'dryRun', dryRun, ['All'])
   const validation = text(options.fieldValidation)
   if (!['', 'Ignore', 'Warn', 'Strict'].includes(validation))
-    throw unsupportedValueError(kind, 'fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn'])
+    throw unsupportedOption(kind, 'fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn'])
   const policy = text(options.propagationPolicy)
   if (!['', 'Background', 'Foreground', 'Orphan'].includes(policy))
-    throw unsupportedValueError(kind, 'propagationPolicy', policy, [
-      'Background',
-      'Foreground',
-      'Orphan',
-      'nil',
-    ])
+    throw unsupportedOption(kind, 'propagationPolicy', policy, ['Background', 'Foreground', 'Orphan', 'nil'])
   if (policy !== '' && typeof options.orphanDependents === 'boolean') throw conflictingPoliciesError(policy)
   // Admission receives UpdateOptions for a patch.
   return {
@@ -63,32 +73,7 @@ function validateOptions(kind: OptionsKind, options: JsonObject): JsonObject {
 
 export const isDryRun = ({ dryRun }: JsonObject): boolean => listOf(dryRun).length > 0
 
-function unsupportedValueError(
-  kind: OptionsKind,
-  field: string,
-  value: unknown,
-  supported: readonly string[],
-): StatusError {
-  const message = `Unsupported value: ${JSON.stringify(value)}: supported values: ${supported.map(option => `"${option}"`).join(', ')}`
-  return invalidOptions(kind, { reason: 'FieldValueNotSupported', message, field })
-}
-
 function conflictingPoliciesError(policy: string): StatusError {
   const message = `Invalid value: ${JSON.stringify(policy)}: orphanDependents and deletionPropagation cannot be both set`
-  return invalidOptions('DeleteOptions', {
-    reason: 'FieldValueInvalid',
-    message,
-    field: 'propagationPolicy',
-  })
-}
-
-interface Cause {
-  readonly reason: string
-  readonly message: string
-  readonly field: string
-}
-
-export function invalidOptions(kind: OptionsKind, cause: Cause): StatusError {
-  const message = `${kind}.${group} "" is invalid: ${cause.field}: ${cause.message}`
-  return new StatusError(422, 'Invalid', message, { details: { group, kind, causes: [cause] } })
+  return invalidOptions('DeleteOptions', 'FieldValueInvalid', 'propagationPolicy', message)
 }

@@ -1,7 +1,7 @@
 import { randomInt, randomUUID } from 'node:crypto'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { prepareWrite } from '#shared/apiserver/schema/strategy.ts'
-import { fieldsOf, type GroupVersionKind, type Json, type JsonObject } from '#shared/kube/index.ts'
+import { type GroupVersionKind, type Json, type JsonObject, objectOf } from '#shared/kube/index.ts'
 import { qualityOfService } from '#shared/quantity/qualityOfService.ts'
 import type { ServedResource } from '../../catalog/served.ts'
 import { text } from '../../tables/index.ts'
@@ -42,7 +42,7 @@ export function prepareForCreate(object: JsonObject, context: StorageContext): J
   const hasStatus = resource.subresources.includes('status')
   const prepared = resource.isCustom ? object : prepareWrite(object, null, { subresource: '', hasStatus })
   const initialized = hasStatus && !resource.isCustom ? withInitialStatus(prepared, context) : prepared
-  const metadata: Record<string, Json> = { ...(fieldsOf(initialized.metadata) as JsonObject) }
+  const metadata: Record<string, Json> = { ...objectOf(initialized.metadata) }
   if (!resource.isCustom && !resourcesWithGeneration.has(keyOf(resource))) delete metadata.generation
   metadata.uid = randomUUID()
   const prefix = text(metadata.generateName)
@@ -55,7 +55,7 @@ export function prepareForCreate(object: JsonObject, context: StorageContext): J
 function applyCreateStrategy(object: JsonObject, { group, resource }: ServedResource): JsonObject {
   if (group === 'batch' && resource === 'jobs') return generateJobSelector(object)
   if (group === '' && resource === 'namespaces')
-    return { ...object, spec: { ...(fieldsOf(object.spec) as JsonObject), finalizers: ['kubernetes'] } }
+    return { ...object, spec: { ...objectOf(object.spec), finalizers: ['kubernetes'] } }
   return object
 }
 
@@ -84,8 +84,8 @@ export function prepareForUpdate(object: JsonObject, old: JsonObject, context: S
     resource.isCustom || (subresource !== '' && subresource !== 'status')
       ? object
       : prepareWrite(object, before, { subresource, hasStatus })
-  const metadata: Record<string, Json> = { ...(fieldsOf(prepared.metadata) as JsonObject) }
-  const oldMetadata = fieldsOf(old.metadata) as JsonObject
+  const metadata: Record<string, Json> = { ...objectOf(prepared.metadata) }
+  const oldMetadata = objectOf(old.metadata)
   for (const name of ['uid', 'resourceVersion', 'creationTimestamp'] as const)
     if (oldMetadata[name] !== undefined) metadata[name] = oldMetadata[name]
   if (!resource.isCustom && !resourcesWithGeneration.has(keyOf(resource))) delete metadata.generation
@@ -106,8 +106,8 @@ export function applySubresourceUpdate(
   updated: JsonObject,
   old: JsonObject,
 ): JsonObject {
-  const spec = fieldsOf(old.spec) as JsonObject
-  const updatedSpec = fieldsOf(updated.spec) as JsonObject
+  const spec = objectOf(old.spec)
+  const updatedSpec = objectOf(updated.spec)
   switch (subresource) {
     case 'scale':
       return { ...old, spec: updatedSpec }
@@ -122,8 +122,8 @@ export function applySubresourceUpdate(
       return copyManagedFields(updated, { ...old, spec: { ...spec, ephemeralContainers } })
     }
     case 'approval': {
-      const { conditions = [] } = fieldsOf(updated.status) as JsonObject
-      const status = { ...(fieldsOf(old.status) as JsonObject), conditions }
+      const { conditions = [] } = objectOf(updated.status)
+      const status = { ...objectOf(old.status), conditions }
       return copyManagedFields(updated, { ...old, status })
     }
     default:
@@ -132,7 +132,7 @@ export function applySubresourceUpdate(
 }
 
 function copyManagedFields({ metadata }: JsonObject, object: JsonObject): JsonObject {
-  const { managedFields } = fieldsOf(metadata) as JsonObject
+  const { managedFields } = objectOf(metadata)
   if (managedFields === undefined) return object
-  return { ...object, metadata: { ...(fieldsOf(object.metadata) as JsonObject), managedFields } }
+  return { ...object, metadata: { ...objectOf(object.metadata), managedFields } }
 }

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import type { ClusterState, WebhookCall, WebhookResponse } from '#shared/apiserver/request/types.ts'
 import { at, listOf } from '#shared/kube/index.ts'
+import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore } from '../../store/index.ts'
 import { integer, text } from '../../tables/index.ts'
 
@@ -61,8 +62,7 @@ function findServiceError(
   if (!listOf(at(service, 'spec', 'ports')).some(item => at(item, 'port') === port))
     return `no service port ${port} found for service "${name}"`
   const isReady = store
-    .collection({ group: 'discovery.k8s.io', resource: 'endpointslices' })
-    .list(namespace)
+    .list({ group: 'discovery.k8s.io', resource: 'endpointslices' }, namespace)
     .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
     .some(slice => listOf(slice.endpoints).some(item => at(item, 'conditions', 'ready') !== false))
   return isReady ? null : `no endpoints available for service "${name}"`
@@ -84,5 +84,3 @@ function parseExpiry(bundle: string): number | null {
     return null
   }
 }
-
-const formatTimestamp = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z')

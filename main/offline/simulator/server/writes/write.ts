@@ -1,10 +1,10 @@
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   apiVersionOf,
-  fieldsOf,
   type GroupVersionKind,
   isMapping,
   type JsonObject,
+  objectOf,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import type { Catalog } from '../../catalog/catalog.ts'
@@ -145,12 +145,8 @@ export function decodeObject(body: unknown, kind: GroupVersionKind, { route, res
  * Sets the object's namespace from the URL.
  * @throws StatusError 400 if its name or namespace conflicts with the URL
  */
-export function ensureMatchesRoute(
-  object: JsonObject,
-  route: ResourceRoute,
-  resource: ServedResource,
-): JsonObject {
-  const metadata = fieldsOf(object.metadata) as JsonObject
+function ensureMatchesRoute(object: JsonObject, route: ResourceRoute, resource: ServedResource): JsonObject {
+  const metadata = objectOf(object.metadata)
   const name = text(metadata.name)
   if (route.name !== '' && name !== '' && name !== route.name)
     throw badRequest(`the name of the object (${name}) does not match the name on the URL (${route.name})`)

@@ -12,6 +12,7 @@ import {
   isMapping,
   type JsonObject,
   type KubeObject,
+  objectOf,
 } from '#shared/kube/index.ts'
 import type { Catalog } from '../../catalog/catalog.ts'
 import type { ServedResource } from '../../catalog/served.ts'
@@ -21,7 +22,7 @@ import { text } from '../../tables/index.ts'
 import { parseJson, unsupportedMediaType } from '../body.ts'
 import { formatListItem } from '../format.ts'
 import { atVersion } from '../list.ts'
-import { objectNotFound } from '../status.ts'
+import { forbiddenOption, objectNotFound } from '../status.ts'
 import { bindPod, createSimulatedToken, serializeScale } from './actions.ts'
 import { toStatusError } from './admissionStatus.ts'
 import { ClusterStateProvider } from './clusterStateProvider.ts'
@@ -32,7 +33,7 @@ import {
   requireResourceVersion,
   timeoutError,
 } from './conflicts.ts'
-import { checkEviction, recordDisruption } from './eviction.ts'
+import { checkEviction, pdbResource, recordDisruption } from './eviction.ts'
 import {
   buildShape,
   checkApply,
@@ -40,7 +41,7 @@ import {
   serverSideApply,
   updateManagedFields,
 } from './managers.ts'
-import { invalidOptions, isDryRun } from './options.ts'
+import { isDryRun } from './options.ts'
 import { checkPatchType, isApply, parseApplyBody, patchObject } from './patches.ts'
 import { StoreWriter, type WriteListener } from './storeWriter.ts'
 import { applySubresourceUpdate, prepareForCreate, prepareForUpdate } from './strategy.ts'
@@ -48,7 +49,6 @@ import { createWebhookSimulator, type WebhookScript } from './webhooks.ts'
 import {
   createBaseRequest,
   decodeObject,
-  ensureMatchesRoute,
   resolveRequestKind,
   resolveVerb,
   type Write,
@@ -77,6 +77,8 @@ export interface WriteHandlerOptions {
 
 /** Matches the API server's timeout for writes. */
 const requestTimeoutMs = 34_000
+
+const pods = { group: '', resource: 'pods' }
 
 interface WriteContext {
   readonly write: Write
@@ -155,7 +157,7 @@ export class WriteHandler {
   #requireStored(context: WriteContext): KubeObject {
     const { resource, route } = context.write
     const object = this.#findStored(context)
-    if (object === null) throw objectNotFound(resource.group, resource.resource, route.name)
+    if (object === null) throw objectNotFound(resource, route.name)
     return object
   }
 
@@ -173,8 +175,8 @@ export class WriteHandler {
     if (stored !== null)
       return { ...success(trace, 201, this.#createSubresource(context, stored, admitted)), isObject: false }
     if (resource.resource === 'bindings') {
-      const pod = this.#setup.store.get({ group: '', resource: 'pods' }, route.namespace, name)
-      if (pod === null) throw objectNotFound('', 'pods', name)
+      const pod = this.#setup.store.get(pods, route.namespace, name)
+      if (pod === null) throw objectNotFound(pods, name)
       return { ...success(trace, 201, this.#bind(context, pod, admitted)), isObject: false }
     }
     return this.#storeNew(context, admitted, trace)
@@ -188,11 +190,8 @@ export class WriteHandler {
     if (existing !== null) throw alreadyExists(resource, nameOf(prepared), trace.warnings)
     if (isDryRun(write.options)) return success(trace, 201, prepared)
     if (text(fieldsOf(admitted.metadata).resourceVersion) !== '') throw versionOnCreateError()
-    return success(
-      trace,
-      201,
-      this.#writer.create(resource.stored ?? resource, prepared as unknown as KubeObject),
-    )
+    const created = this.#writer.create(resource.stored ?? resource, prepared as unknown as KubeObject)
+    return success(trace, 201, created)
   }
 
   /** Handles a POST to a subresource and returns the response body. */
@@ -205,25 +204,21 @@ export class WriteHandler {
 
   #bind({ write, now }: WriteContext, pod: KubeObject, binding: JsonObject): object {
     const after = bindPod(pod, binding, now)
-    if (!isDryRun(write.options)) this.#writer.update({ group: '', resource: 'pods' }, pod, after)
+    if (!isDryRun(write.options)) this.#writer.update(pods, pod, after)
     return createdStatus
   }
 
   /** @throws StatusError 409, 429 */
   #evict({ write, now }: WriteContext, pod: KubeObject, eviction: JsonObject): object {
-    const options = fieldsOf(eviction.deleteOptions) as JsonObject
+    const options = objectOf(eviction.deleteOptions)
     const kind = { group: '', kind: 'Pod' }
     const conflict = findDeleteConflict(kind, pod, fieldsOf(options.preconditions))
     if (conflict !== null) throw conflict
     const { store } = this.#setup
     const pdb = checkEviction(store, pod)
     if (isDryRun(write.options) || isDryRun(options)) return createdStatus
-    if (pdb !== null)
-      store.put(
-        { group: 'policy', resource: 'poddisruptionbudgets' },
-        recordDisruption(pdb, pod.metadata.name, now),
-      )
-    const pods = { group: '', resource: 'pods' }
+    if (pdb !== null) store.put(pdbResource, recordDisruption(pdb, pod.metadata.name, now))
+
     this.#applyDeletion(pods, pod, applyDeletion(pod as unknown as JsonObject, pods, options, now))
     return createdStatus
   }
@@ -237,7 +232,7 @@ export class WriteHandler {
       return this.#replace(context, stored, object)
     }
     const isNew = route.subresource === '' && createsOnUpdate(resource)
-    if (!isNew) throw objectNotFound(resource.group, resource.resource, route.name)
+    if (!isNew) throw objectNotFound(resource, route.name)
     return this.#create(context, withName(object, route.name))
   }
 
@@ -248,19 +243,11 @@ export class WriteHandler {
     checkPatchType(write.mediaType, type)
     if (isApply(write.mediaType)) return this.#apply(context)
     if (write.force)
-      throw invalidOptions('PatchOptions', {
-        reason: 'FieldValueForbidden',
-        message: 'Forbidden: may not be specified for non-apply patch',
-        field: 'force',
-      })
+      throw forbiddenOption('PatchOptions', 'force', 'may not be specified for non-apply patch')
     const stored = this.#requireStored(context)
     const before = this.#toRequestKind(context, stored)
     const after = patchObject(before, write.body, write.mediaType, type)
-    return this.#replace(
-      context,
-      stored,
-      ensureMatchesRoute(decodeObject(after, kind, write), write.route, write.resource),
-    )
+    return this.#replace(context, stored, decodeObject(after, kind, write))
   }
 
   #apply(context: WriteContext): WriteResponse {
@@ -270,8 +257,7 @@ export class WriteHandler {
     const applied = withName(decodeObject(body, kind, write), route.name)
     checkApply(applied as unknown as KubeObject, write.options.fieldManager)
     const stored = this.#findStored(context)
-    if (stored === null && route.subresource !== '')
-      throw objectNotFound(resource.group, resource.resource, route.name)
+    if (stored === null && route.subresource !== '') throw objectNotFound(resource, route.name)
     const live = stored === null ? null : this.#applyDefaults(context, this.#toRequestKind(context, stored))
     const conflict = stored === null ? null : findUpdateConflict(resource, stored, fieldsOf(applied.metadata))
     if (conflict !== null) throw conflict
@@ -344,7 +330,7 @@ export class WriteHandler {
     const conflict = findUpdateConflict(resource, stored, fieldsOf(object.metadata))
     const trace = this.#trace(context, { ...baseRequest, object, oldObject })
     if (conflict !== null && !isDeniedDuringMutation(trace)) throw conflict
-    this.#throwIfDenied(trace, { ...baseRequest, object })
+    if (trace.status !== null) throw toStatusError(trace.status, { ...baseRequest, object }, trace)
     const mutated = trace.objects.at(-1) ?? object
     const isScale = subresource === 'scale'
     const admitted = applySubresourceUpdate(subresource, mutated, oldObject)
@@ -384,7 +370,7 @@ export class WriteHandler {
   #delete(context: WriteContext): WriteResponse {
     const { write, baseRequest } = context
     const { resource, route } = write
-    if (route.subresource !== '') throw objectNotFound(resource.group, resource.resource, route.name)
+    if (route.subresource !== '') throw objectNotFound(resource, route.name)
     const stored = this.#requireStored(context)
     const conflict = findDeleteConflict(resource, stored, fieldsOf(write.options.preconditions))
     if (conflict !== null) throw conflict
@@ -417,7 +403,7 @@ export class WriteHandler {
     const warnings = new Set<string>()
     const { store } = this.#setup
     const storageResource = resource.stored ?? resource
-    for (const { metadata } of store.collection(storageResource).list(route.namespace)) {
+    for (const { metadata } of store.list(storageResource, route.namespace)) {
       const namespace = metadata.namespace ?? ''
       const stored = store.get(storageResource, namespace, metadata.name)
       // Skip objects that were deleted concurrently, like the API server.
@@ -445,12 +431,8 @@ export class WriteHandler {
   /** @throws StatusError if admission denies the request */
   #admit(context: WriteContext, request: TraceRequest): Trace {
     const trace = this.#trace(context, request)
-    this.#throwIfDenied(trace, request)
-    return trace
-  }
-
-  #throwIfDenied(trace: Trace, request: TraceRequest): void {
     if (trace.status !== null) throw toStatusError(trace.status, request, trace)
+    return trace
   }
 
   #trace({ cluster, deadline }: WriteContext, request: TraceRequest): Trace {
