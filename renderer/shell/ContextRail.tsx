@@ -4,6 +4,7 @@ import { useProblemBadge } from '#renderer/components/problems/badge.ts'
 import {
   announce,
   Icon,
+  type IconName,
   keyLabel,
   type MenuEntry,
   PopupMenu,
@@ -32,12 +33,7 @@ export const ContextRail = memo(function ContextRail({ current }: { readonly cur
   }, [context, items.length])
   return (
     <nav className={styles.rail} aria-label="Contexts">
-      <RailButton
-        label="All contexts"
-        isCurrent={current.view === 'contexts'}
-        onPress={() => navigate(addressOf.contexts())}
-        icon="home"
-      />
+      <RailButton label="All contexts" view="contexts" current={current} icon="home" />
       <div className={styles.divider} />
       <ul className={styles.tiles} ref={tilesRef}>
         {items.map((item, index) => (
@@ -46,24 +42,20 @@ export const ContextRail = memo(function ContextRail({ current }: { readonly cur
           </li>
         ))}
       </ul>
-      <RailButton
-        label="Settings"
-        isCurrent={current.view === 'settings'}
-        onPress={() => navigate(addressOf.settings())}
-        icon="settings"
-      />
+      <RailButton label="Settings" view="settings" current={current} icon="settings" />
     </nav>
   )
 })
 
 interface RailButtonProps {
   readonly label: string
-  readonly isCurrent: boolean
-  readonly icon: 'home' | 'settings'
-  readonly onPress: () => void
+  readonly icon: IconName
+  readonly view: 'contexts' | 'settings'
+  readonly current: Address
 }
 
-function RailButton({ label, isCurrent, icon, onPress }: RailButtonProps) {
+function RailButton({ label, icon, view, current }: RailButtonProps) {
+  const isCurrent = current.view === view
   return (
     <Tooltip text={label}>
       <button
@@ -71,7 +63,7 @@ function RailButton({ label, isCurrent, icon, onPress }: RailButtonProps) {
         className={`${styles.tile} ${isCurrent ? styles.current : ''}`}
         aria-label={label}
         aria-current={isCurrent ? 'page' : undefined}
-        onClick={onPress}
+        onClick={() => navigate(addressOf[view]())}
       >
         <Icon name={icon} />
       </button>

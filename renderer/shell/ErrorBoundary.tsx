@@ -29,39 +29,30 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
   override render(): ReactNode {
     const { message } = this.state
     if (message === null) return this.props.children
-    if (this.props.isRoot)
-      return <RootErrorScreen message={message} onRetry={() => this.setState({ message: null })} />
+    const { isRoot } = this.props
+    const retry = () => this.setState({ message: null })
+    const showContexts = () => {
+      navigate(addressOf.contexts())
+      retry()
+    }
+    const scope = isRoot
+      ? 'Your contexts are still connected.'
+      : 'The cluster and other views are not affected.'
     return (
       <EmptyState
         tone="bad"
-        title="Could not display this view"
-        detail="An internal error occurred. See the log in Diagnostics. The cluster and other views are not affected."
+        title={isRoot ? 'Could not display this page' : 'Could not display this view'}
+        detail={`An internal error occurred. See the log in Diagnostics. ${scope}`}
         causes={[message]}
-        actions={<Button onPress={() => this.setState({ message: null })}>Retry</Button>}
+        actions={
+          <>
+            <Button onPress={retry}>Retry</Button>
+            {isRoot && <Button onPress={showContexts}>All contexts</Button>}
+          </>
+        }
       />
     )
   }
-}
-
-function RootErrorScreen({ message, onRetry }: { readonly message: string; readonly onRetry: () => void }) {
-  const goToContexts = () => {
-    navigate(addressOf.contexts())
-    onRetry()
-  }
-  return (
-    <EmptyState
-      tone="bad"
-      title="Could not display this page"
-      detail="An internal error occurred. See the log in Diagnostics. Your contexts are still connected."
-      causes={[message]}
-      actions={
-        <>
-          <Button onPress={onRetry}>Retry</Button>
-          <Button onPress={goToContexts}>All contexts</Button>
-        </>
-      }
-    />
-  )
 }
 
 /** Writes a renderer error to the main process's log. */

@@ -36,17 +36,17 @@ export function RequestedDialogs() {
 }
 
 function StreamDialog({ request }: { readonly request: StreamDialogRequest }) {
-  const { type, context, objectRef, container } = request
+  const { type, context, objectRef } = request
   const commonProps = { context, objectRef, onClose: closeStreamDialog }
   switch (type) {
     case 'shell':
     case 'attach':
-      return <ShellDialog {...commonProps} kind={type} container={container} />
+      return <ShellDialog {...commonProps} kind={type} />
     case 'debug':
       return <DebugDialog {...commonProps} />
     case 'forward':
       return <ForwardDialog {...commonProps} />
     case 'files':
-      return <FilesDialog {...commonProps} container={container} />
+      return <FilesDialog {...commonProps} />
   }
 }

@@ -1,12 +1,12 @@
 import { ResourceListView } from '#renderer/features/resources/index.ts'
-import { useDiscovery, useIsViewActive, useReadyContexts } from '#renderer/platform/live/index.ts'
+import { useDiscovery, useReadyContexts } from '#renderer/platform/live/index.ts'
 import type { Address } from '#renderer/routing/index.ts'
 import type { ContextId, ObjectRef, Resource, ResourceInfo } from '#shared/kube/index.ts'
 import { lazyView } from './lazyView.tsx'
 
 const LogsPanel = lazyView(async () => (await import('#renderer/features/logs/index.ts')).LogsPanel)
 const ObjectView = lazyView(
-  async () => (await import('#renderer/features/resources/object/ObjectView.tsx')).ObjectView,
+  async () => (await import('#renderer/features/resources/object/index.ts')).ObjectView,
 )
 
 export function ObjectPage({ context, ref, tab, violation }: Extract<Address, { readonly view: 'object' }>) {
@@ -14,8 +14,7 @@ export function ObjectPage({ context, ref, tab, violation }: Extract<Address, { 
 }
 
 function LogsTab({ context, objectRef }: { readonly context: ContextId; readonly objectRef: ObjectRef }) {
-  const isActive = useIsViewActive()
-  return <LogsPanel context={context} target={{ type: 'object', ref: objectRef }} isActive={isActive} />
+  return <LogsPanel context={context} target={{ type: 'object', ref: objectRef }} />
 }
 
 export function ListPage({ context, resource, query }: Extract<Address, { readonly view: 'list' }>) {

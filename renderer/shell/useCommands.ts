@@ -7,7 +7,7 @@ import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, getHistoryAvailability, goBack, navigate, useAddress } from '#renderer/routing/index.ts'
 import type { HostCommand } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { copyCurrentLink } from './actions.ts'
 import { addKubeconfigs } from './openFiles.ts'
 import { closeActiveTab, cycleTab, useTabs } from './tabStore.ts'
@@ -64,19 +64,6 @@ const actions: Readonly<Record<HostCommand, (targets: CommandTargets) => void>> 
   copyLink: copyCurrentLink,
 }
 
-const alwaysEnabled: readonly HostCommand[] = [
-  'palette',
-  'settings',
-  'contexts',
-  'openKubeconfig',
-  'openSnapshot',
-  'themeSystem',
-  'themeLight',
-  'themeDark',
-  'shortcuts',
-  'copyLink',
-]
-
 /** Sends the enabled commands to the main process when the address, tabs or history change. */
 function useMenuState(context: ContextId | null): void {
   const address = useAddress()
@@ -101,10 +88,13 @@ function useMenuState(context: ContextId | null): void {
 
 function getEnabledCommands(tabCount: number): HostCommand[] {
   const { canGoBack, canGoForward } = getHistoryAvailability()
-  const commands = [...alwaysEnabled]
-  if (tabCount > 0) commands.push('closeTab')
-  if (tabCount > 1) commands.push('nextTab', 'previousTab')
-  if (canGoBack) commands.push('back')
-  if (canGoForward) commands.push('forward')
-  return commands
+  const hasOtherTabs = tabCount > 1
+  const enabled = {
+    closeTab: tabCount > 0,
+    nextTab: hasOtherTabs,
+    previousTab: hasOtherTabs,
+    back: canGoBack,
+    forward: canGoForward,
+  }
+  return (Object.keys(actions) as HostCommand[]).filter(command => ownValue(enabled, command) ?? true)
 }

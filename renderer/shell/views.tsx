@@ -61,7 +61,7 @@ registerView('map', {
   nav: { group: 'top', title: 'Map', icon: Network },
   keywords: ['graph', 'topology', 'applications', 'tree'],
   tabTitle: ({ namespace }) => ({ detail: namespace ?? '' }),
-  component: lazyView(async () => (await import('#renderer/features/resources/map/MapView.tsx')).MapView),
+  component: lazyView(async () => (await import('#renderer/features/resources/map/index.ts')).MapView),
 })
 registerView('helm', {
   title: 'Helm releases',

@@ -15,8 +15,7 @@ export interface RowsAndDetailProps {
 }
 
 /** A table of differences, with the selected row's comparison below it. */
-export function RowsAndDetail(props: RowsAndDetailProps) {
-  const { label, context, columns, rows, filter, renderDetail } = props
+export function RowsAndDetail({ rows, filter, renderDetail, ...table }: RowsAndDetailProps) {
   const [selectedKey, setSelectedKey] = useState<string | null>(null)
   return (
     <SplitPane
@@ -25,9 +24,7 @@ export function RowsAndDetail(props: RowsAndDetailProps) {
       initialPercent={60}
       first={
         <LocalTable
-          label={label}
-          context={context}
-          columns={columns}
+          {...table}
           rows={filterRows(rows, filter)}
           initialSort={{ column: 'State', descending: false }}
           onOpen={row => setSelectedKey(row.key)}

@@ -19,7 +19,7 @@ import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { EventFilter, EventGroup, EventGroups } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { EventDetail } from './EventDetail.tsx'
-import { EventFilters, noFilter } from './EventFilters.tsx'
+import { EventFilters, type EventFiltersProps, noFilter } from './EventFilters.tsx'
 
 const columns = [
   column('Last seen', 'date'),
@@ -54,13 +54,9 @@ export function EventsView({ context }: ContextProps) {
   )
 }
 
-interface PageProps extends ContextProps {
-  readonly events: EventGroups
-  readonly filter: EventFilter
-  readonly onFilterChange: (filter: EventFilter) => void
-}
+type EventsProps = ContextProps & EventFiltersProps
 
-function Page({ context, events, filter, onFilterChange }: PageProps) {
+function Page({ context, events, filter, onFilterChange }: EventsProps) {
   const name = useContextEntry(context)?.label ?? context
   const [active, setActive] = useState<string | null>(null)
   const isWide = useMinWidth(wideLayoutWidth)
@@ -82,7 +78,7 @@ function Page({ context, events, filter, onFilterChange }: PageProps) {
   )
 }
 
-function EventNotes({ events: { source, groups, matching, omitted } }: Pick<PageProps, 'events'>) {
+function EventNotes({ events: { source, groups, matching, omitted } }: Pick<EventsProps, 'events'>) {
   const isTruncated = matching > groups.length
   if (source.state === 'live' && source.error === null && !isTruncated && omitted === 0) return null
   return (
@@ -103,7 +99,7 @@ function EventNotes({ events: { source, groups, matching, omitted } }: Pick<Page
   )
 }
 
-interface EventTableProps extends Pick<PageProps, 'context' | 'events'> {
+interface EventTableProps extends Pick<EventsProps, 'context' | 'events'> {
   readonly onActiveChange: (id: string | null) => void
 }
 

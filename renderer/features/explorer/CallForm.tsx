@@ -70,13 +70,8 @@ function getFieldError({ name }: ApiParameter, draft: DraftCall): string | undef
   return draft.preview?.problems.find(({ parameter }) => parameter === name)?.message
 }
 
-interface QueryProps {
-  readonly parameters: readonly ApiParameter[]
-  readonly draft: DraftCall
-}
-
 /** Expanded by default, so that the available parameters are easy to discover. */
-function Query({ parameters, draft }: QueryProps) {
+function Query({ parameters, draft }: ParametersProps) {
   const setCount = parameters.filter(({ name }) => draft.values(name).some(value => value !== '')).length
   const [isOpen, setIsOpen] = useState(true)
   return (

@@ -59,7 +59,7 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
         {operation.documentation !== '' && <p className={styles.text}>{operation.documentation}</p>}
         <CallForm context={context} operation={operation} draft={draft} />
       </div>
-      {(isWide || sender.state.type !== 'idle') && <ResponsePane operation={operation} sender={sender} />}
+      {(isWide || sender.state.type !== 'idle') && <ResponsePane sender={sender} />}
     </article>
   )
 }

@@ -13,7 +13,7 @@ import {
   Tabs,
 } from '#renderer/components/ui/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
-import type { ApiCallResponse, ApiOperation } from '#shared/ipc/index.ts'
+import type { ApiCallResponse } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import { ChannelResponse } from './ChannelResponse.tsx'
 import styles from './Explorer.module.css'
@@ -23,21 +23,20 @@ import { StreamResponse } from './StreamResponse.tsx'
 import type { RequestSender } from './useRequestSender.ts'
 
 interface ResponsePaneProps {
-  readonly operation: ApiOperation
   readonly sender: RequestSender
 }
 
 /** Shows the server's response, or the state of the pending request. */
-export function ResponsePane({ operation, sender }: ResponsePaneProps) {
+export function ResponsePane({ sender }: ResponsePaneProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <div className={styles.response} tabIndex={0}>
-      <Content operation={operation} sender={sender} />
+      <Content sender={sender} />
     </div>
   )
 }
 
-function Content({ operation, sender }: ResponsePaneProps) {
+function Content({ sender }: ResponsePaneProps) {
   const { state } = sender
   switch (state.type) {
     case 'idle':
@@ -58,7 +57,7 @@ function Content({ operation, sender }: ResponsePaneProps) {
     case 'answer':
       return <HttpResponse response={state.response} />
     case 'stream':
-      return <StreamResponse operation={operation} frame={state.frame} entries={state.entries} />
+      return <StreamResponse frame={state.frame} entries={state.entries} />
     case 'channel':
       return <ChannelResponse frame={state.frame} messages={state.messages} onInput={state.input} />
     default:

@@ -74,6 +74,8 @@ export function SchemaTab(props: SchemaTabProps) {
   )
 }
 
+const kindId = (ref: Omit<ContextKindRef, 'context'>): string => `${apiVersionOf(ref)}/${ref.kind}`
+
 const noResources: readonly ResourceInfo[] = []
 
 interface KindSchemaViewProps {
@@ -160,14 +162,6 @@ function kindOptions(resources: readonly ResourceInfo[]) {
       ]
     })
     .sort((a, b) => (a.label < b.label ? -1 : 1))
-}
-
-function kindId(kindRef: {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
-}): string {
-  return `${apiVersionOf(kindRef)}/${kindRef.kind}`
 }
 
 function parseKindId(context: ContextId, kind: string): ContextKindRef | null {

@@ -8,7 +8,7 @@ import {
   Section,
   type Tone,
 } from '#renderer/components/ui/index.ts'
-import type { ApiOperation, ApiStreamEntry, ApiStreamFrame } from '#shared/ipc/index.ts'
+import type { ApiStreamEntry, ApiStreamFrame } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Explorer.module.css'
 import { Headers, RequestError, StatusChip } from './ResponseParts.tsx'
@@ -16,7 +16,6 @@ import { jsonToYaml, truncateForDisplay } from './responseText.ts'
 import { maxBufferedEntries } from './useRequestSender.ts'
 
 interface StreamResponseProps {
-  readonly operation: ApiOperation
   readonly frame: Omit<ApiStreamFrame, 'entries'>
   readonly entries: readonly ApiStreamEntry[]
 }

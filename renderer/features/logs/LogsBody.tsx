@@ -23,7 +23,6 @@ import { useTargetLabel } from './useTargetLabel.ts'
 
 export interface LogsBodyProps extends ContextProps {
   readonly params: LogParams
-  readonly isActive: boolean
   readonly onChange: (patch: Partial<Omit<LogParams, 'target'>>) => void
   /** Opens the same logs in a tab or in the dock. */
   readonly moveAction: { readonly label: string; readonly open: () => void }
@@ -32,7 +31,7 @@ export interface LogsBodyProps extends ContextProps {
 const noHiddenSources: readonly number[] = []
 
 /** The log viewer with its toolbars, details pane and status bar. */
-export function LogsBody({ context, params, isActive, onChange, moveAction }: LogsBodyProps) {
+export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProps) {
   const targetLabel = useTargetLabel(context, params.target)
   const [hidden, setHidden] = useState(noHiddenSources)
   const [mode, setMode] = useState<FollowMode>('following')
@@ -42,7 +41,7 @@ export function LogsBody({ context, params, isActive, onChange, moveAction }: Lo
   const [menu, setMenu] = useState<MenuTarget | null>(null)
   const grid = useRef<LogGrid>(null)
   const root = useRef<HTMLDivElement>(null)
-  const logs = useLogSession(context, params, isActive, hidden)
+  const logs = useLogSession(context, params, hidden)
   const { feed, tags } = logs
   // Source IDs are specific to a feed, so reset the hidden sources when the feed changes.
   useEffect(() => (feed === null ? undefined : setHidden(noHiddenSources)), [feed])

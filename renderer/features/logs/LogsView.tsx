@@ -1,6 +1,5 @@
 import { openLogs } from '#renderer/components/panels/streams.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import { addressOf, type LogParams, navigate } from '#renderer/routing/index.ts'
 import { LogsBody } from './LogsBody.tsx'
 import { savePanelParams } from './panelParams.ts'
@@ -11,7 +10,6 @@ export interface LogsViewProps extends ContextProps {
 
 /** A standalone log view that stores its options in the URL. */
 export function LogsView({ context, place }: LogsViewProps) {
-  const isActive = useIsViewActive()
   const moveToDock = () => {
     savePanelParams(context, place)
     const { target } = place
@@ -21,7 +19,6 @@ export function LogsView({ context, place }: LogsViewProps) {
     <LogsBody
       context={context}
       params={place}
-      isActive={isActive}
       onChange={patch =>
         navigate(addressOf.logs(context, place.target, { ...place, ...patch }), { replace: true })
       }

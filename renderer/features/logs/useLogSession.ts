@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { useLastLoaded } from '#renderer/components/ui/index.ts'
+import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import type { LogParams } from '#renderer/routing/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -25,7 +26,6 @@ const noSources: readonly LogSource[] = []
 export function useLogSession(
   context: ContextId,
   { target, options, filter, looks }: LogParams,
-  isActive: boolean,
   hidden: readonly number[],
 ): LogSessionState {
   const problems = { filter: getPatternError(filter), search: getPatternError(looks.search) }
@@ -33,7 +33,7 @@ export function useLogSession(
   const lastValid = useLastLoaded(problems.filter === null ? { ...filter, hidden: [...hidden] } : null)
   const validFilter = lastValid ?? { ...filter, text: '', hidden: [] }
   const search = problems.search === null && looks.search.text !== '' ? looks.search : null
-  const feedState = useLogFeed({ context, target, options, filter: validFilter, search }, isActive)
+  const feedState = useLogFeed({ context, target, options, filter: validFilter, search }, useIsViewActive())
   const sources = feedState.stats?.sources ?? noSources
   const sourceKey = JSON.stringify(
     sources.map(({ id, namespace, pod, container }) => [id, namespace, pod, container]),

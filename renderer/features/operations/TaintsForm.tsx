@@ -7,6 +7,7 @@ import { emptyPair, PairFields, usePair, validatePair } from './PairFields.tsx'
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const
 type Effect = (typeof effects)[number]
+type TaintId = { readonly key: string; readonly effect: string }
 const parseEffect = (text: string): Effect => effects.find(candidate => candidate === text) ?? 'NoSchedule'
 
 /** Edits node taints. For multiple nodes, only the pending changes are listed. */
@@ -14,37 +15,23 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
   const { set, remove } = operation
   const isBulk = request.targets.length > 1
   const listed = isBulk ? remove : listAt(object, 'spec', 'taints')
-  const matchesTaint = (key: string, effect: string) => (candidate: { key: string; effect: string }) =>
-    candidate.key === key && candidate.effect === effect
+  const without = <T extends TaintId>(taints: readonly T[], { key, effect }: TaintId) =>
+    taints.filter(other => other.key !== key || other.effect !== effect)
   return (
     <>
       <AddTaint
         onProblem={onProblem}
         onRemove={
-          isBulk
-            ? taint =>
-                onChange({
-                  ...operation,
-                  remove: [
-                    ...remove.filter(candidate => !matchesTaint(taint.key, taint.effect)(candidate)),
-                    taint,
-                  ],
-                })
-            : null
+          isBulk ? taint => onChange({ ...operation, remove: [...without(remove, taint), taint] }) : null
         }
-        onAdd={taint =>
-          onChange({
-            ...operation,
-            set: [...set.filter(candidate => !matchesTaint(taint.key, taint.effect)(candidate)), taint],
-          })
-        }
+        onAdd={taint => onChange({ ...operation, set: [...without(set, taint), taint] })}
       />
       <ul className={styles.entries} aria-label="Taints">
         {listed.map(taint => {
           const key = textAt(taint, 'key')
           const effect = parseEffect(textAt(taint, 'effect'))
-          const isRemoved = remove.some(matchesTaint(key, effect))
-          const others = remove.filter(candidate => !matchesTaint(key, effect)(candidate))
+          const others = without(remove, { key, effect })
+          const isRemoved = others.length < remove.length
           return (
             <li key={`${key} ${effect}`} className={styles.entry}>
               <span className={`growing-cell mono ${isRemoved ? styles.removed : ''}`}>

@@ -1,12 +1,5 @@
 import { getStreamDisabledReason } from '#renderer/components/panels/streamAccess.ts'
-import {
-  openAttach,
-  openDebug,
-  openFiles,
-  openForward,
-  openLogs,
-  openShell,
-} from '#renderer/components/panels/streams.ts'
+import { openLogs, openStreamDialog } from '#renderer/components/panels/streams.ts'
 import { announce } from '#renderer/components/ui/index.ts'
 import type { ActionId } from '#renderer/platform/keys/shortcuts.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
@@ -43,7 +36,11 @@ export function streamActions(
 ): readonly StreamAction[] {
   const isNode = ref.resource.resource === 'nodes'
   return getActionIds(ref.resource).map(id => {
-    const { label, title, aliases, keys, action, run } = definitions[id]
+    const { label, title, aliases, keys, action } = definitions[id]
+    const open = () =>
+      id === 'logs'
+        ? openLogs(context, { type: 'object', ref }, ref.name)
+        : openStreamDialog({ type: id, context, objectRef: ref })
     // Logs are read-only, and are also available in snapshots and the sample cluster.
     const disabledReason = id === 'logs' ? null : getStreamDisabledReason(entry)
     const isOffline = entry !== null && entry.origin !== 'kubeconfig'
@@ -56,7 +53,7 @@ export function streamActions(
       disabledReason,
       isDisabled: disabledReason !== null,
       // For a read-only context, the dialog itself shows the reason.
-      run: () => (disabledReason !== null && isOffline ? announce(disabledReason) : run(context, ref)),
+      run: () => (disabledReason !== null && isOffline ? announce(disabledReason) : open()),
     }
   })
 }
@@ -75,13 +72,8 @@ function getActionIds(resource: Resource): readonly StreamActionId[] {
   return resourceInfo(resource)?.streams ?? []
 }
 
-interface ActionDefinition {
-  readonly label: string
+interface ActionDefinition extends Pick<StreamAction, 'label' | 'aliases' | 'keys' | 'action'> {
   readonly title: (name: string) => string
-  readonly aliases: readonly string[]
-  readonly keys?: string
-  readonly action?: ActionId
-  readonly run: (context: ContextId, ref: ObjectRef) => void
 }
 
 const definitions: Readonly<Record<StreamActionId, ActionDefinition>> = {
@@ -91,7 +83,6 @@ const definitions: Readonly<Record<StreamActionId, ActionDefinition>> = {
     aliases: ['logs', 'log', 'tail'],
     keys: 'l',
     action: 'logs',
-    run: (context, ref) => openLogs(context, { type: 'object', ref }, ref.name),
   },
   shell: {
     label: 'Shell',
@@ -99,19 +90,16 @@ const definitions: Readonly<Record<StreamActionId, ActionDefinition>> = {
     aliases: ['shell', 'exec', 'sh', 'bash', 'terminal'],
     keys: 's',
     action: 'shell',
-    run: (context, ref) => openShell(context, ref),
   },
   attach: {
     label: 'Attach…',
     title: name => `Attach to ${name}`,
     aliases: ['attach'],
-    run: (context, ref) => openAttach(context, ref),
   },
   debug: {
     label: 'Debug container…',
     title: name => `Debug container in ${name}`,
     aliases: ['debug', 'ephemeral'],
-    run: openDebug,
   },
   forward: {
     label: 'Port forward…',
@@ -119,7 +107,6 @@ const definitions: Readonly<Record<StreamActionId, ActionDefinition>> = {
     aliases: ['forward', 'port-forward', 'pf'],
     keys: 'F',
     action: 'portForward',
-    run: openForward,
   },
   files: {
     label: 'Files…',
@@ -127,6 +114,5 @@ const definitions: Readonly<Record<StreamActionId, ActionDefinition>> = {
     aliases: ['files', 'cp', 'copy files'],
     keys: 'C',
     action: 'files',
-    run: (context, ref) => openFiles(context, ref),
   },
 }

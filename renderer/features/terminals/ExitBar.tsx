@@ -1,4 +1,4 @@
-import { openDebug } from '#renderer/components/panels/streams.ts'
+import { openStreamDialog } from '#renderer/components/panels/streams.ts'
 import { announceError, Button, StatusIcon, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
@@ -37,7 +37,13 @@ export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
           Delete Pod
         </Button>
       )}
-      {hasNoShell && <Button onPress={() => openDebug(terminal.context, podRef)}>Debug container…</Button>}
+      {hasNoShell && (
+        <Button
+          onPress={() => openStreamDialog({ type: 'debug', context: terminal.context, objectRef: podRef })}
+        >
+          Debug container…
+        </Button>
+      )}
       {canReconnect(terminal) && (
         <span data-reopen="">
           <Button variant="primary" keys="Enter" onPress={onReopen}>

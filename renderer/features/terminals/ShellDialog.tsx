@@ -26,8 +26,6 @@ export interface ShellDialogProps {
   readonly context: ContextId
   /** A Pod, or a workload from which to select a Pod. */
   readonly objectRef: ObjectRef
-  /** If empty, uses the only container or lets the user choose. */
-  readonly container: string
   readonly onClose: () => void
 }
 
@@ -74,23 +72,13 @@ interface ContainerPickerProps extends ShellDialogProps {
   readonly onPodChange: (name: string) => void
 }
 
-function ContainerPicker({
-  kind,
-  context,
-  objectRef,
-  container,
-  title,
-  pod,
-  pods,
-  hasUserSelection,
-  onPodChange,
-  onClose,
-}: ContainerPickerProps) {
+function ContainerPicker(props: ContainerPickerProps) {
+  const { kind, context, objectRef, title, pod, pods, hasUserSelection, onPodChange, onClose } = props
   const { namespace } = objectRef
   const ref = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace, name: pod }
   const entry = useContextEntry(context)
   const { value, error } = useStream('objects.watch', { context, ref })
-  const [selectedName, setSelectedName] = useState(container)
+  const [selectedName, setSelectedName] = useState('')
   const isDone = useRef(false)
   const object = value?.object ?? null
   const containers =
@@ -112,10 +100,7 @@ function ContainerPicker({
     )
   }
   const isUnambiguous =
-    !hasUserSelection &&
-    pods.length === 1 &&
-    option !== undefined &&
-    (container !== '' || containers?.length === 1)
+    !hasUserSelection && pods.length === 1 && option !== undefined && containers?.length === 1
   // biome-ignore lint/correctness/useExhaustiveDependencies: open once, as soon as the target is unambiguous
   useEffect(() => {
     if (isUnambiguous) open(option)

@@ -13,8 +13,6 @@ import { type ScreenHandle, useTerminalScreen } from './useTerminalScreen.ts'
 
 export interface TerminalPanelProps {
   readonly terminal: Terminal
-  /** Whether the panel is visible. Hidden panels receive output once per second. */
-  readonly isActive: boolean
   readonly onClose: () => void
 }
 
@@ -22,9 +20,9 @@ export interface TerminalPanelProps {
 const progressThresholdBytes = 64 * 1024
 
 /** A terminal's screen, title bar and exit status. */
-export function TerminalPanel({ terminal, isActive, onClose }: TerminalPanelProps) {
+export function TerminalPanel({ terminal, onClose }: TerminalPanelProps) {
   const screenRef = useRef<HTMLDivElement>(null)
-  const handle = useTerminalScreen(screenRef, terminal, isActive)
+  const handle = useTerminalScreen(screenRef, terminal)
   const { state, update } = handle
   const panelRef = useRef<HTMLDivElement>(null)
   const hasEnded = terminal.phase !== 'open' && terminal.phase !== 'connecting'

@@ -3,7 +3,7 @@ import { markUnread } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
 import { announceError, copyText, useLatest } from '#renderer/components/ui/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
-import { useSettings } from '#renderer/platform/live/index.ts'
+import { useIsViewActive, useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings, type Terminal } from '#shared/ipc/index.ts'
 import { TerminalControl } from './control.ts'
 import { canReconnect } from './exitStatus.ts'
@@ -48,8 +48,8 @@ const initialState: ScreenState = {
 export function useTerminalScreen(
   containerRef: RefObject<HTMLElement | null>,
   terminal: Terminal,
-  isActive: boolean,
 ): ScreenHandle {
+  const isActive = useIsViewActive()
   const [state, setState] = useState(initialState)
   const session = useRef<ReturnType<typeof createScreenSession> | null>(null)
   const latest = useLatest(terminal)

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useState } from 'react'
-import { openDebug } from '#renderer/components/panels/streams.ts'
+import { openStreamDialog } from '#renderer/components/panels/streams.ts'
 import { Button, Icon } from '#renderer/components/ui/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { Browser } from './Browser.tsx'
@@ -32,7 +32,7 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
   const starter = useStartTransfer(target, onClose)
   const debug = () => {
     onClose()
-    openDebug(target.context, objectRef)
+    openStreamDialog({ type: 'debug', context: target.context, objectRef })
   }
   const source = file === null ? '' : joinPath(folder, file.name)
   const isReady = localPath.trim() !== '' && (direction === 'toContainer' || source !== '')

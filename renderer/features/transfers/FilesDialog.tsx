@@ -24,13 +24,11 @@ import styles from './Transfers.module.css'
 export interface FilesDialogProps extends ContextProps {
   /** A pod. */
   readonly objectRef: ObjectRef
-  /** If empty, defaults to the first running container. */
-  readonly container: string
   readonly onClose: () => void
 }
 
 /** Browses the files of a pod's containers, and copies them from and to this machine. */
-export function FilesDialog({ context, objectRef, container, onClose }: FilesDialogProps) {
+export function FilesDialog({ context, objectRef, onClose }: FilesDialogProps) {
   const blockedReason = getStreamDisabledReason(useContextEntry(context))
   const { value, error } = useStream(
     'objects.watch',
@@ -43,7 +41,7 @@ export function FilesDialog({ context, objectRef, container, onClose }: FilesDia
     return (
       <Dialog title={title} isWide onClose={onClose}>
         <PodFiles
-          {...{ context, objectRef, container, onClose }}
+          {...{ context, objectRef, onClose }}
           containers={getPodContainers(pod).filter(hasFiles)}
           isDeleted={value?.status.phase === 'deleted'}
         />
@@ -83,8 +81,8 @@ interface PodFilesProps extends FilesDialogProps {
   readonly isDeleted: boolean
 }
 
-function PodFiles({ context, objectRef, container, containers, isDeleted, onClose }: PodFilesProps) {
-  const [selectedName, setSelectedName] = useState(container)
+function PodFiles({ context, objectRef, containers, isDeleted, onClose }: PodFilesProps) {
+  const [selectedName, setSelectedName] = useState('')
   const selected =
     containers.find(({ name }) => name === selectedName) ??
     containers.find(({ isRunning }) => isRunning) ??

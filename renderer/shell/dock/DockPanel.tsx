@@ -50,7 +50,7 @@ export const DockPanel = memo(function DockPanel({ item, isSelected, onClose }: 
       <ViewActiveContext value={isActive}>
         <ErrorBoundary>
           <Suspense fallback={<Loading />}>
-            <Content item={item} isActive={isActive} onClose={() => onClose(key)} />
+            <Content item={item} onClose={() => onClose(key)} />
           </Suspense>
         </ErrorBoundary>
       </ViewActiveContext>
@@ -60,25 +60,20 @@ export const DockPanel = memo(function DockPanel({ item, isSelected, onClose }: 
 
 interface ContentProps {
   readonly item: DockItem
-  readonly isActive: boolean
   readonly onClose: () => void
 }
 
-function Content({ item, isActive, onClose }: ContentProps) {
+function Content({ item, onClose }: ContentProps) {
   const terminals = useTerminals()
   switch (item.kind) {
     case 'terminal': {
       const terminal = terminals?.find(({ id }) => id === item.terminal)
-      return terminal ? (
-        <TerminalPanel terminal={terminal} isActive={isActive} onClose={onClose} />
-      ) : (
-        <Loading />
-      )
+      return terminal ? <TerminalPanel terminal={terminal} onClose={onClose} /> : <Loading />
     }
     case 'logs':
       return (
         <WhenConnected context={item.context}>
-          <LogsPanel context={item.context} target={item.target} isActive={isActive} />
+          <LogsPanel context={item.context} target={item.target} />
         </WhenConnected>
       )
     case 'forwards':

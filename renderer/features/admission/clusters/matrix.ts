@@ -158,15 +158,8 @@ function buildRow(
       context === reference || baseline === undefined ? [] : findDifferences(fingerprint, baseline)
     const state = context === reference ? 'reference' : differences.length === 0 ? 'same' : 'different'
     const facts = Object.values(fingerprint.facts).filter(fact => fact !== '')
-    return {
-      context,
-      state,
-      ref: fingerprint.ref,
-      related: fingerprint.related,
-      hasParameters: fingerprint.hasParameters,
-      facts,
-      differences,
-    }
+    const { ref, related, hasParameters } = fingerprint
+    return { context, state, ref, related, hasParameters, facts, differences }
   })
   const hasDifferences = cells.some(({ state }) => state === 'absent' || state === 'different')
   return { id, kind, name, configuration, cells, hasDifferences }

@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense, useMemo } from 'react'
+import { Suspense, useMemo } from 'react'
 import { lazyNamed, SplitPane } from '#renderer/components/ui/index.ts'
 import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
@@ -22,8 +22,6 @@ export interface PlaygroundProps extends ContextProps {
   readonly query: AdmissionQuery
   readonly onInputChange: (patch: Partial<PlaygroundParams>) => void
   readonly onQueryChange: (patch: Partial<AdmissionQuery>) => void
-  /** Rendered at the end of the toolbar. */
-  readonly children?: ReactNode
 }
 
 /** Evaluates an expression or policy against a request as the user types. */
@@ -76,7 +74,6 @@ export function Playground(props: PlaygroundProps) {
         {stored.problem !== null && <span className={viewStyles.hint}>{stored.problem}</span>}
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>{`Kubernetes 1.${minor}`}</span>
-        {props.children}
       </div>
       <RequestBar
         context={context}

@@ -1,40 +1,47 @@
 import type { ReactNode } from 'react'
 import { Age, Banner } from '#renderer/components/ui/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ResourceMap } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Map.module.css'
 
 interface CoverageBannersProps {
   readonly map: ResourceMap
+  readonly error: AppErrorBody | null
   readonly hasFrames: boolean
 }
 
 /** Banners for data that is stale or missing from the map. */
-export function CoverageBanners({ map, hasFrames }: CoverageBannersProps): ReactNode {
+export function CoverageBanners({ map, error, hasFrames }: CoverageBannersProps): ReactNode {
   // A frame shows its own count of omitted objects.
   const omitted = hasFrames ? 0 : (map.groups[0]?.omitted ?? 0)
   return (
-    <div className="notice-list">
-      {map.staleSince !== null && (
-        <Banner tone="warning">
-          <span>
-            The connection was lost <Age since={map.staleSince} /> ago. The map shows the last known state.
-          </span>
-        </Banner>
+    <>
+      {error !== null && (
+        <Banner tone="bad">{`The map stopped updating: ${error.message} Reopen the tab to retry.`}</Banner>
       )}
-      <UnreadableKinds unreadable={map.unreadable} />
-      {map.notices.map(notice => (
-        <Banner key={notice} tone="warning">
-          {notice}
-        </Banner>
-      ))}
-      {map.omittedGroups > 0 && (
-        <Banner tone="unknown">
-          {`${pluralize(map.omittedGroups, 'more group')} not shown. Select a namespace or use Find in map.`}
-        </Banner>
-      )}
-      {omitted > 0 && <Banner tone="unknown">{`${pluralize(omitted, 'more object')} not shown.`}</Banner>}
-    </div>
+      <div className="notice-list">
+        {map.staleSince !== null && (
+          <Banner tone="warning">
+            <span>
+              The connection was lost <Age since={map.staleSince} /> ago. The map shows the last known state.
+            </span>
+          </Banner>
+        )}
+        <UnreadableKinds unreadable={map.unreadable} />
+        {map.notices.map(notice => (
+          <Banner key={notice} tone="warning">
+            {notice}
+          </Banner>
+        ))}
+        {map.omittedGroups > 0 && (
+          <Banner tone="unknown">
+            {`${pluralize(map.omittedGroups, 'more group')} not shown. Select a namespace or use Find in map.`}
+          </Banner>
+        )}
+        {omitted > 0 && <Banner tone="unknown">{`${pluralize(omitted, 'more object')} not shown.`}</Banner>}
+      </div>
+    </>
   )
 }
 

@@ -1,12 +1,11 @@
 import { type KeyboardEvent, type ReactNode, type Ref, useMemo, useState } from 'react'
 import { GraphView, type GraphViewHandle } from '#renderer/components/graph/GraphView.tsx'
 import type { Point } from '#renderer/components/graph/model.ts'
-import { Banner, copyText, PopupMenu } from '#renderer/components/ui/index.ts'
+import { copyText, PopupMenu } from '#renderer/components/ui/index.ts'
 import { Pending } from '#renderer/components/view/Pending.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { MapScope, ResourceMap } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -103,7 +102,7 @@ export function MapPane({
             )}
           </>
         }
-        banners={map !== null && <Banners map={map} error={error} hasFrames={namespace !== null} />}
+        banners={map !== null && <CoverageBanners map={map} error={error} hasFrames={namespace !== null} />}
         placeholder={map?.complete ? renderEmpty(map) : <Pending subject="the map" error={error} />}
         details={
           selected !== null &&
@@ -121,24 +120,6 @@ export function MapPane({
         }
       />
       {menu !== null && <ItemMenu {...menu} actionContext={actionContext} onClose={() => setMenu(null)} />}
-    </>
-  )
-}
-
-interface BannersProps {
-  readonly map: ResourceMap
-  readonly error: AppErrorBody | null
-  readonly hasFrames: boolean
-}
-
-function Banners(props: BannersProps) {
-  const { error, ...coverage } = props
-  return (
-    <>
-      {error !== null && (
-        <Banner tone="bad">{`The map stopped updating: ${error.message} Reopen the tab to retry.`}</Banner>
-      )}
-      <CoverageBanners {...coverage} />
     </>
   )
 }

@@ -53,23 +53,13 @@ interface Base64ValueProps {
 
 function Base64Value({ name, base64, children = null }: Base64ValueProps) {
   const bytes = tryDecodeBase64(base64)
-  if (bytes === null)
-    return (
-      <Value name={name} text={base64}>
-        <Chip tone="warning">invalid base64</Chip>
-        {children}
-      </Value>
-    )
-  const text = decodePrintableText(bytes)
-  if (text !== null)
-    return (
-      <Value name={name} text={text}>
-        {children}
-      </Value>
-    )
+  const text = bytes === null ? base64 : decodePrintableText(bytes)
+  const content =
+    bytes !== null && text === null ? { text: formatHex(bytes), copyValue: base64 } : { text: text ?? '' }
   return (
-    <Value name={name} text={formatHex(bytes)} copyValue={base64}>
-      <Chip>binary</Chip>
+    <Value name={name} {...content}>
+      {bytes === null && <Chip tone="warning">invalid base64</Chip>}
+      {text === null && <Chip>binary</Chip>}
       {children}
     </Value>
   )

@@ -218,11 +218,11 @@ function matchFacts(match: unknown): readonly Fact[] {
 }
 
 export function policyFacts(policy: KubeObject): Facts {
-  const table = (title: string, list: string, columns: readonly [string, string][]): readonly FactTable[] => {
-    const items = listAt(policy, 'spec', list)
-    if (items.length === 0) return []
-    const rows = items.map(item => columns.map(([, field]) => [code(textAt(item, field))]))
-    return [{ title, columns: columns.map(([name]) => name), rows }]
+  const table = (title: string, list: string, ...columns: readonly string[]): readonly FactTable[] => {
+    const rows = listAt(policy, 'spec', list).map(item =>
+      columns.map(name => [code(textAt(item, name.toLowerCase()))]),
+    )
+    return rows.length === 0 ? [] : [{ title, columns, rows }]
   }
   return {
     facts: [
@@ -235,18 +235,9 @@ export function policyFacts(policy: KubeObject): Facts {
       ),
     ],
     tables: [
-      ...table('Validations', 'validations', [
-        ['Expression', 'expression'],
-        ['Message', 'message'],
-      ]),
-      ...table('Match conditions', 'matchConditions', [
-        ['Name', 'name'],
-        ['Expression', 'expression'],
-      ]),
-      ...table('Variables', 'variables', [
-        ['Name', 'name'],
-        ['Expression', 'expression'],
-      ]),
+      ...table('Validations', 'validations', 'Expression', 'Message'),
+      ...table('Match conditions', 'matchConditions', 'Name', 'Expression'),
+      ...table('Variables', 'variables', 'Name', 'Expression'),
     ],
   }
 }
