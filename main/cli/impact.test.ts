@@ -16,7 +16,7 @@ async function captureOutput(take: () => Impact, signal = new AbortController().
   const error = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const handlers = { 'impact.ofPlan': () => ({ take, close: () => undefined }) }
   await Promise.all([
-    printImpact({ engine: { handlers }, ended: signal } as unknown as OpenedSource, plan),
+    printImpact({ engine: { handlers }, signal } as unknown as OpenedSource, plan),
     vi.runAllTimersAsync(),
   ])
   return error.mock.calls.flat().filter(line => line !== 'Checking impact…')

@@ -70,7 +70,7 @@ function textParams<Field extends string>(...fields: readonly Field[]) {
 }
 
 /** String parameters in the address's `place` field. */
-function placeParams<Field extends string>(fields: readonly Field[]) {
+function nestedParams<Field extends string>(fields: readonly Field[]) {
   const { parse, format } = textParams(...fields)
   return {
     parse: (query: URLSearchParams) => ({ place: parse(query) }),
@@ -118,9 +118,9 @@ export const routes = {
   coverage: contextRoute('coverage', textParams('namespace')),
   webhooks: contextRoute('webhooks', webhookParams),
   /** `other` and `cluster` are the subject and the context to compare with. `schema` is a FlowSchema's UID. */
-  access: contextRoute('access', placeParams(accessFields)),
+  access: contextRoute('access', nestedParams(accessFields)),
   /** `cell` is two namespaces, as `FROM/TO`. `focus` is the workload or policy whose peers are shown. */
-  network: contextRoute('network', placeParams(networkFields)),
+  network: contextRoute('network', nestedParams(networkFields)),
   /** The Clusters view. */
   fleet: contextRoute('fleet'),
   drafts: contextRoute('drafts'),

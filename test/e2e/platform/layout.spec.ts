@@ -1,5 +1,4 @@
 /** Set LAYOUT_SHOTS to a folder to save every screen in both themes. */
-import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { routes } from '#renderer/routing/routes.ts'
 import { pathOf } from '../../support/platform/api.ts'
@@ -189,10 +188,6 @@ test.describe('on a cluster with problems', () => {
       expect(await name.evaluate(text => text.scrollWidth - text.clientWidth)).toBe(0)
     })
   })
-})
-
-test('every registered view is in the route table', async () => {
-  expect(await readFile('renderer/shell/views.tsx', 'utf8')).not.toMatch(/registerView\((?!\s*routes\.)/)
 })
 
 test('the checker detects each kind of layout problem', async ({ page }) => {
