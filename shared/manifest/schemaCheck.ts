@@ -4,7 +4,6 @@ import { getPatternError, matchesPattern } from './patterns.ts'
 import type { ProblemList } from './problems.ts'
 import type { FieldSchema } from './schema.ts'
 import type { ListNode, MapEntry, MapNode, ScalarNode, TreeNode } from './tree.ts'
-import { isLikelyTypo } from './typo.ts'
 
 /** Bounds the work, since aliases can cause nodes to be visited repeatedly. */
 const maxNodes = 1_000_000
@@ -212,4 +211,19 @@ function* numberErrors(value: number | bigint, { keywords, format }: FieldSchema
     yield `must be ${exclusiveMaximum === true ? 'less than' : 'at most'} ${maximum}`
   if (format === 'int32' && (value > 2 ** 31 - 1 || value < -(2 ** 31)))
     yield `must be a 32-bit integer. ${value} is out of range`
+}
+
+/** Whether two names differ only in case or by one insertion, deletion, substitution or swap. */
+function isLikelyTypo(a: string, b: string): boolean {
+  if (a === b || Math.abs(a.length - b.length) > 1 || b.length < 3) return false
+  if (a.toLowerCase() === b.toLowerCase()) return true
+  let start = 0
+  while (start < a.length && a[start] === b[start]) start++
+  let end = 0
+  const shorter = Math.min(a.length, b.length) - start
+  while (end < shorter && a[a.length - 1 - end] === b[b.length - 1 - end]) end++
+  const restA = a.slice(start, a.length - end)
+  const restB = b.slice(start, b.length - end)
+  if (restA.length <= 1 && restB.length <= 1) return true
+  return restA.length === 2 && restB === `${restA[1]}${restA[0]}`
 }

@@ -65,13 +65,8 @@ export function networkProblems(
           workload.ref,
         )
     }
-  for (const { webhook, namespace, name, port } of webhooks)
-    for (const { peer, endpoint, ports } of findServiceTargets(
-      model,
-      namespace,
-      name,
-      portRange('TCP', port, port) ?? [],
-    )) {
+  for (const { webhook, ...service } of webhooks)
+    for (const { peer, endpoint, ports } of webhookTargets(model, service)) {
       const policies = model.selecting('ingress', endpoint)
       const peers = allowedPeers(policies, endpoint, ports)
       if (endpoint.pod?.isHostNetwork || peers.some(selector => couldBeApiServer(model, selector))) continue
@@ -88,11 +83,7 @@ export function networkProblems(
 }
 
 /** Ingress rules that name a Service's port, while no rule allows the different port that its Pods use. */
-function* servicePortRules(model: NetworkModel): Generator<{
-  readonly policy: NetworkRef
-  readonly message: string
-  readonly workload: NetworkRef | null
-}> {
+function* servicePortRules(model: NetworkModel) {
   const withPolicies = new Set(model.policies.map(({ ref }) => ref.namespace))
   for (const service of model.services.filter(({ metadata }) => withPolicies.has(metadata.namespace ?? '')))
     for (const entry of listAt(service, 'spec', 'ports')) {
@@ -137,12 +128,9 @@ function couldBeApiServer(model: NetworkModel, selector: PeerSelector): boolean 
 
 const dnsPort: Ranges = portRange('UDP', 53, 53) ?? []
 
-function findServiceTargets(
-  model: NetworkModel,
-  namespace: string,
-  name: string,
-  ports: Ranges,
-): readonly Target[] {
+function webhookTargets(model: NetworkModel, target: Omit<WebhookService, 'webhook'>): readonly Target[] {
+  const { namespace, name, port } = target
+  const ports = portRange('TCP', port, port) ?? []
   const service = model.services.find(
     ({ metadata }) => metadata.namespace === namespace && metadata.name === name,
   )

@@ -115,8 +115,7 @@ export interface NamespaceMatrix {
 
 /** Unless `isComplete`, every pair is unknown. */
 export function namespaceMatrix(model: NetworkModel, isComplete = true): NamespaceMatrix {
-  const groups = new Map<string, Peer[]>()
-  for (const workload of model.workloads) cached(groups, workload.ref.namespace, () => []).push(workload)
+  const groups = Map.groupBy(model.workloads, ({ ref }) => ref.namespace)
   const namespaces = [...[...groups.keys()].sort(), '']
   const peers = namespaces.map(namespace => groups.get(namespace) ?? externalPeers(model))
   const reaches = new Map<Outcome, Reach>()
@@ -154,6 +153,8 @@ export interface ConnectionChange {
   readonly isUncertain: boolean
 }
 
+type PortChange = Omit<ConnectionChange, 'from' | 'to'>
+
 /** The connections that differ between two models of the same workloads. */
 export function* changedConnections(before: NetworkModel, after: NetworkModel): Generator<ConnectionChange> {
   const beforeById = new Map(before.workloads.map(workload => [refId(workload.ref), workload]))
@@ -163,7 +164,7 @@ export function* changedConnections(before: NetworkModel, after: NetworkModel): 
   const external = before
     .external(union(before.addressSpace, after.addressSpace))
     .flatMap(({ addresses }) => externalPeers(after, addresses))
-  const changes = new Map<Outcome, Map<Outcome, Omit<ConnectionChange, 'from' | 'to'> | false>>()
+  const changes = new Map<Outcome, Map<Outcome, PortChange | false>>()
   const getChange = (source: Peer, target: Peer) => {
     const old = before.connection(counterpart.get(source) ?? source, counterpart.get(target) ?? target)
     const current = after.connection(source, target)
@@ -188,11 +189,6 @@ export function* changedConnections(before: NetworkModel, after: NetworkModel): 
     const both = [oldCandidates(counterpart.get(source) ?? source), newCandidates(source)]
     return both.find(({ length }) => length === allPeers.length) ?? sortedUnique(both.flat())
   }
-  for (const { source, target, result } of pairs<Omit<ConnectionChange, 'from' | 'to'>>(
-    allPeers,
-    allPeers,
-    candidates,
-    getChange,
-  ))
+  for (const { source, target, result } of pairs<PortChange>(allPeers, allPeers, candidates, getChange))
     yield { from: source, to: target, ...result }
 }

@@ -1,21 +1,16 @@
 import type { Recorder } from '#main/platform/diagnostics/recorder.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
-import type { Clock, Unsubscribe } from '#shared/async/index.ts'
+import type { Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
-import { connect } from './connect.ts'
-import type { Link, Route } from './link.ts'
+import { type ConnectOptions, connect } from './connect.ts'
+import type { Link } from './link.ts'
 import type { ChannelRequest, ChannelSocket } from './types.ts'
 import { assertChannelAllowed } from './writeGuard.ts'
 
-interface ChannelsOptions {
-  readonly context: string
-  readonly clock: Clock
+interface ChannelsOptions extends Omit<ConnectOptions, 'link' | 'closeSignal' | 'recording'> {
   readonly settings: SettingsStore
   readonly recorder: Recorder | undefined
   readonly isReadOnly: () => boolean
-  /** Converts a rejected upgrade to a user-facing error. */
-  readonly explainRejection: (error: AppError, route: Route) => AppError
-  readonly isServerReachable: () => Promise<boolean>
 }
 
 /**

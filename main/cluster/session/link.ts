@@ -206,12 +206,9 @@ export class Link {
     }
     const { server } = target.resolved
     const { proxyUrl } = this.destination
-    const {
-      options: tls,
-      fingerprint,
-      clientCertExpiry,
-    } = await loadTls(target.resolved, certificate, this.#tlsHooks)
-    this.clientCertExpiry = clientCertExpiry
+    const loaded = await loadTls(target.resolved, certificate, this.#tlsHooks)
+    const { options: tls, fingerprint } = loaded
+    this.clientCertExpiry = loaded.clientCertExpiry
     return {
       fingerprint,
       transport: { origin: new URL(server).origin, socketPath: '', proxyUrl, tls, warn: this.#tlsHooks.warn },

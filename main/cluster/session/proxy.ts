@@ -1,6 +1,5 @@
 import { BlockList, isIP } from 'node:net'
-
-type Environment = Readonly<Record<string, string | undefined>>
+import type { Environment } from './command.ts'
 
 /**
  * Selects a proxy from the environment as Go and kubectl do, or returns ''. Loopback addresses are never

@@ -2,7 +2,7 @@ import type { RequestRecording } from '#main/platform/diagnostics/recorder.ts'
 import { type Backoff, backoffDelays, Observable, type Timer, type Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ConnectionStats, SessionDegradation, SessionPhase, SessionState } from '#shared/ipc/index.ts'
-import { ownValue } from '#shared/kube/index.ts'
+import { omitUndefined, ownValue } from '#shared/kube/index.ts'
 import { Channels } from './channels.ts'
 import { isConnectionLost, networkFailure, toErrorBody } from './failure.ts'
 import type { Grant } from './grant.ts'
@@ -230,8 +230,7 @@ class Session implements OpenedSession {
   }
 
   #createLink(target: SessionTarget): Link {
-    const { clock, env, signIns = new SignIns() } = this.#options
-    const { recorder } = this.#options
+    const { clock, env, signIns = new SignIns(), recorder } = this.#options
     return new Link(this.context, target, {
       clock,
       env,
@@ -411,12 +410,8 @@ class Session implements OpenedSession {
           throw new AppError({ ...webPageError, context: this.context, resource: request.purpose })
         }
         const text = await readLimitedText(rawResponse)
-        if (
-          rawResponse.statusCode === 401 &&
-          canRenew &&
-          request.proxyTarget === undefined &&
-          !isProxiedRequest(request)
-        ) {
+        const isProxied = request.proxyTarget !== undefined || isProxiedRequest(request)
+        if (rawResponse.statusCode === 401 && canRenew && !isProxied) {
           canRenew = false
           if (await orAborted(link.renew(route.grant), request.signal)) {
             recording?.onRetry()
@@ -425,7 +420,7 @@ class Session implements OpenedSession {
         }
         const failed = { status: rawResponse.statusCode, headers: flatHeaders(rawResponse.headers), text }
         const error = statusError(failed, this.context, request.purpose)
-        if (request.proxyTarget !== undefined || isProxiedRequest(request)) throw toProxiedError(error)
+        if (isProxied) throw toProxiedError(error)
         this.#errorTracker.recordError(error.body, request.path)
         const delay = retryDelay(request, error.body, retries++)
         const signals = [this.#closing.signal, request.signal, request.retrySignal]
@@ -473,9 +468,7 @@ class Session implements OpenedSession {
       phase,
       ...(lostAt === undefined ? {} : { lostAt }),
       since: current.phase === phase ? current.since : this.#options.clock.now(),
-      ...(reason === undefined ? {} : { reason }),
-      ...(current.serverVersion === undefined ? {} : { serverVersion: current.serverVersion }),
-      ...(current.userName === undefined ? {} : { userName: current.userName }),
+      ...omitUndefined({ reason, serverVersion: current.serverVersion, userName: current.userName }),
     })
   }
 

@@ -53,9 +53,12 @@ export async function loadTls(
   const host = new URL(context.server).hostname.replace(/^\[|\]$/g, '')
   const expectedHost = serverName || host
   const isPlain = new URL(context.server).protocol === 'http:'
+  const client = pair && { cert: pair.certificate, key: pair.key }
   const options: TrustOptions = {
     // Loading the system CAs is slow, and unnecessary for plain HTTP.
-    ...(isPlain ? {} : { secureContext: buildSecureContext(caPem, pair, warn) }),
+    ...(isPlain
+      ? {}
+      : { secureContext: tls.createSecureContext({ ...trustOptions(caPem, warn), ...client }) }),
     rejectUnauthorized: !insecure,
     // SNI cannot be an IP address. The address is still verified below.
     ...(isIP(expectedHost) === 0 ? { servername: expectedHost } : {}),
@@ -78,27 +81,13 @@ export async function loadTls(
   }
 }
 
-function buildSecureContext(
-  ca: string | undefined,
-  pair: CertificatePair | null,
-  warn: (message: string) => void,
-): tls.SecureContext {
-  return tls.createSecureContext({
-    ...trustOptions(ca, warn),
-    ...(pair === null ? {} : { cert: pair.certificate, key: pair.key }),
-  })
-}
-
 async function readPair(context: ResolvedContext): Promise<CertificatePair | null> {
   const { clientCertificate, userLabel } = context
   if (clientCertificate === undefined) return null
+  const { certificate, key } = clientCertificate
   return {
-    certificate: await readMaterial(
-      clientCertificate.certificate,
-      `client certificate of the ${userLabel}`,
-      context,
-    ),
-    key: await readMaterial(clientCertificate.key, `client key of the ${userLabel}`, context),
+    certificate: await readMaterial(certificate, `client certificate of the ${userLabel}`, context),
+    key: await readMaterial(key, `client key of the ${userLabel}`, context),
   }
 }
 

@@ -1,4 +1,5 @@
 import { buildConnector, type Dispatcher, Pool, ProxyAgent, Socks5ProxyAgent } from 'undici'
+import { decodeUrlPart } from '#shared/text/index.ts'
 import type { TrustOptions } from './tls.ts'
 import { trustOptions } from './trust.ts'
 
@@ -27,66 +28,50 @@ const keepAliveMs = 30_000
  * the same speed. However, requests stall for 60 s when watches exhaust a connection's streams, and a dead
  * peer takes 60 s to detect. Isolated failures are worth the extra handshakes.
  */
-export function createTransport({
-  origin,
-  socketPath,
-  proxyUrl,
-  tls,
-  warn = () => undefined,
-}: TransportTarget): Dispatcher {
-  const options = { keepAliveTimeout: keepAliveMs, keepAliveMaxTimeout: keepAliveMs, maxHeaderSize }
+export function createTransport(target: TransportTarget): Dispatcher {
   const controller = new AbortController()
-  const connectOptions = { timeout: connectTimeoutMs, signal: controller.signal }
+  return abortOnDestroy(controller, createDispatcher(target, controller.signal))
+}
+
+function createDispatcher(target: TransportTarget, signal: AbortSignal): Dispatcher {
+  const { origin, socketPath, proxyUrl, tls, warn = () => undefined } = target
+  const options = { keepAliveTimeout: keepAliveMs, keepAliveMaxTimeout: keepAliveMs, maxHeaderSize }
+  const connectOptions = { timeout: connectTimeoutMs, signal }
   const requestTls = { ...tls, ...connectOptions, allowH2: false }
   if (socketPath !== '') {
-    return abortOnDestroy(
-      controller,
-      new Pool(origin, { ...options, connect: buildConnector({ socketPath, ...connectOptions }) }),
-    )
+    return new Pool(origin, { ...options, connect: buildConnector({ socketPath, ...connectOptions }) })
   }
   if (proxyUrl === '') {
     const connect = buildConnector({ ...requestTls, keepAlive: true, keepAliveInitialDelay: 15_000 })
-    return abortOnDestroy(controller, new Pool(origin, { ...options, connect }))
+    return new Pool(origin, { ...options, connect })
   }
   const proxy = new URL(proxyUrl)
   if (proxy.protocol.startsWith('socks')) {
     proxy.protocol = 'socks5:'
     const connect = buildConnector(connectOptions)
-    return abortOnDestroy(
-      controller,
-      new Socks5ProxyAgent(proxy, { ...options, connect, connectTimeout: connectTimeoutMs, requestTls }),
-    )
+    return new Socks5ProxyAgent(proxy, { ...options, connect, connectTimeout: connectTimeoutMs, requestTls })
   }
   const { username, password } = proxy
   const credentials = Buffer.from(`${decodeLeniently(username)}:${decodeLeniently(password)}`)
-  return abortOnDestroy(
-    controller,
-    new ProxyAgent({
-      ...options,
-      uri: proxy.origin,
-      requestTls,
-      proxyTls: {
-        ...(proxy.protocol === 'https:' && trustOptions(undefined, warn)),
-        ...connectOptions,
-        allowH2: false,
-      },
-      clientFactory: (address, settings) =>
-        // Time out if the proxy accepts the connection but never responds to CONNECT.
-        new Pool(address, { ...settings, allowH2: false, headersTimeout: connectTimeoutMs }),
-      ...(username === '' ? {} : { token: `Basic ${credentials.toString('base64')}` }),
-    }),
-  )
+  return new ProxyAgent({
+    ...options,
+    uri: proxy.origin,
+    requestTls,
+    proxyTls: {
+      ...(proxy.protocol === 'https:' && trustOptions(undefined, warn)),
+      ...connectOptions,
+      allowH2: false,
+    },
+    clientFactory: (address, settings) =>
+      // Time out if the proxy accepts the connection but never responds to CONNECT.
+      new Pool(address, { ...settings, allowH2: false, headersTimeout: connectTimeoutMs }),
+    ...(username === '' ? {} : { token: `Basic ${credentials.toString('base64')}` }),
+  })
 }
 
 /** Leaves stray percent signs unchanged, because users often do not encode passwords. */
 function decodeLeniently(text: string): string {
-  return text.replace(/(?:%[0-9a-f]{2})+/gi, codes => {
-    try {
-      return decodeURIComponent(codes)
-    } catch {
-      return codes // Not valid UTF-8.
-    }
-  })
+  return text.replace(/(?:%[0-9a-f]{2})+/gi, codes => decodeUrlPart(codes) ?? codes)
 }
 
 /**

@@ -1,11 +1,11 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import tls from 'node:tls'
+import { once } from '#shared/async/index.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 
 let systemTrust: tls.SecureContextOptions | undefined
 let extraCaFile: string | undefined
-let signatures: tls.SecureContextOptions | undefined
 
 /** The signature algorithms that Go accepts. Electron's BoringSSL omits Ed25519 and P-521 by default. */
 const sigalgs = [
@@ -22,16 +22,14 @@ const sigalgs = [
 ].join(':')
 
 /** TLS options for Go's signature algorithms. Empty if the TLS library rejects the list. */
-export function signatureOptions(): tls.SecureContextOptions {
-  if (signatures !== undefined) return signatures
+export const signatureOptions = once((): tls.SecureContextOptions => {
   try {
     tls.createSecureContext({ sigalgs, ca: [] })
-    signatures = { sigalgs }
+    return { sigalgs }
   } catch {
-    signatures = {}
+    return {}
   }
-  return signatures
-}
+})
 
 /**
  * TLS options that trust a CA bundle, or the system's CAs without one. As in Go, every certificate

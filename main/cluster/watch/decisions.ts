@@ -116,7 +116,7 @@ export function decide(previous: ReflectorState, step: Step, outcome: Outcome, o
     case 'stalled':
       return { state, status: { type: 'stale', error: outcome.error }, step: resumeStep(state), wait: noWait }
     case 'incompleteStream':
-      return { state: { ...state, canStream: false }, status: keep, step: 'pages', wait: noWait }
+      return fallBackTo('pages', state)
     case 'malformed':
       return relist(state, step, outcome.error)
     case 'failed':
@@ -194,16 +194,12 @@ function afterFailure(state: ReflectorState, step: Step, error: AppErrorBody): D
     case 'denied':
       return afterDenial(state, step, error)
     case 'gone':
-      return error.status === 410 ? relist(state, step, error) : kindGone(state, error)
+      if (error.status === 410) return relist(state, step, error)
+      return hold({ ...state, hasVersion: false }, { type: 'kindGone', error }, goneRecheckMs)
     case 'invalid':
       return afterUnsupported(state, step, error)
     case 'loginNeeded':
-      return {
-        state: { ...state, failures: 0 },
-        status: { type: 'loginNeeded', error },
-        step: resumeStep(state),
-        wait: { type: 'hold', recheckMs: deniedRecheckMs },
-      }
+      return hold(state, { type: 'loginNeeded', error })
     case 'throttled':
     case 'unreachable':
     case 'serverFault':
@@ -214,7 +210,7 @@ function afterFailure(state: ReflectorState, step: Step, error: AppErrorBody): D
     case 'notOpen':
     case 'cancelled':
     case 'internal':
-      return failAndHold(state, error)
+      return hold(state, { type: 'failed', error })
     default:
       return assertNever(error.kind)
   }
@@ -247,51 +243,25 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
 
 /** Watch and list are separate permissions, so fall back to polling if only watch is forbidden. */
 function afterDenial(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
-  if (step === 'stream') {
-    const next = { ...state, canStream: false }
-    return { state: next, status: keep, step: 'pages', wait: noWait }
-  }
-  if (step === 'watch') {
-    const next = { ...state, canWatch: false }
-    return { state: next, status: keep, step: 'poll', wait: noWait }
-  }
-  return {
-    state: { ...state, failures: 0, hasVersion: false },
-    status: { type: 'denied', error },
-    step,
-    wait: { type: 'hold', recheckMs: deniedRecheckMs },
-  }
-}
-
-function kindGone(state: ReflectorState, error: AppErrorBody): Decision {
-  const next = { ...state, failures: 0, hasVersion: false }
-  return {
-    state: next,
-    status: { type: 'kindGone', error },
-    step: resumeStep(next),
-    wait: { type: 'hold', recheckMs: goneRecheckMs },
-  }
+  if (step === 'stream') return fallBackTo('pages', state)
+  if (step === 'watch') return fallBackTo('poll', state)
+  return { ...hold({ ...state, hasVersion: false }, { type: 'denied', error }), step }
 }
 
 /** Handles 400, 405 and 422 by falling back to a simpler step. */
 function afterUnsupported(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
-  if (step === 'stream') {
-    const next = { ...state, canStream: false }
-    return { state: next, status: keep, step: 'pages', wait: noWait }
-  }
-  if (step === 'watch' && error.status === 405) {
-    const next = { ...state, canWatch: false }
-    return { state: next, status: keep, step: 'poll', wait: noWait }
-  }
+  if (step === 'stream') return fallBackTo('pages', state)
+  if (step === 'watch' && error.status === 405) return fallBackTo('poll', state)
   if (step === 'watch') return relist(state, step, error)
-  return failAndHold(state, error)
+  return hold(state, { type: 'failed', error })
 }
 
-function failAndHold(state: ReflectorState, error: AppErrorBody): Decision {
-  return {
-    state: { ...state, failures: 0 },
-    status: { type: 'failed', error },
-    step: resumeStep(state),
-    wait: { type: 'hold', recheckMs: deniedRecheckMs },
-  }
+function hold(state: ReflectorState, status: StatusUpdate, recheckMs = deniedRecheckMs): Decision {
+  const next = { ...state, failures: 0 }
+  return { state: next, status, step: resumeStep(next), wait: { type: 'hold', recheckMs } }
+}
+
+function fallBackTo(step: 'pages' | 'poll', state: ReflectorState): Decision {
+  const next = step === 'pages' ? { ...state, canStream: false } : { ...state, canWatch: false }
+  return { state: next, status: keep, step, wait: noWait }
 }

@@ -5,28 +5,19 @@ export function statusToError(status: Readonly<Record<string, unknown>>): AppErr
   const code = typeof status.code === 'number' ? status.code : 500
   const message = typeof status.message === 'string' ? status.message : 'the watch ended with an error'
   return {
-    kind: toErrorKind(code),
+    kind: errorKinds[code] ?? 'serverFault',
     message,
     status: code,
     ...(typeof status.reason === 'string' ? { reason: status.reason } : {}),
   }
 }
 
-function toErrorKind(code: number): AppErrorKind {
-  switch (code) {
-    case 400:
-    case 422:
-      return 'invalid'
-    case 401:
-      return 'loginNeeded'
-    case 403:
-      return 'denied'
-    case 404:
-    case 410:
-      return 'gone'
-    case 429:
-      return 'throttled'
-    default:
-      return 'serverFault'
-  }
+const errorKinds: Readonly<Record<number, AppErrorKind>> = {
+  400: 'invalid',
+  401: 'loginNeeded',
+  403: 'denied',
+  404: 'gone',
+  410: 'gone',
+  422: 'invalid',
+  429: 'throttled',
 }

@@ -38,10 +38,7 @@ interface RequestOptions {
 
 /** One page of a list. */
 export function listRequest(options: RequestOptions, limit: number, token: string): ApiRequest {
-  return {
-    ...baseRequest(options, 'list'),
-    query: { ...baseQuery(options), limit, continue: token === '' ? undefined : token },
-  }
+  return collectionRequest(options, 'list', { limit, continue: token === '' ? undefined : token })
 }
 
 /** A minimal list, used only to count objects. */
@@ -54,39 +51,28 @@ export function countRequest(options: RequestOptions): ApiRequest {
 
 /** A watch that resumes from a version. */
 export function watchRequest(options: RequestOptions, version: string, timeoutSeconds: number): ApiRequest {
-  return {
-    ...baseRequest(options, 'watch'),
-    idleTimeout: null,
-    query: {
-      ...baseQuery(options),
-      watch: 1,
-      allowWatchBookmarks: true,
-      timeoutSeconds,
-      resourceVersion: version,
-    },
-  }
+  return collectionRequest(options, 'watch', {
+    allowWatchBookmarks: true,
+    timeoutSeconds,
+    resourceVersion: version,
+  })
 }
 
 /** A one-second watch from a version. It ends normally, so its connection can be reused. */
 export function checkRequest(options: RequestOptions, version: string): ApiRequest {
-  return {
-    ...baseRequest(options, 'watch'),
-    idleTimeout: null,
-    query: {
-      ...baseQuery(options),
-      includeObject: options.format === 'table' ? 'None' : undefined,
-      watch: 1,
-      timeoutSeconds: 1,
-      resourceVersion: version,
-    },
-  }
+  return collectionRequest(options, 'watch', {
+    includeObject: options.format === 'table' ? 'None' : undefined,
+
+    timeoutSeconds: 1,
+    resourceVersion: version,
+  })
 }
 
 /** A watch on one existing object. Without a resourceVersion, the server sends that object immediately. */
 export function probeRequest(options: RequestOptions, { namespace, name }: ObjectName): ApiRequest {
   return {
     ...baseRequest({ ...options, format: 'metadata', target: { ...options.target, namespace } }, 'watch'),
-    idleTimeout: null,
+
     query: { watch: 1, fieldSelector: nameSelector(name), timeoutSeconds: 60 },
   }
 }
@@ -100,30 +86,27 @@ export function nameSelector(name: string): string {
 
 /** A minimal list that fails if the server has not reached the version. */
 export function versionCheckRequest(options: RequestOptions, version: string): ApiRequest {
-  return {
-    ...countRequest(options),
-    query: {
-      ...countRequest(options).query,
-      resourceVersion: version,
-      resourceVersionMatch: 'NotOlderThan',
-    },
-  }
+  const { query, ...request } = countRequest(options)
+  return { ...request, query: { ...query, resourceVersion: version, resourceVersionMatch: 'NotOlderThan' } }
 }
 
 /** A streaming list: a watch that starts with all existing objects (KEP-3157). */
 export function streamRequest(options: RequestOptions, timeoutSeconds: number): ApiRequest {
-  return {
-    ...baseRequest(options, 'watch'),
-    idleTimeout: null,
-    query: {
-      ...baseQuery(options),
-      watch: 1,
-      sendInitialEvents: true,
-      resourceVersionMatch: 'NotOlderThan',
-      allowWatchBookmarks: true,
-      timeoutSeconds,
-    },
-  }
+  return collectionRequest(options, 'watch', {
+    sendInitialEvents: true,
+    resourceVersionMatch: 'NotOlderThan',
+    allowWatchBookmarks: true,
+    timeoutSeconds,
+  })
+}
+
+function collectionRequest(
+  options: RequestOptions,
+  verb: 'list' | 'watch',
+  parameters: ApiRequest['query'],
+): ApiRequest {
+  const query = { ...baseQuery(options), ...(verb === 'watch' && { watch: 1 }), ...parameters }
+  return { ...baseRequest(options, verb), query }
 }
 
 function baseRequest(options: RequestOptions, verb: 'list' | 'watch') {
@@ -132,6 +115,7 @@ function baseRequest(options: RequestOptions, verb: 'list' | 'watch') {
     path: collectionPath(options.target),
     accept: getAcceptHeader(options.format, verb),
     signal: options.signal,
+    ...(verb === 'watch' && { idleTimeout: null }),
     purpose: `${verb} ${describeTarget(options.target, options.isNamespaced)}`,
     // The reflector handles 429 itself, so that the user sees the wait.
     whenThrottled: 'fail',

@@ -23,21 +23,18 @@ export function watchApiExtensions(api: ApiClient, watches: Watches, clock: Cloc
     for (const timer of timers) timer.cancel()
     timers = refreshDelaysMs.map(delay => clock.after(delay, () => void api.refreshDiscovery()))
   }
-  const subscriptions = extensionResources.map(resource => {
+  const handles = extensionResources.map(resource => {
     const target = { resource, namespace: '', labelSelector: '', fieldSelector: '' }
     const watch = new ObjectWatchHandle(watches.share(api, target, backgroundStores), clock)
     let syncedVersion: number | null = null
-    const unsubscribe = watch.subscribe(() => {
+    watch.subscribe(() => {
       if (syncedVersion !== null && syncedVersion !== watch.changes.version) scheduleRefresh()
       syncedVersion = watch.isSynced ? watch.changes.version : null
     })
-    return { watch, unsubscribe }
+    return watch
   })
   return () => {
     for (const timer of timers) timer.cancel()
-    for (const { watch, unsubscribe } of subscriptions) {
-      unsubscribe()
-      watch.release()
-    }
+    for (const watch of handles) watch.release()
   }
 }

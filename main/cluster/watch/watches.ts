@@ -1,9 +1,8 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { Clock } from '#shared/async/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import { resourceKey } from '#shared/kube/index.ts'
 import { DeliveryMonitor } from './delivery.ts'
-import type { WatchEnvironment, WatchLog } from './environment.ts'
+import type { WatchEnvironment } from './environment.ts'
 import { Heartbeat } from './heartbeat.ts'
 import { metadataStores, ObjectWatchHandle, objectStores } from './objectStore.ts'
 import { Reflector } from './reflector.ts'
@@ -16,30 +15,13 @@ interface Entry {
   refCount: number
 }
 
-export function createWatches(options: {
-  readonly clock: Clock
-  /** Returns numbers in [0, 1). */
-  readonly random: () => number
-  readonly log: WatchLog
-}): Watches {
-  const registry = new Registry({ ...options, slicer: new Slicer() })
-  return {
-    share: (api, target, factory) => registry.share(api, target, factory),
-    objects: (api, target, format) =>
-      new ObjectWatchHandle(
-        registry.share(api, target, format === 'objects' ? objectStores : metadataStores),
-        options.clock,
-      ),
-    fallbackOf: context => registry.fallbackOf(context),
-    get openCount() {
-      return registry.size
-    },
-  }
+export function createWatches(options: Pick<WatchEnvironment, 'clock' | 'random' | 'log'>): Watches {
+  return new Registry({ ...options, slicer: new Slicer() })
 }
 
 type ProcessEnvironment = Omit<WatchEnvironment, 'heartbeat' | 'delivery'>
 
-class Registry {
+class Registry implements Watches {
   readonly #environment: ProcessEnvironment
   readonly #environments = new WeakMap<ApiClient, WatchEnvironment>()
   /** Keyed by client, because a reopened context has a new client. */
@@ -49,7 +31,12 @@ class Registry {
     this.#environment = environment
   }
 
-  get size(): number {
+  objects(api: ApiClient, target: WatchTarget, format: 'objects' | 'metadata'): ObjectWatchHandle {
+    const factory = format === 'objects' ? objectStores : metadataStores
+    return new ObjectWatchHandle(this.share(api, target, factory), this.#environment.clock)
+  }
+
+  get openCount(): number {
     let count = 0
     for (const factories of this.#byClient.values())
       for (const entries of factories.values()) count += entries.size
@@ -62,11 +49,8 @@ class Registry {
     let entry = entries.get(key)
     if (entry === undefined) {
       const store = factory.create(api, target)
-      entry = {
-        store,
-        reflector: new Reflector(api, target, factory, store, this.#getEnvironment(api)),
-        refCount: 0,
-      }
+      const reflector = new Reflector(api, target, factory, store, this.#getEnvironment(api))
+      entry = { store, reflector, refCount: 0 }
       entries.set(key, entry)
     }
     entry.refCount++

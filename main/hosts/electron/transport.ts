@@ -1,5 +1,5 @@
 import { type BrowserWindow, type IpcMainEvent, ipcMain } from 'electron'
-import { type Connection, connect, type RouterLog } from '#main/platform/ipc/router.ts'
+import { Connection, type RouterLog } from '#main/platform/ipc/router.ts'
 import type { Handlers } from '#shared/ipc/index.ts'
 import { isAppUrl } from './origin.ts'
 
@@ -25,7 +25,7 @@ export function connectWindow(
   }
   const start = (): void => {
     connection?.close()
-    connection = connect(
+    connection = new Connection(
       handlers,
       frame => {
         if (!contents.isDestroyed()) contents.send(channel, frame)

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
-import { type Connection, connect, type RouterLog } from '#main/platform/ipc/router.ts'
+import { Connection, type RouterLog } from '#main/platform/ipc/router.ts'
 import type { Handlers } from '#shared/ipc/index.ts'
 import { serveStaticFile } from '../staticFiles.ts'
 import { Authenticator } from './authenticator.ts'
@@ -126,7 +126,7 @@ function authenticateSocket(
 }
 
 function attachRouter(socket: WebSocket, options: ServeOptions, connections: Set<Connection>): void {
-  const connection = connect(
+  const connection = new Connection(
     options.handlers,
     frame => socket.send(frame),
     options.log,

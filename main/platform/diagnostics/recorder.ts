@@ -115,11 +115,7 @@ export class Recorder {
   }
 
   /** A cheap summary for the context list. */
-  getTotals(context: ContextId): {
-    readonly total: number
-    readonly failed: number
-    readonly streams: number
-  } {
+  getTotals(context: ContextId): Record<'total' | 'failed' | 'streams', number> {
     const record = this.#contexts.get(context)
     const streams = [...(record?.inFlight ?? [])].filter(({ isStream }) => isStream).length
     return { total: record?.total ?? 0, failed: record?.failed ?? 0, streams }

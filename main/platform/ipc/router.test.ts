@@ -8,7 +8,7 @@ import {
   type Reply,
   type Request,
 } from '#shared/ipc/index.ts'
-import { type Connection, connect } from './router.ts'
+import { Connection } from './router.ts'
 
 interface Source {
   readonly notify: () => void
@@ -21,7 +21,7 @@ function start(handlers: Record<string, unknown>) {
   const protocolErrors: string[] = []
   const logged: string[] = []
   const decoder = new FrameDecoder()
-  const connection: Connection = connect(
+  const connection: Connection = new Connection(
     handlers as unknown as Handlers,
     frame => {
       const message = decoder.push(frame)

@@ -8,29 +8,11 @@ export interface RouterLog {
   error(message: string, fields?: Readonly<Record<string, unknown>>): void
 }
 
-/** A connection to one renderer. */
-export interface Connection {
-  /** Handles an incoming frame. An invalid frame closes the connection. */
-  receive(frame: string): void
-  /** Cancels every call and closes every stream of this renderer. */
-  close(): void
-  /** The number of active streams and calls, for leak checks. */
-  readonly activeCount: number
-}
-
 /** Limit for calls, and separately for streams. Exceeding it indicates a renderer bug. */
 const maxActive = 2000
 
-export function connect(
-  handlers: Handlers,
-  send: (frame: string) => void,
-  log: RouterLog,
-  onProtocolError: (reason: string) => void,
-): Connection {
-  return new Router(handlers, send, log, onProtocolError)
-}
-
-class Router implements Connection {
+/** A connection to one renderer. */
+export class Connection {
   readonly #handlers: Handlers
   readonly #outbox: Outbox
   readonly #log: RouterLog
@@ -52,10 +34,12 @@ class Router implements Connection {
     this.#onProtocolError = onProtocolError
   }
 
+  /** The number of active streams and calls, for leak checks. */
   get activeCount(): number {
     return this.#calls.size + this.#streams.size
   }
 
+  /** Handles an incoming frame. An invalid frame closes the connection. */
   receive(frame: string): void {
     if (this.#closed) return
     let request: Request | null
@@ -71,6 +55,7 @@ class Router implements Connection {
     this.#dispatch(request)
   }
 
+  /** Cancels every call and closes every stream of this renderer. */
   close(): void {
     this.#closed = true
     this.#outbox.close()

@@ -1,6 +1,6 @@
 import { readdirSync, rmSync, statSync, truncateSync } from 'node:fs'
 import path from 'node:path'
-import { type AppError, appError, errorMessage } from '#shared/errors/index.ts'
+import { appError, errorMessage } from '#shared/errors/index.ts'
 import type { StoredItem } from '#shared/ipc/index.ts'
 
 export interface StoragePaths {
@@ -29,28 +29,27 @@ export function getStorageUsage(paths: StoragePaths): readonly StoredItem[] {
   ]
 }
 
-/** Truncates the current log, which is still open for writing, and deletes rotated logs. */
-export function clearLog({ logFile }: StoragePaths): void {
-  clearOrThrow(logFile, () => {
-    for (const file of listRelatedFiles(logFile)) {
-      if (file === logFile) truncateSync(file)
-      else rmSync(file, { force: true })
-    }
-  })
-}
-
-export function clearPasted({ pastedFolder }: StoragePaths): void {
-  clearOrThrow(pastedFolder, () => {
-    for (const file of listFiles(pastedFolder)) rmSync(file, { force: true })
-  })
-}
-
-export async function clearWriteData(category: WriteDataKind, paths: StoragePaths): Promise<void> {
-  const location = category === 'drafts' ? paths.draftsFolder : paths.historyFile
+/** @throws AppError `badConfig` */
+export async function clearStorage(
+  category: WriteDataKind | 'log' | 'pasted',
+  paths: StoragePaths,
+): Promise<void> {
+  const { logFile: log, pastedFolder: pasted, draftsFolder: drafts, historyFile: history } = paths
   try {
-    await paths.clearWrites(category)
+    if (category === 'log') clearLog(log)
+    else if (category === 'pasted') for (const file of listFiles(pasted)) rmSync(file, { force: true })
+    else await paths.clearWrites(category)
   } catch (error) {
-    throw clearError(location, error)
+    const location = { log, pasted, drafts, history }[category]
+    throw appError('badConfig', `Could not clear ${location}: ${errorMessage(error)}.`)
+  }
+}
+
+/** Truncates the current log, which is still open for writing, and deletes rotated logs. */
+function clearLog(logFile: string): void {
+  for (const file of listRelatedFiles(logFile)) {
+    if (file === logFile) truncateSync(file)
+    else rmSync(file, { force: true })
   }
 }
 
@@ -72,17 +71,4 @@ function listFiles(folder: string): readonly string[] {
 function measure(files: readonly string[]): Pick<StoredItem, 'files' | 'bytes'> {
   const sizes = files.map(file => statSync(file, { throwIfNoEntry: false })?.size ?? 0)
   return { files: files.length, bytes: sizes.reduce((sum, size) => sum + size, 0) }
-}
-
-function clearOrThrow(target: string, clear: () => void): void {
-  try {
-    clear()
-  } catch (error) {
-    throw clearError(target, error)
-  }
-}
-
-function clearError(target: string, error: unknown): AppError {
-  const reason = errorMessage(error)
-  return appError('badConfig', `Could not clear ${target}: ${reason}.`)
 }

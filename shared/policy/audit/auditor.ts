@@ -24,6 +24,7 @@ import {
   itemsOf,
   type JsonObject,
   type KubeObject,
+  omitUndefined,
   type ResourceInfo,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
@@ -207,17 +208,9 @@ function getMatchFindings(
   if (item.type === 'step') {
     const { outcome, name, binding, reason, field } = item.step
     if (outcome !== 'unknown') return []
-    return [
-      {
-        kind,
-        policy: name,
-        ...(binding === undefined ? {} : { binding }),
-        effect: 'unknown',
-        message: reason,
-        ...(field === undefined ? {} : { field }),
-        object: toAuditedObject(object),
-      },
-    ]
+    const source = { kind, policy: name, ...omitUndefined({ binding }) }
+    const result = { effect: 'unknown', message: reason, ...omitUndefined({ field }) } as const
+    return [{ ...source, ...result, object: toAuditedObject(object) }]
   }
   const { policy, binding } = item.error
   return [
@@ -289,9 +282,7 @@ function getMutationFindings(
   const base = {
     kind: step.kind,
     policy: name,
-    ...(binding === undefined ? {} : { binding }),
-    ...(param === undefined ? {} : { param }),
-    ...(field === undefined ? {} : { field }),
+    ...omitUndefined({ binding, param, field }),
     object: toAuditedObject(object),
   }
   switch (outcome) {

@@ -5,8 +5,8 @@ export function compareFindings(
   baseline: readonly AuditFinding[],
   withDraft: readonly AuditFinding[],
 ): readonly AuditFinding[] {
-  const before = toKeySet(baseline)
-  const after = toKeySet(withDraft)
+  const before = new Set(baseline.map(keyOf))
+  const after = new Set(withDraft.map(keyOf))
   return [
     ...withDraft.map(finding => ({
       ...finding,
@@ -16,10 +16,6 @@ export function compareFindings(
       .filter(finding => !after.has(keyOf(finding)))
       .map(finding => ({ ...finding, change: 'gone' as const })),
   ]
-}
-
-function toKeySet(findings: readonly AuditFinding[]): ReadonlySet<string> {
-  return new Set(findings.map(keyOf))
 }
 
 function keyOf({ kind, policy, binding, rule, param, webhook, effect, message }: AuditFinding): string {

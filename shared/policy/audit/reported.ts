@@ -65,12 +65,8 @@ function reportedRule(source: string, name: string, rule: string): EngineRuleId 
 }
 
 function parseObjectRef(reference: unknown, apiVersion = textAt(reference, 'apiVersion')): AuditedObject {
-  const [kind, namespace, name] = [
-    textAt(reference, 'kind'),
-    textAt(reference, 'namespace'),
-    textAt(reference, 'name'),
-  ]
-  return { apiVersion, kind, namespace, name }
+  const field = (name: string): string => textAt(reference, name)
+  return { apiVersion, kind: field('kind'), namespace: field('namespace'), name: field('name') }
 }
 
 /** The results of a PolicyReport or Report that are not `pass` or `skip`. Null if there are none. */

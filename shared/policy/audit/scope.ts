@@ -30,22 +30,15 @@ function matchedResources(
   rules: readonly Rule[],
   matches: typeof matchesResource,
 ): readonly ResourceInfo[] {
+  const rulesFor = (info: ResourceInfo): readonly Rule[] => rules.filter(rule => matches(rule, info))
+  const rank = (info: ResourceInfo): number => rankVersion(info, rulesFor(info))
   const selected = new Map<string, ResourceInfo>()
   for (const info of cluster.served.resources) {
     const key = `${info.group}/${info.resource}`
     if (!info.verbs.includes('list') || skippedResources.has(key)) continue
-    const matchingRules = rules.filter(rule => matches(rule, info))
-    if (matchingRules.length === 0) continue
+    if (rulesFor(info).length === 0) continue
     const current = selected.get(key)
-    if (
-      current === undefined ||
-      rankVersion(info, matchingRules) <
-        rankVersion(
-          current,
-          rules.filter(rule => matches(rule, current)),
-        )
-    )
-      selected.set(key, info)
+    if (current === undefined || rank(info) < rank(current)) selected.set(key, info)
   }
   return [...selected.values()]
 }

@@ -1,3 +1,4 @@
+import { omitUndefined } from '#shared/kube/index.ts'
 import type { AuditFinding, AuditGroup, AuditTotals } from './types.ts'
 
 export interface TallyLimits {
@@ -107,10 +108,7 @@ function toGroup({ first, count, namespaces, examples }: Tally): AuditGroup {
   return {
     kind,
     policy,
-    ...(binding === undefined ? {} : { binding }),
-    ...(rule === undefined ? {} : { rule }),
-    ...(source === undefined ? {} : { source }),
-    ...(webhook === undefined ? {} : { webhook }),
+    ...omitUndefined({ binding, rule, source, webhook }),
     effect,
     message,
     ...(change === undefined ? {} : { change }),

@@ -100,14 +100,8 @@ export interface PlannedChanges {
 export type AuditChange = 'new' | 'gone' | 'same'
 
 /** Findings with the same policy, binding, effect and message. */
-export interface AuditGroup extends Pick<AuditFinding, 'rule' | 'source'> {
-  readonly kind: string
-  readonly policy: string
-  readonly binding?: string
-  readonly webhook?: string
-  readonly effect: AuditEffect
-  readonly message: string
-  readonly change?: AuditChange
+export interface AuditGroup
+  extends Omit<AuditFinding, 'engine' | 'param' | 'field' | 'object' | 'generatedFrom' | 'time'> {
   readonly count: number
   /** Sorted by descending count. `otherNamespaces` counts those not listed. */
   readonly namespaces: readonly { readonly namespace: string; readonly count: number }[]

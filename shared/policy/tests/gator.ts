@@ -121,10 +121,7 @@ function readAssertion(node: Node): Assertion {
 function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSource): Case {
   node.rejectTypos('object', 'inventory', 'assertions', 'skip')
   const object = loadOne(node.get('object'), source)
-  const inventory = node
-    .get('inventory')
-    .items()
-    .flatMap(file => file.load(source))
+  const inventory = node.itemsAt('inventory').flatMap(file => file.load(source))
   const assertions = node.get('assertions').requiredItems().map(readAssertion)
   const review =
     object.kind === 'AdmissionReview' && object.apiVersion.startsWith('admission.k8s.io/')

@@ -67,11 +67,7 @@ interface Setup {
 }
 
 function readSetup(root: Node, source: SuiteSource): Setup {
-  const loadAll = (key: string): readonly KubeObject[] =>
-    root
-      .get(key)
-      .items()
-      .flatMap(file => file.load(source))
+  const loadAll = (key: string): readonly KubeObject[] => root.itemsAt(key).flatMap(file => file.load(source))
   const loadOne = (key: string): Fields => {
     const file = root.get(key)
     return file.text() === '' ? {} : (source.load(file.text(), file.path)[0] ?? {})
@@ -139,16 +135,13 @@ const imageData = (image: unknown): Fields => ({ manifest: {}, config: {}, ...fi
 export function readKyvernoTest(root: Node, source: SuiteSource): Suite {
   const setup = readSetup(root.rejectTypos(...testKeys), source)
   const results = root.get('results')
-  const entries = root.get('checks').items().length > 0 ? results.items() : results.requiredItems()
+  const entries = root.itemsAt('checks').length > 0 ? results.items() : results.requiredItems()
   const cases = entries.flatMap(entry => readResult(entry.rejectTypos(...resultKeys), setup))
-  const checks = root
-    .get('checks')
-    .items()
-    .map(({ path }, index) => ({
-      name: `checks[${index}]`,
-      path,
-      run: () => undetermined('Gatehouse does not evaluate assertion trees.'),
-    }))
+  const checks = root.itemsAt('checks').map(({ path }, index) => ({
+    name: `checks[${index}]`,
+    path,
+    run: () => undetermined('Gatehouse does not evaluate assertion trees.'),
+  }))
   return { cases: [...cases, ...checks], validations: engineValidations(setup.state) }
 }
 
@@ -175,9 +168,7 @@ function readResult(entry: Node, setup: Setup): readonly TestCase[] {
   }
   const kind = entry.get('kind').text().split('/').at(-1) ?? ''
   const candidates = setup.resources.filter(item => kind === '' || item.kind === kind)
-  const resourceNodes = [...entry.get('resources').items(), entry.get('resource')].filter(
-    ({ isSet }) => isSet,
-  )
+  const resourceNodes = [...entry.itemsAt('resources'), entry.get('resource')].filter(({ isSet }) => isSet)
   const targets =
     resourceNodes.length > 0
       ? resourceNodes.map(node => ({ name: node.text(), path: node.path }))

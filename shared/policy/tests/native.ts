@@ -51,10 +51,7 @@ export function readNativeSuite(root: Node, source: SuiteSource): Suite {
     .allowKeys('apiVersion', 'kind', 'metadata', 'objects', 'tests')
     .get('apiVersion')
     .choice([nativeApiVersion])
-  const suiteObjects = root
-    .get('objects')
-    .items()
-    .flatMap(node => loadObjects(node, source))
+  const suiteObjects = root.itemsAt('objects').flatMap(node => loadObjects(node, source))
   const state = readEngines(createTestCluster(source, suiteObjects, []), true)
   const native = suiteObjects
     .filter(({ kind }) => kind === nativeKind)
@@ -126,10 +123,7 @@ function readCase(test: Node, setup: Setup): TestCase {
   const user = userNode.isSet
     ? {
         username: userNode.get('username').required().text(),
-        groups: userNode
-          .get('groups')
-          .items()
-          .map(item => item.text()),
+        groups: userNode.itemsAt('groups').map(item => item.text()),
       }
     : { username: 'admin', groups: ['system:masters', 'system:authenticated'] }
   const allowsWebhooks = test.get('assumeWebhooks').choice(['allow', 'unknown'], 'unknown') === 'allow'

@@ -113,6 +113,10 @@ export class Node {
     return this
   }
 
+  itemsAt(key: string): readonly Node[] {
+    return this.get(key).items()
+  }
+
   /** Rejects an empty list, which would pass without checking anything. */
   requiredItems(): readonly Node[] {
     const items = this.items()

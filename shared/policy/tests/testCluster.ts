@@ -27,6 +27,13 @@ const typeOf = ({ apiVersion, kind }: KubeObject): TraceRequest['kind'] => ({
 
 const keyOf = ({ group, kind }: Pick<ResourceInfo, 'group' | 'kind'>): string => `${group}/${kind}`
 
+function findCrd(crds: readonly KubeObject[], { group, version, kind }: TraceRequest['kind']) {
+  const crd = crds.find(
+    ({ spec }) => textAt(spec, 'group') === group && textAt(spec, 'names', 'kind') === kind,
+  )
+  return { crd, version: listAt(crd, 'spec', 'versions').find(item => textAt(item, 'name') === version) }
+}
+
 function inferResource(
   object: KubeObject,
   crds: readonly KubeObject[],
@@ -34,11 +41,7 @@ function inferResource(
 ): ResourceInfo {
   const type = typeOf(object)
   if (builtIn !== undefined) return { ...builtIn, ...type, preferred: false }
-  const crd = crds.find(
-    item =>
-      textAt(item, 'spec', 'group') === type.group && textAt(item, 'spec', 'names', 'kind') === type.kind,
-  )
-  const version = listAt(crd, 'spec', 'versions').find(item => textAt(item, 'name') === type.version)
+  const { crd, version } = findCrd(crds, type)
   return {
     ...type,
     resource: textAt(crd, 'spec', 'names', 'plural') || resourceOfKind(type.kind),
@@ -100,11 +103,7 @@ export function createTestCluster(
       )
       const schema = isBuiltIn ? builtIns.schema(kind) : null
       if (schema !== null) return { state: 'known', ...schema }
-      const crd = crds.find(
-        item =>
-          textAt(item, 'spec', 'group') === kind.group && textAt(item, 'spec', 'names', 'kind') === kind.kind,
-      )
-      const version = listAt(crd, 'spec', 'versions').find(item => textAt(item, 'name') === kind.version)
+      const { version } = findCrd(crds, kind)
       const root = at(version, 'schema', 'openAPIV3Schema')
       if (root === undefined)
         return {

@@ -5,13 +5,13 @@ import type { Subject } from '#shared/rbac/request.ts'
 import { Catalog } from '../catalog/catalog.ts'
 import type { ExtraKinds } from '../catalog/inferred.ts'
 import type { Controllers } from '../controllers/index.ts'
+import { readVersionFile } from '../schemas.ts'
 import type { SnapshotStore } from '../store/index.ts'
 import { type HandlerContext, handle } from './handler.ts'
 import type { PodLogs } from './podLog.ts'
 import { sendStatus } from './respond.ts'
 import { sampleUser } from './reviews.ts'
 import { StatusError } from './status.ts'
-import { builtInMinor, getVersionInfo } from './version.ts'
 import type { WebhookScript, WriteHandler, WriteListener } from './writes/index.ts'
 
 export interface SnapshotServerOptions {
@@ -133,3 +133,14 @@ const internalError = (): StatusError =>
     'InternalError',
     'internal error in the simulated API server; see the log in Diagnostics',
   )
+
+/** Returns the `/version` response for the bundled schemas, with a suffix to mark it as simulated. */
+function getVersionInfo(suffix: string): object {
+  const upstream = readVersionFile()
+  return { ...upstream, gitVersion: `${upstream.gitVersion}-${suffix}` }
+}
+
+/** Kubernetes minor version of the bundled schemas. */
+function builtInMinor(): number {
+  return Number(/^v1\.(\d+)/.exec(readVersionFile().gitVersion)?.[1])
+}

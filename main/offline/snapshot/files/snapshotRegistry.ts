@@ -4,7 +4,7 @@ import path from 'node:path'
 import { Observable, type ReadonlyObservable, type Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextEntry, Snapshot } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, omitUndefined } from '#shared/kube/index.ts'
 import { getSnapshotNames } from './names.ts'
 import { OpenSnapshot } from './openSnapshot.ts'
 
@@ -173,8 +173,7 @@ export class SnapshotRegistry {
       assumeComplete: this.isComplete(snapshot.id),
       log,
       onChange: () => this.#publishList(),
-      ...(folder === undefined ? {} : { folder }),
-      ...(workerUrl === undefined ? {} : { workerUrl }),
+      ...omitUndefined({ folder, workerUrl }),
     })
     this.#openSnapshots.set(snapshot.id, open)
     return open
