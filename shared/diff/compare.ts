@@ -57,11 +57,6 @@ export interface CompareOptions {
   readonly isByValue?: boolean
 }
 
-interface CompareContext {
-  readonly defaults: readonly DefaultRule[] | null
-  readonly isByValue: boolean
-}
-
 /** A path stored as a linked list from leaf to root, so extending it does not copy. */
 interface PathNode {
   readonly parent: PathNode | null
@@ -74,11 +69,7 @@ const maxDepth = 500
 
 /** Diffs two values, ignoring key order. `1` differs from `"1"`, and null from an absent field. */
 export function compare(before: unknown, after: unknown, options: CompareOptions = {}): DiffNode {
-  const context: CompareContext = {
-    defaults: options.defaults ?? null,
-    isByValue: options.isByValue ?? false,
-  }
-  return compareValues(before, after, options.shape ?? unknownShape, null, true, context)
+  return compareValues(before, after, options.shape ?? unknownShape, null, options)
 }
 
 function compareValues(
@@ -86,18 +77,17 @@ function compareValues(
   after: unknown,
   shape: Shape,
   path: PathNode | null,
-  isRoot: boolean,
-  context: CompareContext,
+  options: CompareOptions,
 ): DiffNode {
   if (before === after) return { type: 'same', before, after, isIdentical: true }
-  if (context.isByValue && isEquivalentScalar(before, after, shape))
+  if (options.isByValue && isEquivalentScalar(before, after, shape))
     return { type: 'same', before, after, isIdentical: false }
   if (path !== null && path.depth >= maxDepth)
     return canonical(before) === canonical(after)
       ? { type: 'same', before, after, isIdentical: true }
       : { type: 'replaced', before, after }
-  if (isMapping(before) && isMapping(after)) return compareFields(before, after, shape, path, isRoot, context)
-  if (Array.isArray(before) && Array.isArray(after)) return compareItems(before, after, shape, path, context)
+  if (isMapping(before) && isMapping(after)) return compareFields(before, after, shape, path, options)
+  if (Array.isArray(before) && Array.isArray(after)) return compareItems(before, after, shape, path, options)
   return { type: 'replaced', before, after }
 }
 
@@ -106,8 +96,7 @@ function compareFields(
   after: Readonly<Record<string, unknown>>,
   shape: Shape,
   path: PathNode | null,
-  isRoot: boolean,
-  context: CompareContext,
+  options: CompareOptions,
 ): DiffNode {
   const names = definedKeys(before)
   for (const name of definedKeys(after))
@@ -115,8 +104,8 @@ function compareFields(
   let isSame = true
   let isIdentical = true
   const fields: DiffField[] = []
-  for (const name of sortFieldNames(names, isRoot)) {
-    const node = compareField(before, after, name, shape.field(name), childPath(path, name), context)
+  for (const name of sortFieldNames(names, path === null)) {
+    const node = compareField(before, after, name, shape.field(name), childPath(path, name), options)
     if (node.type !== 'same') isSame = false
     else if (!node.isIdentical) isIdentical = false
     fields.push({ name, node })
@@ -130,13 +119,13 @@ function compareField(
   name: string,
   shape: Shape,
   path: PathNode | null,
-  context: CompareContext,
+  options: CompareOptions,
 ): DiffNode {
   const hasBefore = Object.hasOwn(before, name) && before[name] !== undefined
   const hasAfter = Object.hasOwn(after, name) && after[name] !== undefined
-  if (hasBefore && hasAfter) return compareValues(before[name], after[name], shape, path, false, context)
+  if (hasBefore && hasAfter) return compareValues(before[name], after[name], shape, path, options)
   const value = hasBefore ? before[name] : after[name]
-  if (context.defaults !== null && isDefaulted(value, toSegments(path), shape, context.defaults))
+  if (options.defaults !== undefined && isDefaulted(value, toSegments(path), shape, options.defaults))
     return { type: 'same', before: before[name], after: after[name], isIdentical: false }
   return hasBefore ? { type: 'removed', before: value } : { type: 'added', after: value }
 }
@@ -146,7 +135,7 @@ function compareItems(
   after: readonly unknown[],
   shape: Shape,
   path: PathNode | null,
-  context: CompareContext,
+  options: CompareOptions,
 ): DiffNode {
   const { pairs, isKeyed } = pairItems(before, after, shape.pairing())
   const itemShape = shape.item()
@@ -156,30 +145,20 @@ function compareItems(
   let last = -1
   let isReordered = false
   const items = pairs.map(({ element, from, to }): DiffItem => {
-    if (from === null || to === null) isSame = false
-    else if (from < last) isReordered = true
-    if (from !== null && to !== null) last = Math.max(last, from)
-    const node = compareItem(before, after, from, to, itemShape, itemPath, context)
+    let node: DiffNode
+    if (from === null) node = { type: 'added', after: to === null ? null : after[to] }
+    else if (to === null) node = { type: 'removed', before: before[from] }
+    else {
+      if (from < last) isReordered = true
+      last = Math.max(last, from)
+      node = compareValues(before[from], after[to], itemShape, itemPath, options)
+    }
     if (node.type !== 'same') isSame = false
     else if (!node.isIdentical) isIdentical = false
     return { element, from, to, node }
   })
   if (isSame && !isReordered) return { type: 'same', before, after, isIdentical }
   return { type: 'items', before, after, isKeyed, isReordered, items }
-}
-
-function compareItem(
-  before: readonly unknown[],
-  after: readonly unknown[],
-  from: number | null,
-  to: number | null,
-  shape: Shape,
-  path: PathNode | null,
-  context: CompareContext,
-): DiffNode {
-  if (from === null) return { type: 'added', after: to === null ? null : after[to] }
-  if (to === null) return { type: 'removed', before: before[from] }
-  return compareValues(before[from], after[to], shape, path, false, context)
 }
 
 const childPath = (parent: PathNode | null, name: string): PathNode => ({

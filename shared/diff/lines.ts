@@ -75,7 +75,7 @@ interface Prefixes {
   after: string
 }
 
-type LineWriter = (prefix: string, lines: YamlLine[]) => void
+type LineWriter = (value: unknown, prefix: string, lines: YamlLine[]) => void
 
 type BlockNode = Extract<DiffNode, { type: 'fields' | 'items' }>
 
@@ -114,10 +114,8 @@ class RowWriter {
         if (child.type === 'fields') this.#writeFields(child, childIndent, childPrefixes)
         else this.#writeItems(child.items, childIndent, childPrefixes)
       } else {
-        const write =
-          (value: unknown): LineWriter =>
-          (prefix, lines) =>
-            writeField(name, value, prefix, indent, path, lines)
+        const write: LineWriter = (value, prefix, lines) =>
+          writeField(name, value, prefix, indent, path, lines)
         this.#writeLeaf(child, write, indent, prefixes)
       }
     }
@@ -134,24 +132,16 @@ class RowWriter {
         prefixes.after = indent
       } else {
         const path: LinePath = { parent: null, element: 0 }
-        const write =
-          (value: unknown): LineWriter =>
-          (prefix, lines) =>
-            writeItem(value, prefix, indent, path, lines)
+        const write: LineWriter = (value, prefix, lines) => writeItem(value, prefix, indent, path, lines)
         this.#writeLeaf(node, write, indent, prefixes)
       }
     }
   }
 
-  #writeLeaf(
-    node: DiffNode,
-    write: (value: unknown) => LineWriter,
-    indent: string,
-    prefixes: Prefixes,
-  ): void {
+  #writeLeaf(node: DiffNode, write: LineWriter, indent: string, prefixes: Prefixes): void {
     if (node.type === 'same' && node.isIdentical && prefixes.before === prefixes.after) {
       const lines: YamlLine[] = []
-      write(node.after)(prefixes.after, lines)
+      write(node.after, prefixes.after, lines)
       prefixes.before = indent
       prefixes.after = indent
       this.#writeSame(lines, lines)
@@ -160,11 +150,11 @@ class RowWriter {
     const before: YamlLine[] = []
     const after: YamlLine[] = []
     if ('before' in node && node.before !== undefined) {
-      write(node.before)(prefixes.before, before)
+      write(node.before, prefixes.before, before)
       prefixes.before = indent
     }
     if ('after' in node && node.after !== undefined) {
-      write(node.after)(prefixes.after, after)
+      write(node.after, prefixes.after, after)
       prefixes.after = indent
     }
     if (node.type === 'same') this.#writeSame(before, after)

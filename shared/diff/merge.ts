@@ -3,11 +3,12 @@ import {
   type FieldPath,
   type Fields,
   isMapping,
+  omitUndefined,
   ownValue,
   type PathElement,
 } from '#shared/kube/index.ts'
 import { isEquivalentScalar } from './normalize.ts'
-import { pairItems } from './pairing.ts'
+import { type ItemPair, pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 
 /** A path that both sides changed differently. A side is omitted if it has no value there. */
@@ -73,7 +74,7 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, state: MergeState)
   }
   const changedByValue = changedSide(sides, shape)
   if (changedByValue !== null) return accept(changedByValue)
-  state.conflicts.push({ path, ...definedSides(sides) })
+  state.conflicts.push({ path, ...omitUndefined({ base, mine, theirs }) })
   return mine
 }
 
@@ -131,29 +132,22 @@ function mergeItems(
   const myItems = indexByKey(mine, mineToTheirs.pairs, 'from')
   const theirItems = indexByKey(theirs, mineToTheirs.pairs, 'to')
   const itemShape = shape.item()
-  return mergeKeyOrder(
-    [...myItems.keys()],
-    [...theirItems.keys()],
-    isReordered(base, mine, toMine.pairs),
-  ).flatMap(key => {
-    const element = (myItems.get(key) ?? theirItems.get(key))?.element as PathElement
-    const sides = {
-      base: baseItems.get(key)?.value,
-      mine: myItems.get(key)?.value,
-      theirs: theirItems.get(key)?.value,
-    }
-    const value = mergeAt(sides, itemShape, [...path, element], state)
-    return value === undefined ? [] : [value]
-  })
+  return mergeKeyOrder([...myItems.keys()], [...theirItems.keys()], isReordered(toMine.pairs)).flatMap(
+    key => {
+      const element = (myItems.get(key) ?? theirItems.get(key))?.element as PathElement
+      const sides = {
+        base: baseItems.get(key)?.value,
+        mine: myItems.get(key)?.value,
+        theirs: theirItems.get(key)?.value,
+      }
+      const value = mergeAt(sides, itemShape, [...path, element], state)
+      return value === undefined ? [] : [value]
+    },
+  )
 }
 
 /** Whether `mine` reordered the items it shares with `base`. */
-function isReordered(
-  base: readonly unknown[],
-  mine: readonly unknown[],
-  pairs: ReturnType<typeof pairItems>['pairs'],
-): boolean {
-  if (base.length === 0 || mine.length === 0) return false
+function isReordered(pairs: readonly ItemPair[]): boolean {
   const baseIndices = pairs.flatMap(({ from, to }) => (from === null || to === null ? [] : [from]))
   return baseIndices.some((from, index) => index > 0 && from < (baseIndices[index - 1] ?? 0))
 }
@@ -192,12 +186,4 @@ function isSame(...args: [a: unknown, b: unknown, shape: Shape]): boolean {
     else if (!isEquivalentScalar(a, b, shape)) return false
   }
   return true
-}
-
-function definedSides({ base, mine, theirs }: Sides): Omit<MergeConflict, 'path'> {
-  return {
-    ...(base === undefined ? {} : { base }),
-    ...(mine === undefined ? {} : { mine }),
-    ...(theirs === undefined ? {} : { theirs }),
-  }
 }

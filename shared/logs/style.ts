@@ -48,36 +48,23 @@ function applyCode(style: Style, code: number, part: string | undefined): Style 
   if (code >= 90 && code <= 97) return { ...style, color: code - 90 + 8 }
   if (code >= 40 && code <= 47) return { ...style, background: code - 40 }
   if (code >= 100 && code <= 107) return { ...style, background: code - 100 + 8 }
-  switch (code) {
-    case 0:
-      return plainStyle
-    case 1:
-      return { ...style, isBold: true }
-    case 2:
-      return { ...style, isDim: true }
-    case 3:
-      return { ...style, isItalic: true }
-    case 4:
-      return { ...style, isUnderlined: part !== '0' }
-    case 7:
-      return { ...style, isInverse: true }
-    case 21:
-      return { ...style, isUnderlined: true }
-    case 22:
-      return { ...style, isBold: false, isDim: false }
-    case 23:
-      return { ...style, isItalic: false }
-    case 24:
-      return { ...style, isUnderlined: false }
-    case 27:
-      return { ...style, isInverse: false }
-    case 39:
-      return { ...style, color: null }
-    case 49:
-      return { ...style, background: null }
-    default:
-      return style
-  }
+  if (code === 0) return plainStyle
+  if (code === 4) return { ...style, isUnderlined: part !== '0' }
+  return code in changesByCode ? { ...style, ...changesByCode[code] } : style
+}
+
+const changesByCode: Readonly<Record<number, Partial<Style>>> = {
+  1: { isBold: true },
+  2: { isDim: true },
+  3: { isItalic: true },
+  7: { isInverse: true },
+  21: { isUnderlined: true },
+  22: { isBold: false, isDim: false },
+  23: { isItalic: false },
+  24: { isUnderlined: false },
+  27: { isInverse: false },
+  39: { color: null },
+  49: { background: null },
 }
 
 interface ParsedColor {

@@ -70,7 +70,7 @@ test.each<{
     replies: [noAuthentication, granted],
     messages: 3,
   },
-])('closes pending connections on destroy if $what hangs', async testCase => {
+])('closes pending connections on destroy if $name hangs', async testCase => {
   const { port, open, messageCount } = await startHangingServer(testCase.replies)
   const origin = `${testCase.scheme}://127.0.0.1:${testCase.proxy === '' ? port : 1}`
   const proxyUrl = testCase.proxy === '' ? '' : `${testCase.proxy}://127.0.0.1:${port}`

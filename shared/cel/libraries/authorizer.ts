@@ -17,6 +17,7 @@ import { traversalFactor } from '../run/sizes.ts'
 import { CelError, OpaqueValue, type Result, type Value } from '../values/value.ts'
 import { plainSize, unitCost } from './costs.ts'
 import { member } from './define.ts'
+import { methodsOf } from './methods.ts'
 
 /** Aborts an evaluation that needs a missing decision. Resolve the query and evaluate again. */
 export class PendingAuthorizationError extends Error {
@@ -165,31 +166,25 @@ const decisionGetter = (
 /** An expression's cost limit allows only two checks. */
 const checkCost = { cost: () => 350_000, costByName: true } as const
 
+const method = methodsOf<AuthorizerValue>(authorizerType)
+
 export const authorizerFunctions: readonly FunctionDefinition[] = [
-  member(
-    'path',
-    'authorizer_path',
-    [authorizerType, types.string],
-    pathCheckType,
-    (authorizer: AuthorizerValue, path: string) =>
-      path.trim() === '' ? new CelError('path must not be empty') : new PathCheck(authorizer, path),
-    unitCost,
+  method('path', 'authorizer_path', [types.string], pathCheckType, (authorizer, path: string) =>
+    path.trim() === '' ? new CelError('path must not be empty') : new PathCheck(authorizer, path),
   ),
-  member(
+  method(
     'group',
     'authorizer_group',
-    [authorizerType, types.string],
+    [types.string],
     groupCheckType,
-    (authorizer: AuthorizerValue, group: string) => new GroupCheck(authorizer, group),
-    unitCost,
+    (authorizer, group: string) => new GroupCheck(authorizer, group),
   ),
-  member(
+  method(
     'serviceAccount',
     'authorizer_serviceaccount',
-    [authorizerType, types.string, types.string],
+    [types.string, types.string],
     authorizerType,
     serviceAccount,
-    unitCost,
   ),
   member(
     'resource',

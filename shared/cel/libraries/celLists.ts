@@ -96,6 +96,8 @@ function sortBy(values: ListValue, keys: ListValue): Result {
   return new ArrayList(indices.map(index => values.at(index)))
 }
 
+const sort = (values: ListValue): Result => sortBy(values, values)
+
 /** Handles dynamic arguments, whose element types are checked at run time. */
 const sortAny =
   (name: string) =>
@@ -113,6 +115,8 @@ const resultSizeCost: Cost = (_, result) => allocationCost(1, plainSize(result))
 
 const flattenCost: Cost = ([values, depth]) =>
   allocationCost(typeof depth === 'bigint' ? Number(depth) : 1, plainSize(values))
+
+const flattenOptions = { cost: flattenCost, singleton: flattenAny }
 
 function pairwiseCost(values: Result | undefined): number {
   const size = plainSize(values)
@@ -132,14 +136,8 @@ export const celListFunctions: readonly FunctionDefinition[] = [
     { cost: resultSizeCost },
   ),
   member('slice', 'list_slice', [list, types.int, types.int], list, slice, { cost: resultSizeCost }),
-  {
-    ...member('flatten', 'list_flatten', [types.list(list)], list, flatten, { cost: flattenCost }),
-    singleton: flattenAny,
-  },
-  {
-    ...member('flatten', 'list_flatten_int', [anyList, types.int], anyList, flatten, { cost: flattenCost }),
-    singleton: flattenAny,
-  },
+  member('flatten', 'list_flatten', [types.list(list)], list, flatten, flattenOptions),
+  member('flatten', 'list_flatten_int', [anyList, types.int], anyList, flatten, flattenOptions),
   member('distinct', 'list_distinct', [list], list, distinct, { cost: ([values]) => pairwiseCost(values) }),
   member(
     'reverse',
@@ -149,29 +147,15 @@ export const celListFunctions: readonly FunctionDefinition[] = [
     (values: ListValue) => new ArrayList([...values].reverse()),
     { cost: resultSizeCost },
   ),
-  ...comparableTypes.map(
-    ([typeName, type]): FunctionDefinition => ({
-      ...member(
-        'sort',
-        `list_${typeName}_sort`,
-        [types.list(type)],
-        types.list(type),
-        (values: ListValue) => sortBy(values, values),
-        { cost: ([values]) => pairwiseCost(values) },
-      ),
+  ...comparableTypes.map(([id, type]) =>
+    member('sort', `list_${id}_sort`, [types.list(type)], types.list(type), sort, {
+      cost: ([values]) => pairwiseCost(values),
       singleton: sortAny('sort'),
     }),
   ),
-  ...comparableTypes.map(
-    ([typeName, type]): FunctionDefinition => ({
-      ...member(
-        sortByAssociatedKeys,
-        `list_${typeName}_sortByAssociatedKeys`,
-        [list, types.list(type)],
-        list,
-        sortBy,
-        { cost: ([, keys]) => pairwiseCost(keys) },
-      ),
+  ...comparableTypes.map(([id, type]) =>
+    member(sortByAssociatedKeys, `list_${id}_sortByAssociatedKeys`, [list, types.list(type)], list, sortBy, {
+      cost: ([, keys]) => pairwiseCost(keys),
       singleton: sortAny(sortByAssociatedKeys),
     }),
   ),

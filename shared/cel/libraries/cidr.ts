@@ -11,9 +11,10 @@ import { types } from '../check/types.ts'
 import type { Cost, FunctionDefinition } from '../run/functions.ts'
 import { traversalFactor } from '../run/sizes.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { oneTraversal, plainSize, unitCost } from './costs.ts'
+import { oneTraversal, plainSize } from './costs.ts'
 import { global, member } from './define.ts'
 import { IpValue, ipType, parseIp } from './ip.ts'
+import { methodsOf } from './methods.ts'
 
 export const cidrType = types.opaque('net.CIDR')
 const { bool, int, string } = types
@@ -93,6 +94,8 @@ const containsCidrCost =
 const traversalCost = (size: number): number => Math.ceil(size * traversalFactor)
 const comparisonCost = (size: number): number => traversalCost(2 * size)
 
+const method = methodsOf<CidrValue>(cidrType)
+
 export const cidrFunctions: readonly FunctionDefinition[] = [
   global('cidr', 'string_to_cidr', [string], cidrType, readCidr, oneTraversal),
   global(
@@ -118,30 +121,14 @@ export const cidrFunctions: readonly FunctionDefinition[] = [
     cost: containsCidrCost(false),
     costByName: true,
   }),
-  member(
-    'ip',
-    'cidr_ip',
-    [cidrType],
-    ipType,
-    ({ network }: CidrValue) => new IpValue(network.address),
-    unitCost,
-  ),
-  member(
-    'prefixLength',
-    'cidr_prefix_length',
-    [cidrType],
-    int,
-    ({ network }: CidrValue) => BigInt(network.bits),
-    unitCost,
-  ),
-  member(
+  method('ip', 'cidr_ip', [], ipType, ({ network }) => new IpValue(network.address)),
+  method('prefixLength', 'cidr_prefix_length', [], int, ({ network }) => BigInt(network.bits)),
+  method(
     'masked',
     'cidr_masked',
-    [cidrType],
+    [],
     cidrType,
-    ({ network: { address, bits } }: CidrValue) =>
-      new CidrValue({ address: maskAddress(address, bits), bits }),
-    unitCost,
+    ({ network: { address, bits } }) => new CidrValue({ address: maskAddress(address, bits), bits }),
   ),
   global('string', 'cidr_to_string', [cidrType], string, (cidr: CidrValue) => cidr.toString()),
 ]

@@ -5,6 +5,7 @@ import type { FunctionDefinition } from '../run/functions.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import { oneTraversal, twoTraversals, unitCost } from './costs.ts'
 import { global, member } from './define.ts'
+import { methodsOf } from './methods.ts'
 
 export const ipType = types.opaque('net.IP')
 const { bool, int, string } = types
@@ -84,18 +85,13 @@ const definePredicate = (
 ): FunctionDefinition =>
   member(name, id, [ipType], bool, ({ address }: IpValue) => predicate(address), unitCost)
 
+const method = methodsOf<IpValue>(ipType)
+
 export const ipFunctions: readonly FunctionDefinition[] = [
   global('ip', 'string_to_ip', [string], ipType, parseIp, oneTraversal),
   global('isIP', 'is_ip', [string], bool, (text: string) => parseIp(text) instanceof IpValue, oneTraversal),
   global('ip.isCanonical', 'ip_is_canonical', [string], bool, isCanonical, twoTraversals),
-  member(
-    'family',
-    'ip_family',
-    [ipType],
-    int,
-    ({ address }: IpValue) => (address.bytes.length === 4 ? 4n : 6n),
-    unitCost,
-  ),
+  method('family', 'ip_family', [], int, ({ address }) => (address.bytes.length === 4 ? 4n : 6n)),
   definePredicate('isUnspecified', 'ip_is_unspecified', isZero),
   definePredicate('isLoopback', 'ip_is_loopback', isLoopback),
   definePredicate('isLinkLocalMulticast', 'ip_is_link_local_multicast', isLinkLocalMulticast),

@@ -1,4 +1,4 @@
-import { types } from '../check/types.ts'
+import { type Type, types } from '../check/types.ts'
 import { operators } from '../syntax/ast.ts'
 import { ArrayList } from '../values/containers.ts'
 import { showValue } from '../values/show.ts'
@@ -23,6 +23,9 @@ const mapKV = types.map(K, V)
 
 /** The planner implements these functions. The signatures are for type checking only. */
 const handledByPlanner = (): Result => new CelError('no such overload')
+
+const accessOperator = (name: string, id: string, args: readonly Type[]) =>
+  global(name, id, args, optionalV, handledByPlanner)
 
 /** Go's zero `time.Time`, in nanoseconds since the epoch. */
 const zeroTime = -62_135_596_800_000_000_000n
@@ -71,37 +74,13 @@ export const optionalLibrary: Library = {
     ),
     member('or', 'optional_or_optional', [optionalV, optionalV], optionalV, handledByPlanner),
     member('orValue', 'optional_orValue_value', [optionalV, V], V, handledByPlanner),
-    global(operators.optSelect, 'select_optional_field', [dyn, string], optionalV, handledByPlanner),
-    global(operators.optIndex, 'list_optindex_optional_int', [listV, int], optionalV, handledByPlanner),
-    global(
-      operators.optIndex,
-      'optional_list_optindex_optional_int',
-      [types.optional(listV), int],
-      optionalV,
-      handledByPlanner,
-    ),
-    global(operators.optIndex, 'map_optindex_optional_value', [mapKV, K], optionalV, handledByPlanner),
-    global(
-      operators.optIndex,
-      'optional_map_optindex_optional_value',
-      [types.optional(mapKV), K],
-      optionalV,
-      handledByPlanner,
-    ),
-    global(
-      operators.index,
-      'optional_list_index_int',
-      [types.optional(listV), int],
-      optionalV,
-      handledByPlanner,
-    ),
-    global(
-      operators.index,
-      'optional_map_index_value',
-      [types.optional(mapKV), K],
-      optionalV,
-      handledByPlanner,
-    ),
+    accessOperator(operators.optSelect, 'select_optional_field', [dyn, string]),
+    accessOperator(operators.optIndex, 'list_optindex_optional_int', [listV, int]),
+    accessOperator(operators.optIndex, 'optional_list_optindex_optional_int', [types.optional(listV), int]),
+    accessOperator(operators.optIndex, 'map_optindex_optional_value', [mapKV, K]),
+    accessOperator(operators.optIndex, 'optional_map_optindex_optional_value', [types.optional(mapKV), K]),
+    accessOperator(operators.index, 'optional_list_index_int', [types.optional(listV), int]),
+    accessOperator(operators.index, 'optional_map_index_value', [types.optional(mapKV), K]),
     member('last', 'list_last', [listV], optionalV, (list: ListValue) => optionalAt(list, list.size - 1)),
     member('first', 'list_first', [listV], optionalV, (list: ListValue) => optionalAt(list, 0)),
     global('optional.unwrap', 'optional_unwrap', [types.list(optionalV)], listV, unwrap),

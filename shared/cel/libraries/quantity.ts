@@ -13,7 +13,8 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import { oneTraversal, unitCost } from './costs.ts'
-import { global, member } from './define.ts'
+import { global } from './define.ts'
+import { methodsOf, orderingMethods } from './methods.ts'
 
 const quantityType = types.struct('kubernetes.Quantity')
 const { bool, double, int, string } = types
@@ -39,22 +40,10 @@ class QuantityValue extends OpaqueValue {
 const toQuantityValue = (quantity: Quantity | string): Result =>
   typeof quantity === 'string' ? new CelError(quantity) : new QuantityValue(quantity)
 
-const quantityPair = [quantityType, quantityType]
+const add = ({ quantity }: QuantityValue, other: Quantity): Result =>
+  toQuantityValue(addQuantities(quantity, other))
 
-const defineComparison = (
-  name: string,
-  id: string,
-  predicate: (order: number) => boolean,
-): FunctionDefinition =>
-  member(
-    name,
-    id,
-    quantityPair,
-    bool,
-    (receiver: QuantityValue, other: QuantityValue) =>
-      predicate(compareQuantities(receiver.quantity, other.quantity)),
-    unitCost,
-  )
+const method = methodsOf<QuantityValue>(quantityType)
 
 export const quantityFunctions: readonly FunctionDefinition[] = [
   global(
@@ -81,81 +70,22 @@ export const quantityFunctions: readonly FunctionDefinition[] = [
     ({ quantity }: QuantityValue) => (quantity.unscaled > 0n ? 1n : quantity.unscaled < 0n ? -1n : 0n),
     unitCost,
   ),
-  defineComparison('isGreaterThan', 'quantity_is_greater_than', order => order > 0),
-  defineComparison('isLessThan', 'quantity_is_less_than', order => order < 0),
-  member(
-    'compareTo',
-    'quantity_compare_to',
-    quantityPair,
-    int,
-    (receiver: QuantityValue, other: QuantityValue) =>
-      BigInt(compareQuantities(receiver.quantity, other.quantity)),
-    unitCost,
+  ...orderingMethods<QuantityValue>('quantity', quantityType, (a, b) =>
+    compareQuantities(a.quantity, b.quantity),
   ),
-  member(
-    'asApproximateFloat',
-    'quantity_get_float',
-    [quantityType],
-    double,
-    ({ quantity }: QuantityValue) => asFloat(quantity),
-    unitCost,
-  ),
-  member(
+  method('asApproximateFloat', 'quantity_get_float', [], double, ({ quantity }) => asFloat(quantity)),
+  method(
     'asInteger',
     'quantity_get_int',
-    [quantityType],
+    [],
     int,
-    ({ quantity }: QuantityValue) => asInt64(quantity) ?? new CelError('cannot convert value to integer'),
-    unitCost,
+    ({ quantity }) => asInt64(quantity) ?? new CelError('cannot convert value to integer'),
   ),
-  member(
-    'isInteger',
-    'quantity_is_integer',
-    [quantityType],
-    bool,
-    ({ quantity }: QuantityValue) => asInt64(quantity) !== null,
-    unitCost,
+  method('isInteger', 'quantity_is_integer', [], bool, ({ quantity }) => asInt64(quantity) !== null),
+  method('add', 'quantity_add', [quantityType], quantityType, (a, b: QuantityValue) => add(a, b.quantity)),
+  method('add', 'quantity_add_int', [int], quantityType, (a, b: bigint) => add(a, integerQuantity(b))),
+  method('sub', 'quantity_sub', [quantityType], quantityType, (a, b: QuantityValue) =>
+    add(a, negateQuantity(b.quantity)),
   ),
-  ...arithmeticFunctions(),
+  method('sub', 'quantity_sub_int', [int], quantityType, (a, b: bigint) => add(a, integerQuantity(-b))),
 ]
-
-function arithmeticFunctions(): readonly FunctionDefinition[] {
-  return [
-    member(
-      'add',
-      'quantity_add',
-      quantityPair,
-      quantityType,
-      (receiver: QuantityValue, other: QuantityValue) =>
-        toQuantityValue(addQuantities(receiver.quantity, other.quantity)),
-      unitCost,
-    ),
-    member(
-      'add',
-      'quantity_add_int',
-      [quantityType, int],
-      quantityType,
-      (receiver: QuantityValue, other: bigint) =>
-        toQuantityValue(addQuantities(receiver.quantity, integerQuantity(other))),
-      unitCost,
-    ),
-    member(
-      'sub',
-      'quantity_sub',
-      quantityPair,
-      quantityType,
-      (receiver: QuantityValue, other: QuantityValue) =>
-        toQuantityValue(addQuantities(receiver.quantity, negateQuantity(other.quantity))),
-      unitCost,
-    ),
-    member(
-      'sub',
-      'quantity_sub_int',
-      [quantityType, int],
-      quantityType,
-      (receiver: QuantityValue, other: bigint) =>
-        toQuantityValue(addQuantities(receiver.quantity, integerQuantity(-other))),
-      unitCost,
-    ),
-  ]
-}

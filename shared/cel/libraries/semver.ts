@@ -3,8 +3,9 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { compareStrings } from '../values/equality.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { oneTraversal, unitCost } from './costs.ts'
-import { global, member } from './define.ts'
+import { oneTraversal } from './costs.ts'
+import { global } from './define.ts'
+import { methodsOf, orderingMethods } from './methods.ts'
 
 const semverType = types.struct('kubernetes.Semver')
 const { bool, int, string } = types
@@ -96,7 +97,7 @@ function parseParts<Part>(
 }
 
 /** Splits at the first separator, like Go's `strings.Cut`. */
-function cut(text: string, separator: string): readonly [before: string, behind: string | null] {
+function cut(text: string, separator: string): readonly [before: string, after: string | null] {
   const index = text.indexOf(separator)
   return index < 0 ? [text, null] : [text.slice(0, index), text.slice(index + 1)]
 }
@@ -173,47 +174,16 @@ function toSemver(text: string, isLoose?: boolean): Result {
 const isSemver = (text: string, isLoose?: boolean): boolean =>
   !(parseVersion(text, isLoose) instanceof CelError)
 
-const defineComparison = (
-  name: string,
-  id: string,
-  predicate: (order: number) => boolean,
-): FunctionDefinition =>
-  member(
-    name,
-    id,
-    [semverType, semverType],
-    bool,
-    (a: SemverValue, b: SemverValue) => predicate(compareVersions(a.version, b.version)),
-    unitCost,
-  )
-
-const defineComponentGetter = (name: string, index: 0 | 1 | 2): FunctionDefinition =>
-  member(
-    name,
-    `semver_${name}`,
-    [semverType],
-    int,
-    // As upstream, uint64 components silently wrap to int64.
-    ({ version }: SemverValue) => BigInt.asIntN(64, version.numbers[index]),
-    unitCost,
-  )
+const method = methodsOf<SemverValue>(semverType)
 
 export const semverFunctions: readonly FunctionDefinition[] = [
   global('semver', 'string_to_semver', [string], semverType, toSemver, oneTraversal),
   global('semver', 'string_bool_to_semver', [string, bool], semverType, toSemver, oneTraversal),
   global('isSemver', 'is_semver_string', [string], bool, isSemver, oneTraversal),
   global('isSemver', 'is_semver_string_bool', [string, bool], bool, isSemver, oneTraversal),
-  defineComparison('isGreaterThan', 'semver_is_greater_than', order => order > 0),
-  defineComparison('isLessThan', 'semver_is_less_than', order => order < 0),
-  member(
-    'compareTo',
-    'semver_compare_to',
-    [semverType, semverType],
-    int,
-    (a: SemverValue, b: SemverValue) => BigInt(compareVersions(a.version, b.version)),
-    unitCost,
+  ...orderingMethods<SemverValue>('semver', semverType, (a, b) => compareVersions(a.version, b.version)),
+  // As upstream, uint64 components silently wrap to int64.
+  ...componentNames.map(([name], index) =>
+    method(name, `semver_${name}`, [], int, ({ version }) => BigInt.asIntN(64, version.numbers[index] ?? 0n)),
   ),
-  defineComponentGetter('major', 0),
-  defineComponentGetter('minor', 1),
-  defineComponentGetter('patch', 2),
 ]

@@ -32,31 +32,13 @@ function singleton([text = null, pattern = null]: readonly Value[]): Result {
 
 const matchOptions = { patternIndex: 1, singleton } as const
 
+const predicate = (name: string, id: string, cost: Cost, test: (text: string, part: string) => boolean) =>
+  member(name, id, [string, string], bool, test, { cost, isUnguarded: true })
+
 export const standardStringLibrary: readonly FunctionDefinition[] = [
-  member(
-    'contains',
-    'contains_string',
-    [string, string],
-    bool,
-    (text: string, part: string) => text.includes(part),
-    { cost: containsCost, isUnguarded: true },
-  ),
-  member(
-    'endsWith',
-    'ends_with_string',
-    [string, string],
-    bool,
-    (text: string, end: string) => text.endsWith(end),
-    { cost: traversalCost, isUnguarded: true },
-  ),
-  member(
-    'startsWith',
-    'starts_with_string',
-    [string, string],
-    bool,
-    (text: string, start: string) => text.startsWith(start),
-    { cost: traversalCost, isUnguarded: true },
-  ),
+  predicate('contains', 'contains_string', containsCost, (text, part) => text.includes(part)),
+  predicate('endsWith', 'ends_with_string', traversalCost, (text, end) => text.endsWith(end)),
+  predicate('startsWith', 'starts_with_string', traversalCost, (text, start) => text.startsWith(start)),
   global('matches', 'matches', [string, string], bool, matches, matchOptions),
   member('matches', 'matches_string', [string, string], bool, matches, { cost: matchCost, ...matchOptions }),
 ]
