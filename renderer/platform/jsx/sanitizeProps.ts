@@ -21,9 +21,11 @@ const maxTextLength = 50_000
 const maxAttributeLength = 2000
 
 function sanitizeText(text: string, maxLength: number): string {
-  if (text.length <= maxLength) return hasHiddenCharacters(text) ? visibleText(text) : text
-  const rest = (text.length - maxLength).toLocaleString('en')
-  return `${visibleText(text.slice(0, maxLength))}⟨${rest} more characters⟩`
+  // Markers are longer than the characters that they replace, so truncate afterward.
+  const visible = hasHiddenCharacters(text) ? visibleText(text) : text
+  if (visible.length <= maxLength) return visible
+  const rest = (visible.length - maxLength).toLocaleString('en')
+  return `${visible.slice(0, maxLength)}⟨${rest} more characters⟩`
 }
 
 /**
