@@ -1,3 +1,4 @@
+import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { browserHostHandlers } from '#main/hosts/serve/hostHandlers.ts'
 import { type ServeHost, serve } from '#main/hosts/serve/serve.ts'
@@ -8,7 +9,6 @@ import { AppError } from '#shared/errors/index.ts'
 import { startEngine } from './engine.ts'
 import { onTermination } from './exit.ts'
 import type { GlobalOptions } from './flags.ts'
-import { openBrowser } from './openBrowser.ts'
 import { isClosedOutput } from './outputErrors.ts'
 import { addSnapshot } from './snapshot.ts'
 
@@ -71,4 +71,17 @@ function waitForShutdown(): Promise<void> {
     // Stop if the URL cannot be printed, because the server is unusable without it.
     process.stdout.on('error', error => isClosedOutput(process.stdout, error) || resolve())
   })
+}
+
+/** Opens a URL in the default browser, or prints a hint if that fails. */
+export function openBrowser(url: string): void {
+  const [command, ...args] =
+    process.platform === 'darwin'
+      ? ['open', url]
+      : process.platform === 'win32'
+        ? ['cmd', '/c', 'start', '', url]
+        : ['xdg-open', url]
+  const child = spawn(command ?? '', args, { stdio: 'ignore', detached: true })
+  child.once('error', () => console.error('Cannot open a browser. Copy the Gatehouse URL into your browser.'))
+  child.unref()
 }

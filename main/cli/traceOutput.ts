@@ -4,7 +4,7 @@ import { findPossibleDenial } from '#shared/admission/trace/possibleDenial.ts'
 import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { PolicyOrigin, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunCheckResult } from '#shared/ipc/index.ts'
-import { apiVersionOf, formatPath } from '#shared/kube/index.ts'
+import { apiVersionOf, formatPath, omitUndefined } from '#shared/kube/index.ts'
 import { alignColumns } from './columns.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
@@ -82,9 +82,7 @@ function stepJson(step: TraceStep): object {
     phase,
     kind,
     name,
-    ...(webhook === undefined ? {} : { webhook }),
-    ...(binding === undefined ? {} : { binding }),
-    ...(param === undefined ? {} : { param }),
+    ...omitUndefined({ webhook, binding, param }),
     round,
     outcome,
     certainty,
@@ -96,8 +94,7 @@ function stepJson(step: TraceStep): object {
     ...(step.expressions === undefined || step.expressions.length === 0
       ? {}
       : { expressions: step.expressions }),
-    ...(step.branches === undefined ? {} : { branches: step.branches }),
-    ...(step.origin === undefined ? {} : { origin: step.origin }),
+    ...omitUndefined({ branches: step.branches, origin: step.origin }),
     ...(step.children === undefined ? {} : { children: step.children.map(stepJson) }),
   }
 }

@@ -2,16 +2,14 @@
  * A CEL implementation that matches the Kubernetes API server, including its cost limits and error messages.
  * `Environment` compiles and evaluates expressions, and `explain` shows which values determined a result.
  */
-export { types, typeText } from './check/types.ts'
-export { type Compiled, Environment, perExpressionLimit } from './environment.ts'
+export { typeText } from './check/types.ts'
+export { type Compiled, perExpressionLimit } from './environment.ts'
 export { explain } from './run/explain.ts'
 export type { Observed } from './run/frame.ts'
 export { childrenOf, type Expr } from './syntax/ast.ts'
 export { getSourcePosition } from './syntax/issue.ts'
 export { describeValue } from './values/describe.ts'
-export { fromJson } from './values/json.ts'
 export { compilePattern } from './values/patterns.ts'
-export { showValue } from './values/show.ts'
 export {
   CelError,
   isError,

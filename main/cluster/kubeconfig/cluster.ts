@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { at, listOf } from '#shared/kube/index.ts'
+import { at, listAt } from '#shared/kube/index.ts'
 import { parseYamlBoolean, scalarText } from './scalars.ts'
 import type { TlsMaterial, TlsTarget } from './types.ts'
 
@@ -71,7 +71,7 @@ function validateProxyUrl(proxyUrl: string): string {
 }
 
 function findExecExtension(fields: unknown): unknown {
-  const extension = listOf(at(fields, 'extensions')).find(
+  const extension = listAt(fields, 'extensions').find(
     item => scalarText(at(item, 'name')) === 'client.authentication.k8s.io/exec',
   )
   return at(extension, 'extension')

@@ -1,7 +1,7 @@
 import { LineCounter, parseDocument, YAMLMap, type Document as YamlDocument } from 'yaml'
 import { runSteps, type Steps } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { at, isMapping, listOf } from '#shared/kube/index.ts'
+import { at, isMapping, listAt } from '#shared/kube/index.ts'
 import { extractBlobs, restoreBlobs } from './blobs.ts'
 import { replaceBareCr } from './decode.ts'
 import { rawText, scalarText } from './scalars.ts'
@@ -60,7 +60,7 @@ function looksLikeKubeconfig(text: string): boolean {
 }
 
 function namedEntries({ root, lineOf }: YamlTree, list: string, field: string): readonly NamedEntry[] {
-  return listOf(at(root, list))
+  return listAt(root, list)
     .filter(isMapping)
     .map(item => ({ name: rawText(at(item, 'name')), fields: item[field], line: lineOf(item) }))
 }
@@ -151,7 +151,7 @@ function mapEntryLines(
 ): ReadonlyMap<unknown, number> {
   const lines = new Map<unknown, number>()
   for (const list of ['contexts', 'clusters', 'users']) {
-    listOf(at(root, list)).forEach((item, index) => {
+    listAt(root, list).forEach((item, index) => {
       const node = document.getIn([list, index])
       if (node instanceof YAMLMap && node.range) lines.set(item, lineCounter.linePos(node.range[0]).line)
     })

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { SignIn } from '#shared/ipc/index.ts'
-import { at, isMapping, listOf } from '#shared/kube/index.ts'
+import { at, isMapping, listAt } from '#shared/kube/index.ts'
 import { readTlsMaterial } from './cluster.ts'
 import { parseYamlBoolean, rawText, scalarText, scalarTexts } from './scalars.ts'
 import type {
@@ -78,7 +78,7 @@ function readExec(exec: unknown, folder: string): ExecPlugin {
     apiVersion: scalarText(at(exec, 'apiVersion')),
     command: isRelative ? path.join(folder, command) : command,
     args: scalarTexts(at(exec, 'args')),
-    env: listOf(at(exec, 'env'))
+    env: listAt(exec, 'env')
       .map(item => ({ name: scalarText(at(item, 'name')), value: rawText(at(item, 'value')) }))
       .filter(item => item.name !== ''),
     installHint: scalarText(at(exec, 'installHint')).trim(),

@@ -15,7 +15,6 @@ export { namespaceHandlers } from './namespaces.ts'
 export { diagnosisSlicer, Slicer } from './slicer.ts'
 export { listRequest, nameSelector } from './target.ts'
 export type {
-  Changes,
   ObjectWatch,
   ReceivedColumn,
   ReceivedItem,

@@ -1,4 +1,4 @@
-import type { KubeObject } from '#shared/kube/index.ts'
+import { type KubeObject, omitUndefined } from '#shared/kube/index.ts'
 import { makeObject, stableSuffix, toTimestamp } from './objects.ts'
 
 export interface EventOptions {
@@ -28,8 +28,7 @@ export function makeEvent(options: EventOptions): KubeObject {
       name,
       uid,
       apiVersion: involvedObject.apiVersion,
-      ...(resourceVersion === undefined ? {} : { resourceVersion }),
-      ...(fieldPath === undefined ? {} : { fieldPath }),
+      ...omitUndefined({ resourceVersion, fieldPath }),
     },
     reason,
     message,

@@ -1,6 +1,6 @@
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { integer } from '#main/offline/simulator/tables/index.ts'
-import { at, isPodReady, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, isPodReady, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { nodeNames } from './builder.ts'
 import { backOffEvent, startedEvent } from './incidents.ts'
 import { getStoredResource, kinds } from './kinds.ts'
@@ -37,7 +37,7 @@ export function updateAutoscalerMetrics(store: SnapshotStore, _now: number, rand
 export function recordCrash(store: SnapshotStore, now: number): void {
   for (const pod of store.collection(kinds.Pod).list('payments')) {
     if (pod.metadata.labels?.['app.kubernetes.io/name'] !== fraudWorkload.name || isPodReady(pod)) continue
-    const previousRestarts = integer(at(listOf(at(pod, 'status', 'containerStatuses'))[0], 'restartCount'))
+    const previousRestarts = integer(at(listAt(pod, 'status', 'containerStatuses')[0], 'restartCount'))
     // A replacement Pod may not be scheduled yet.
     if (previousRestarts === 0) continue
     const restarts = previousRestarts + 1

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { ExtraKinds } from '#main/offline/simulator/catalog/inferred.ts'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { text } from '#main/offline/simulator/tables/index.ts'
-import { at, listOf, quantityNumber } from '#shared/kube/index.ts'
+import { at, listAt, quantityNumber } from '#shared/kube/index.ts'
 import { kinds } from './kinds.ts'
 import { minutes, toTimestamp } from './objects.ts'
 
@@ -39,7 +39,7 @@ export function updateMetrics(store: SnapshotStore, now: number): void {
   for (const pod of store.collection(kinds.Pod).list()) {
     if (text(at(pod, 'status', 'phase')) !== 'Running') continue
     const { namespace = '', name, labels } = pod.metadata
-    const containers = listOf(at(pod, 'spec', 'containers')).map(container => ({
+    const containers = listAt(pod, 'spec', 'containers').map(container => ({
       name: text(at(container, 'name')),
       usage: simulateUsage(`${namespace}/${name}/${text(at(container, 'name'))}`, container, now),
     }))

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { KubeObject, ObjectMeta, OwnerReference } from '#shared/kube/index.ts'
+import { type KubeObject, type ObjectMeta, type OwnerReference, omitUndefined } from '#shared/kube/index.ts'
 import { kinds, type SampleKindName } from './kinds.ts'
 
 export const minutes = 60_000
@@ -54,9 +54,7 @@ export function makeObject(
     uid: stableUid(kind, namespace, name),
     ...(generation === undefined ? {} : { generation }),
     creationTimestamp: toTimestamp(created),
-    ...(labels === undefined ? {} : { labels }),
-    ...(annotations === undefined ? {} : { annotations }),
-    ...(finalizers === undefined ? {} : { finalizers }),
+    ...omitUndefined({ labels, annotations, finalizers }),
     ...(owner === undefined ? {} : { ownerReferences: [ownerReference(owner)] }),
   }
   return { apiVersion: kinds[kind].apiVersion, kind, metadata, ...content }

@@ -1,6 +1,6 @@
 import type { WebhookScript } from '#main/offline/simulator/server/index.ts'
 import { text } from '#main/offline/simulator/tables/index.ts'
-import { at, fieldsOf, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, listAt } from '#shared/kube/index.ts'
 import { registry } from './builder.ts'
 import { engineMessages } from './enginePolicies.ts'
 
@@ -18,11 +18,11 @@ const forbidden = (message: string): ReturnType<WebhookScript> => ({
 
 const template = ['spec', 'template', 'spec'] as const
 const containersOf = (object: unknown, ...path: readonly string[]): readonly unknown[] =>
-  ['containers', 'initContainers', 'ephemeralContainers'].flatMap(field => listOf(at(object, ...path, field)))
+  ['containers', 'initContainers', 'ephemeralContainers'].flatMap(field => listAt(object, ...path, field))
 
 /** Injects a proxy sidecar unless the Pod already has one. */
 const injectProxy: WebhookScript = ({ object }) => {
-  const containers = listOf(at(object, 'spec', 'containers'))
+  const containers = listAt(object, 'spec', 'containers')
   if (containers.some(container => at(container, 'name') === 'proxy')) return allowed
   const proxy = {
     name: 'proxy',
@@ -107,7 +107,7 @@ const requireDataClass: WebhookScript = ({ object }) => {
 const checkConstraints: WebhookScript = ({ object }) => {
   if (at(object, 'metadata', 'annotations', 'expires') === undefined)
     return denied(403, `[labs-expiry] ${engineMessages.expires}`)
-  const warnings = listOf(at(object, ...template, 'containers'))
+  const warnings = listAt(object, ...template, 'containers')
     .map(container => text(at(container, 'image')))
     .filter(image => !image.startsWith(`${registry}/`))
     .map(image => `[labs-registry] ${engineMessages.registry(image)}`)

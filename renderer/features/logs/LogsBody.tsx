@@ -1,8 +1,10 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import { SplitPane } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { useSettings, useStable } from '#renderer/platform/live/index.ts'
+import { useDiscovery, useSettings, useStable } from '#renderer/platform/live/index.ts'
 import type { LogParams } from '#renderer/routing/index.ts'
+import type { LogTarget } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { LineDetail } from './detail/LineDetail.tsx'
 import { LogNotices } from './LogNotices.tsx'
 import { LogStates } from './LogStates.tsx'
@@ -19,7 +21,6 @@ import { LineMenu, type MenuTarget } from './toolbar/LineMenu.tsx'
 import { LogToolbar } from './toolbar/LogToolbar.tsx'
 import { useLogActions } from './useLogActions.ts'
 import { useLogSession } from './useLogSession.ts'
-import { useTargetLabel } from './useTargetLabel.ts'
 
 export interface LogsBodyProps extends ContextProps {
   readonly params: LogParams
@@ -123,4 +124,20 @@ function Lines(props: LinesProps) {
       <ResumeButton mode={mode} newLineCount={stats?.behind ?? 0} onPress={actions.toEnd} />
     </div>
   )
+}
+
+/** Describes a log target, such as `Deployment web` or `Pods matching app=web in shop`. */
+export function useTargetLabel(context: ContextId, target: LogTarget): string {
+  const discovery = useDiscovery(context)
+  if (target.type === 'selector') {
+    const scope = target.namespace === '' ? 'all namespaces' : target.namespace
+    return target.labelSelector === ''
+      ? `all Pods in ${scope}`
+      : `Pods matching ${target.labelSelector} in ${scope}`
+  }
+  const { resource, name } = target.ref
+  const kind = discovery?.resources.find(
+    info => info.group === resource.group && info.resource === resource.resource,
+  )?.kind
+  return `${kind ?? resource.resource} ${name}`
 }

@@ -1,4 +1,5 @@
-import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import type { CelSetup } from '#renderer/components/cel/targets.ts'
 import {
   announce,
   announceError,
@@ -11,10 +12,10 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ManifestEditor, type ManifestEditorHandle } from '#renderer/components/yaml/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
-import { useIsViewActive } from '#renderer/platform/live/index.ts'
+import { useCall, useDiscovery, useIsViewActive, useSession } from '#renderer/platform/live/index.ts'
 import { addressOf, getHistoryAvailability, goBack, navigate } from '#renderer/routing/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
-import { type ContextId, parseApiVersion } from '#shared/kube/index.ts'
+import { type ContextId, minorOf, parseApiVersion } from '#shared/kube/index.ts'
 import { ConflictList } from './ConflictList.tsx'
 import { EditDiff } from './EditDiff.tsx'
 import { EditFooter } from './EditFooter.tsx'
@@ -23,7 +24,6 @@ import { EditNotices } from './EditNotices.tsx'
 import { getTextForm, type MethodName } from './methods.ts'
 import { PlanReview } from './PlanReview.tsx'
 import { RecreateDialog } from './RecreateDialog.tsx'
-import { useCelSetup } from './useCelSetup.ts'
 import { useDraft } from './useDraft.ts'
 import { useLiveMerge } from './useLiveMerge.ts'
 import { type EditorProps, type Planner, usePlanner } from './usePlanner.ts'
@@ -193,4 +193,16 @@ function onKeyDown(
 async function fetchSchema(context: ContextId, apiVersion: string, kind: string) {
   const { group, version } = parseApiVersion(apiVersion)
   return engine.call('resources.schema', { context, group, version, kind }).catch(() => null)
+}
+
+/** Null until API discovery has finished. */
+export function useCelSetup(context: ContextId): CelSetup | null {
+  const minor = minorOf(useSession(context)?.serverVersion)
+  const discovery = useDiscovery(context)
+  const resources = discovery !== null && discovery.readAt > 0 ? discovery.resources : null
+  const { value: functions } = useCall('admission.functions', { minor })
+  return useMemo(
+    () => resources && { minor, resources, functions: functions ?? [] },
+    [minor, resources, functions],
+  )
 }

@@ -1,6 +1,6 @@
 import { type Compiled, childrenOf, type Expr } from '#shared/cel/index.ts'
 import { unescapeName } from '#shared/cel/kubernetes/index.ts'
-import { at, type Fields, fieldsOf, isMapping, numberOf, stringsOf } from '#shared/kube/index.ts'
+import { at, type Fields, fieldsOf, isMapping, numberAt, numberOf, stringsOf } from '#shared/kube/index.ts'
 
 /**
  * The API server's static cost estimate for a CRD validation rule. Functions and sizes that are not modeled
@@ -16,8 +16,8 @@ const isIntOrString = (schema: Fields): boolean => schema['x-kubernetes-int-or-s
 /** The length of the shortest JSON value that a schema accepts. */
 function minBytes(schema: Fields): number {
   if (isIntOrString(schema)) return 1
-  if (schema.type === 'string') return numberOf(at(minFormatBytes, String(schema.format))) ?? 2
-  if (schema.type !== 'object') return numberOf(at(minScalarBytes, String(schema.type))) ?? 2
+  if (schema.type === 'string') return numberAt(minFormatBytes, String(schema.format)) ?? 2
+  if (schema.type !== 'object') return numberAt(minScalarBytes, String(schema.type)) ?? 2
   return [...new Set(stringsOf(schema.required))].reduce((sum, name) => {
     const property = at(schema.properties, name)
     return isMapping(property) && property.default === undefined

@@ -1,3 +1,4 @@
+import { shortEscapes } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { StringList } from '../values/containers.ts'
@@ -5,7 +6,6 @@ import { showValue } from '../values/show.ts'
 import { CelError, type ListValue, type Result, typeNameOf, type Value } from '../values/value.ts'
 import { deepTraversal, oneTraversal, resultTraversal, twoTraversals } from './costs.ts'
 import { global, member } from './define.ts'
-import { quoteCel } from './quote.ts'
 
 const { int, string } = types
 const strings = types.list(string)
@@ -188,3 +188,8 @@ export const quoteFunction: FunctionDefinition = global(
   quoteCel,
   { cost: oneTraversal.cost },
 )
+
+/** Quotes a CEL string literal. Only characters that have a short escape are escaped. */
+export function quoteCel(text: string): string {
+  return `"${text.replace(/["\\\x07\b\f\n\r\t\v]/g, character => shortEscapes.get(character) ?? character)}"`
+}

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Finding, groupFindings } from '#shared/admission/findings/types.ts'
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
-import { at, type KubeObject, listOf, pluralOf, stringsOf, textAt } from '#shared/kube/index.ts'
+import { at, type KubeObject, listAt, listOf, pluralOf, stringsOf, textAt } from '#shared/kube/index.ts'
 import type { ImpactGroup, ImpactType } from '#shared/policy/audit/impact.ts'
 import { isWorkloadKind } from '#shared/policy/audit/owners.ts'
 import { getLevelChange } from '#shared/policy/audit/podSecurity.ts'
@@ -150,7 +150,7 @@ function newRequests(from: KubeObject | null, to: KubeObject | null): readonly I
 }
 
 function listRequests(webhook: unknown): readonly string[] {
-  return listOf(at(webhook, 'rules')).flatMap(rule => {
+  return listAt(webhook, 'rules').flatMap(rule => {
     const values = (field: string): readonly string[] => stringsOf(at(rule, field))
     const resources = values('apiGroups').flatMap(group =>
       values('resources').map(resource => (group === '' ? resource : `${resource} (${group})`)),

@@ -6,6 +6,7 @@ import {
   getListError,
   itemsOf,
   type KubeObject,
+  listAt,
   listOf,
   type ObjectListState,
   parseApiVersion,
@@ -108,10 +109,10 @@ export function computeScope(changes: readonly ObjectChange[], sources: Sources)
   const rules = [
     ...[...stored, ...changed.policies.flatMap(versionsOf), ...engineObjects]
       .filter(({ metadata }) => relabeled.length > 0 || names.includes(metadata.name))
-      .flatMap(policy => listOf(at(policy, 'spec', 'matchConstraints', 'resourceRules'))),
+      .flatMap(policy => listAt(policy, 'spec', 'matchConstraints', 'resourceRules')),
     ...[...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]
       .flatMap(configuration => listOf(configuration.webhooks))
-      .flatMap(webhook => listOf(at(webhook, 'rules'))),
+      .flatMap(webhook => listAt(webhook, 'rules')),
   ]
   const [unreadable] = policies.flatMap(list => getListError(list) ?? [])
   return {

@@ -1,4 +1,4 @@
-import { at, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { buildCustomTable, type ColumnDefinition, text, withName } from '../tables/index.ts'
 import type { GroupDiscovery, ResourceDiscovery } from './discovery.ts'
 import type { ServedResource } from './served.ts'
@@ -15,7 +15,7 @@ interface CustomVersion {
 
 function servedVersions(crds: readonly KubeObject[]): readonly CustomVersion[] {
   return crds.flatMap(crd =>
-    listOf(at(crd, 'spec', 'versions'))
+    listAt(crd, 'spec', 'versions')
       .filter(versionSpec => at(versionSpec, 'served') === true)
       .map(versionSpec => ({
         crd,
@@ -55,7 +55,7 @@ function resourceDiscovery({ crd, group, version, versionSpec }: CustomVersion):
   const names = at(crd, 'spec', 'names')
   const kind = text(at(names, 'kind'))
   const responseKind = { group, version, kind }
-  const texts = (field: string): readonly string[] => listOf(at(names, field)).map(name => text(name))
+  const texts = (field: string): readonly string[] => listAt(names, field).map(name => text(name))
   const subresources = subresourcesOf(versionSpec).map(subresource => ({
     subresource,
     responseKind:
@@ -96,7 +96,7 @@ export function customResources(
       subresources: subresourcesOf(versionSpec),
       columns: table.columns,
       print: withName(table.print),
-      selectableFields: listOf(at(versionSpec, 'selectableFields')).map(field =>
+      selectableFields: listAt(versionSpec, 'selectableFields').map(field =>
         text(at(field, 'jsonPath')).replace(/^\./, ''),
       ),
       isCustom: true,

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { at, fieldsOf, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, listAt } from '#shared/kube/index.ts'
 import { readOpenApiDocument } from '../schemas.ts'
 import { unpack } from '../store/index.ts'
 import { text } from '../tables/index.ts'
@@ -61,7 +61,7 @@ function buildCrdDocument(catalog: Catalog, group: string, version: string): obj
   const reversed = group.split('.').reverse().join('.')
   for (const stored of catalog.getCrds(group)) {
     const crd = unpack(stored)
-    const versionSpec = listOf(at(crd, 'spec', 'versions')).find(entry => at(entry, 'name') === version)
+    const versionSpec = listAt(crd, 'spec', 'versions').find(entry => at(entry, 'name') === version)
     if (versionSpec === undefined) continue
     const kind = text(at(crd, 'spec', 'names', 'kind'))
     const path = `/apis/${group}/${version}${at(crd, 'spec', 'scope') === 'Namespaced' ? '/namespaces/{namespace}' : ''}`

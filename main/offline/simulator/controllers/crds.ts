@@ -1,4 +1,4 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { crdFinalizer } from '../lifecycle/deletion.ts'
 import { text } from '../tables/index.ts'
 import { type Cluster, isTerminating, resourceTypes } from './cluster.ts'
@@ -12,7 +12,7 @@ export function reconcileCrd(cluster: Cluster, crd: KubeObject): void {
 
 function establishedStatus(crd: KubeObject, now: string): object {
   const { spec, status } = crd
-  const existing = listOf(at(status, 'conditions'))
+  const existing = listAt(status, 'conditions')
   const condition = (type: string, reason: string, message: string): unknown =>
     existing.find(item => at(item, 'type') === type && at(item, 'status') === 'True') ?? {
       type,
@@ -21,8 +21,8 @@ function establishedStatus(crd: KubeObject, now: string): object {
       reason,
       message,
     }
-  const storage = listOf(at(spec, 'versions')).find(item => at(item, 'storage') === true)
-  const stored = listOf(at(status, 'storedVersions')).map(item => text(item))
+  const storage = listAt(spec, 'versions').find(item => at(item, 'storage') === true)
+  const stored = listAt(status, 'storedVersions').map(item => text(item))
   return {
     conditions: [
       condition('NamesAccepted', 'NoConflicts', 'no conflicts found'),

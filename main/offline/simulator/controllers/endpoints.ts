@@ -1,4 +1,4 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listAt, listOf } from '#shared/kube/index.ts'
 import { integer, selects, text } from '../tables/index.ts'
 import { type Cluster, isPodFinished, isTerminating, newControllerRef, resourceTypes } from './cluster.ts'
 import { isReady } from './replicas.ts'
@@ -49,7 +49,7 @@ function newSlice(
   endpoints: readonly object[],
 ): KubeObject {
   const { name, namespace = '', labels, uid = '' } = service.metadata
-  const ports = listOf(at(service, 'spec', 'ports')).map(port => ({
+  const ports = listAt(service, 'spec', 'ports').map(port => ({
     name: text(at(port, 'name')),
     protocol: text(at(port, 'protocol'), 'TCP'),
     port: resolvePort(at(port, 'targetPort') ?? at(port, 'port'), pod),
@@ -73,7 +73,7 @@ function newSlice(
 /** Resolves a named port against the Pod's containers. */
 function resolvePort(port: unknown, pod: KubeObject | undefined): number | null {
   if (typeof port === 'number') return port
-  const ports = listOf(at(pod, 'spec', 'containers')).flatMap(item => listOf(at(item, 'ports')))
+  const ports = listAt(pod, 'spec', 'containers').flatMap(item => listAt(item, 'ports'))
   const named = ports.find(item => at(item, 'name') === port)
   return integer(at(named, 'containerPort')) || null
 }

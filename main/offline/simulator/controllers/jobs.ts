@@ -1,4 +1,4 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { hasCondition, integer, text } from '../tables/index.ts'
 import { type Cluster, isTerminating, maxPods, resourceTypes, specNumber } from './cluster.ts'
 import { activePods, isReady, podFromTemplate } from './replicas.ts'
@@ -47,7 +47,7 @@ function updateStatus(cluster: Cluster, original: KubeObject, succeeded: number,
 }
 
 function buildConditions({ timestamp }: Cluster, job: KubeObject, isSuspended: boolean, isDone: boolean) {
-  const existing = listOf(at(job, 'status', 'conditions'))
+  const existing = listAt(job, 'status', 'conditions')
   const condition = (type: string, status: string, reason: string, message: string): unknown => {
     const before = existing.find(item => at(item, 'type') === type)
     const isSame = at(before, 'status') === status

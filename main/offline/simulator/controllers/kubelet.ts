@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { at, fieldsOf, findCondition, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, findCondition, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../lifecycle/deletion.ts'
 import type { Change, StoredResource } from '../store/index.ts'
 import { integer, text } from '../tables/index.ts'
@@ -83,7 +83,7 @@ export class Kubelet {
     }
     const status = { ...fieldsOf(pod.status), conditions: [...otherConditions(pod), condition] }
     const spec = { ...fieldsOf(pod.spec), ...(isScheduled ? { nodeName: result.node } : {}) }
-    const wasReported = listOf(at(pod, 'status', 'conditions')).length > 0
+    const wasReported = listAt(pod, 'status', 'conditions').length > 0
     cluster.update(resourceTypes.pods, { ...pod, spec, status })
     const { namespace, name } = pod.metadata
     if (isScheduled)
@@ -124,7 +124,7 @@ const usesDefaultScheduler = (pod: KubeObject): boolean =>
   text(at(pod, 'spec', 'schedulerName'), 'default-scheduler') === 'default-scheduler'
 
 const otherConditions = (pod: KubeObject): readonly unknown[] =>
-  listOf(at(pod, 'status', 'conditions')).filter(item => at(item, 'type') !== 'PodScheduled')
+  listAt(pod, 'status', 'conditions').filter(item => at(item, 'type') !== 'PodScheduled')
 
 function lastTransitionTimeIfUnchanged(pod: KubeObject, type: string, isTrue: boolean): unknown {
   const existing = findCondition(pod, type)
@@ -137,7 +137,7 @@ const hash = (...parts: readonly unknown[]): string =>
   createHash('sha256').update(parts.join('|')).digest('hex')
 
 function containerStatuses(pod: KubeObject, state: object, isReady: boolean, field = 'containers') {
-  return listOf(at(pod, 'spec', field)).map(container => {
+  return listAt(pod, 'spec', field).map(container => {
     const [name, image] = [text(at(container, 'name')), text(at(container, 'image'))]
     const isWaiting = 'waiting' in state
     return {

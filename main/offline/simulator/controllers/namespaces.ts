@@ -1,4 +1,4 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
 import { type Cluster, isTerminating, type ResourceObject, resourceTypes } from './cluster.ts'
 
@@ -34,7 +34,7 @@ export function finalizeNamespace(cluster: Cluster, namespace: KubeObject): void
     cluster.setStatus(resourceTypes.namespaces, current, { conditions })
     return
   }
-  const finalizers = listOf(at(current, 'spec', 'finalizers')).filter(item => item !== 'kubernetes')
+  const finalizers = listAt(current, 'spec', 'finalizers').filter(item => item !== 'kubernetes')
   const { finalizers: _before, ...spec } = fieldsOf(current.spec)
   cluster.update(resourceTypes.namespaces, {
     ...current,
@@ -57,7 +57,7 @@ function buildConditions(
   contents: readonly ResourceObject[],
   now: string,
 ): readonly object[] {
-  const before = listOf(at(namespace, 'status', 'conditions'))
+  const before = listAt(namespace, 'status', 'conditions')
   const condition = (type: string, isTrue: boolean, reason: string, message: string): object => {
     const status = isTrue ? 'True' : 'False'
     const existing = before.find(item => at(item, 'type') === type && at(item, 'status') === status)

@@ -1,4 +1,4 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
 import { integer, selects, text } from '../tables/index.ts'
 import {
@@ -62,7 +62,7 @@ function expectedPods({ store }: Cluster, pods: readonly KubeObject[]): number {
 }
 
 function buildConditions({ timestamp }: Cluster, pdb: KubeObject, isSufficient: boolean): readonly unknown[] {
-  const existing = listOf(at(pdb, 'status', 'conditions'))
+  const existing = listAt(pdb, 'status', 'conditions')
   const status = isSufficient ? 'True' : 'False'
   const before = existing.find(item => at(item, 'type') === 'DisruptionAllowed')
   const isSame =

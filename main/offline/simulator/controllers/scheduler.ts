@@ -1,4 +1,4 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { hasCondition, text } from '../tables/index.ts'
 import { type Cluster, resourceTypes } from './cluster.ts'
 
@@ -42,7 +42,7 @@ function getUnfitReason(node: KubeObject, pod: KubeObject): string | null {
 const unschedulable = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 
 function findUntoleratedTaint(node: KubeObject, pod: KubeObject): string | null {
-  for (const taint of listOf(at(node, 'spec', 'taints'))) {
+  for (const taint of listAt(node, 'spec', 'taints')) {
     const key = text(at(taint, 'key'))
     const isSoft = text(at(taint, 'effect')) === 'PreferNoSchedule'
     if (isSoft || key === unschedulable.key || tolerates(pod, taint)) continue
@@ -52,7 +52,7 @@ function findUntoleratedTaint(node: KubeObject, pod: KubeObject): string | null 
 }
 
 function tolerates(pod: KubeObject, taint: unknown): boolean {
-  return listOf(at(pod, 'spec', 'tolerations')).some(toleration => {
+  return listAt(pod, 'spec', 'tolerations').some(toleration => {
     const [key, effect] = [text(at(toleration, 'key')), text(at(toleration, 'effect'))]
     if (effect !== '' && effect !== at(taint, 'effect')) return false
     if (text(at(toleration, 'operator')) === 'Exists') return key === '' || key === at(taint, 'key')
@@ -71,7 +71,7 @@ export function daemonTolerations(pod: KubeObject): readonly unknown[] {
   const tolerate = (effect: string, names: readonly string[]) =>
     names.map(name => ({ key: `node.kubernetes.io/${name}`, operator: 'Exists', effect }))
   return [
-    ...listOf(at(pod, 'spec', 'tolerations')),
+    ...listAt(pod, 'spec', 'tolerations'),
     ...tolerate('NoExecute', ['not-ready', 'unreachable']),
     ...tolerate('NoSchedule', ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable']),
   ]

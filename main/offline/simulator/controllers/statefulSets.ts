@@ -1,4 +1,4 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { integer, text } from '../tables/index.ts'
 import { type Cluster, isTerminating, maxPods, resourceTypes, specNumber } from './cluster.ts'
 import { adopt, isReady, podFromTemplate } from './replicas.ts'
@@ -48,14 +48,14 @@ function scaleUp(cluster: Cluster, set: KubeObject, pods: Pods, revision: KubeOb
 }
 
 function addPod(cluster: Cluster, set: KubeObject, name: string, revision: KubeObject): void {
-  const claims = listOf(at(set, 'spec', 'volumeClaimTemplates'))
+  const claims = listAt(set, 'spec', 'volumeClaimTemplates')
   const template = at(set, 'spec', 'template')
   for (const claim of claims) addClaim(cluster, set, claim, name)
   const volumes = claims.map(claim => {
     const volume = text(at(claim, 'metadata', 'name'))
     return { name: volume, persistentVolumeClaim: { claimName: `${volume}-${name}` } }
   })
-  const templateVolumes = listOf(at(template, 'spec', 'volumes')).filter(
+  const templateVolumes = listAt(template, 'spec', 'volumes').filter(
     item => !volumes.some(volume => volume.name === at(item, 'name')),
   )
   const labels = {

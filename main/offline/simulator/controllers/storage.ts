@@ -1,4 +1,4 @@
-import { at, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { text } from '../tables/index.ts'
 import { type Cluster, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
 import { withoutFinalizer } from './garbageCollector.ts'
@@ -25,7 +25,7 @@ export function reconcileStorage(cluster: Cluster): void {
 function usesClaim(pod: KubeObject, claim: KubeObject): boolean {
   return (
     !isPodFinished(pod) &&
-    listOf(at(pod, 'spec', 'volumes')).some(
+    listAt(pod, 'spec', 'volumes').some(
       volume => at(volume, 'persistentVolumeClaim', 'claimName') === claim.metadata.name,
     )
   )

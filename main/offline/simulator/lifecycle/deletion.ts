@@ -1,4 +1,4 @@
-import { at, type Json, type JsonObject, listOf, objectOf } from '#shared/kube/index.ts'
+import { at, type Json, type JsonObject, listAt, listOf, objectOf } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
 import { text } from '../tables/index.ts'
 
@@ -113,7 +113,7 @@ function computeFinalizers(
 /** A namespace enters the Terminating phase and is removed only after its finalizers are cleared. */
 function namespaceDeletion(object: JsonObject, now: number): Deletion {
   const metadata = objectOf(object.metadata)
-  const hasFinalizers = [object.metadata, object.spec].some(part => listOf(at(part, 'finalizers')).length > 0)
+  const hasFinalizers = [object.metadata, object.spec].some(part => listAt(part, 'finalizers').length > 0)
   if (text(metadata.deletionTimestamp) !== '') return { object, isRemoved: !hasFinalizers }
   const deleted: JsonObject = {
     ...object,
@@ -139,9 +139,9 @@ function withTerminatingCondition(object: JsonObject, now: number): JsonObject {
 /** Whether a terminating object has no finalizers or grace period left. */
 export function isDeletionComplete(object: JsonObject, resource: StoredResource): boolean {
   const { metadata, spec } = object
-  if (text(at(metadata, 'deletionTimestamp')) === '' || listOf(at(metadata, 'finalizers')).length > 0)
+  if (text(at(metadata, 'deletionTimestamp')) === '' || listAt(metadata, 'finalizers').length > 0)
     return false
-  if (isResource(resource, '', 'namespaces')) return listOf(at(spec, 'finalizers')).length === 0
+  if (isResource(resource, '', 'namespaces')) return listAt(spec, 'finalizers').length === 0
   return Number(at(metadata, 'deletionGracePeriodSeconds') ?? 0) === 0
 }
 

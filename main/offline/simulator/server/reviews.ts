@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
-import { at, fieldsOf, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, listAt } from '#shared/kube/index.ts'
 import type { AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
 import { text } from '../tables/index.ts'
 import { mediaType, parseJson, readBody, unsupportedMediaType } from './body.ts'
@@ -69,7 +69,7 @@ function reviewAccess(review: Review, { cluster }: ReviewContext, subject = pars
 }
 
 function parseSubject({ spec }: Review): Subject {
-  return { username: text(at(spec, 'user')), groups: listOf(at(spec, 'groups')).map(group => text(group)) }
+  return { username: text(at(spec, 'user')), groups: listAt(spec, 'groups').map(group => text(group)) }
 }
 
 function parseAttributes({ spec }: Review, subject: Subject): AuthorizationQuery {

@@ -1,16 +1,16 @@
-import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { text } from './cells.ts'
 import { age } from './duration.ts'
 import { createdAt, type Printer } from './print.ts'
 
-const printWebhooks: Printer = (object, now) => [listOf(at(object, 'webhooks')).length, age(object, now)]
+const printWebhooks: Printer = (object, now) => [listAt(object, 'webhooks').length, age(object, now)]
 
 const printPolicy =
   (field: 'validations' | 'mutations'): Printer =>
   (object, now) => {
     const kind = at(object, 'spec', 'paramKind')
     return [
-      listOf(at(object, 'spec', field)).length,
+      listAt(object, 'spec', field).length,
       kind === undefined ? '<unset>' : `${text(at(kind, 'apiVersion'))}/${text(at(kind, 'kind'))}`,
       age(object, now),
     ]
@@ -29,8 +29,8 @@ function formatGoSelector(selector: unknown): string {
   const labels = Object.entries(fieldsOf(at(selector, 'matchLabels')))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, value]) => `${key}: ${text(value)},`)
-  const requirements = listOf(at(selector, 'matchExpressions')).map(requirement => {
-    const values = listOf(at(requirement, 'values')).map(value => text(value))
+  const requirements = listAt(selector, 'matchExpressions').map(requirement => {
+    const values = listAt(requirement, 'values').map(value => text(value))
     const key = text(at(requirement, 'key'))
     return `LabelSelectorRequirement{Key:${key},Operator:${text(at(requirement, 'operator'))},Values:[${values.join(' ')}],},`
   })
@@ -46,7 +46,7 @@ const printBinding: Printer = (object, now) => [
 /** Returns the Users, Groups and ServiceAccounts cells. */
 function subjectCells(object: KubeObject): readonly string[] {
   const namesByKind = (kind: string): readonly string[] =>
-    listOf(at(object, 'subjects'))
+    listAt(object, 'subjects')
       .filter(subject => at(subject, 'kind') === kind)
       .map(subject => {
         const name = text(at(subject, 'name'))

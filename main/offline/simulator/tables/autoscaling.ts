@@ -1,4 +1,4 @@
-import { at, listOf } from '#shared/kube/index.ts'
+import { at, listAt } from '#shared/kube/index.ts'
 import { integer, joinTruncated, text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Printer } from './print.ts'
@@ -51,7 +51,7 @@ function averageOrValue(spec: unknown, status: unknown): string {
 
 const printAutoscaler: Printer = (object, now) => [
   `${text(at(object, 'spec', 'scaleTargetRef', 'kind'))}/${text(at(object, 'spec', 'scaleTargetRef', 'name'))}`,
-  metricsCell(listOf(at(object, 'spec', 'metrics')), listOf(at(object, 'status', 'currentMetrics'))),
+  metricsCell(listAt(object, 'spec', 'metrics'), listAt(object, 'status', 'currentMetrics')),
   text(at(object, 'spec', 'minReplicas'), '<unset>'),
   integer(at(object, 'spec', 'maxReplicas')),
   integer(at(object, 'status', 'currentReplicas')),

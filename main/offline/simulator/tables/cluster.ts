@@ -4,7 +4,7 @@ import {
   findCondition,
   formatAge,
   type KubeObject,
-  listOf,
+  listAt,
   objectsAt,
 } from '#shared/kube/index.ts'
 import { countKeys, integer, text } from './cells.ts'
@@ -128,7 +128,7 @@ export const printEventRow: Printer = (event, now) => {
 }
 
 const printSigningRequest: Printer = (object, now) => {
-  const types = listOf(at(object, 'status', 'conditions')).map(condition => at(condition, 'type'))
+  const types = listAt(object, 'status', 'conditions').map(condition => at(condition, 'type'))
   const seconds = integer(at(object, 'spec', 'expirationSeconds'))
   const states = [
     ['Denied', 'Approved'].find(type => types.includes(type)) ?? 'Pending',

@@ -1,4 +1,4 @@
-import { at, listOf } from '#shared/kube/index.ts'
+import { at, listAt } from '#shared/kube/index.ts'
 import { createPrinter } from '#shared/printing/printer.ts'
 import { text } from './cells.ts'
 import { ageCell } from './duration.ts'
@@ -22,7 +22,7 @@ const ageColumn = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTime
 
 /** Builds the table for a CRD version. Defaults to an Age column if it has no printer columns. */
 export function buildCustomTable(version: unknown, nameColumn: ColumnDefinition): CustomTable {
-  const declared = listOf(at(version, 'additionalPrinterColumns'))
+  const declared = listAt(version, 'additionalPrinterColumns')
   const definitions = declared.length === 0 ? [ageColumn] : declared
   const columns = definitions.map(definition => ({
     ...toColumnDefinition(definition),

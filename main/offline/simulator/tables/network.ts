@@ -1,17 +1,17 @@
-import { at, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { integer, joinTruncated, text } from './cells.ts'
 import { age } from './duration.ts'
 import { labelsCell, type Printer, selectorCell } from './print.ts'
 
 function loadBalancerAddresses(object: KubeObject): string[] {
-  const addresses = listOf(at(object, 'status', 'loadBalancer', 'ingress')).map(ingress =>
+  const addresses = listAt(object, 'status', 'loadBalancer', 'ingress').map(ingress =>
     text(at(ingress, 'ip'), text(at(ingress, 'hostname'))),
   )
   return [...new Set(addresses.filter(address => address !== ''))].sort()
 }
 
 function externalAddress(service: KubeObject): string {
-  const external = listOf(at(service, 'spec', 'externalIPs')).map(address => text(address))
+  const external = listAt(service, 'spec', 'externalIPs').map(address => text(address))
   switch (at(service, 'spec', 'type')) {
     case 'ExternalName':
       return text(at(service, 'spec', 'externalName'))
@@ -28,7 +28,7 @@ function externalAddress(service: KubeObject): string {
 }
 
 function servicePorts(service: KubeObject): string {
-  const ports = listOf(at(service, 'spec', 'ports')).map(port => {
+  const ports = listAt(service, 'spec', 'ports').map(port => {
     const nodePort = integer(at(port, 'nodePort'))
     const numbers = nodePort > 0 ? `${text(at(port, 'port'))}:${nodePort}` : text(at(port, 'port'))
     return `${numbers}/${text(at(port, 'protocol'), 'TCP')}`
@@ -38,7 +38,7 @@ function servicePorts(service: KubeObject): string {
 
 const printService: Printer = (object, now) => [
   text(at(object, 'spec', 'type')),
-  text(listOf(at(object, 'spec', 'clusterIPs'))[0], '<none>'),
+  text(listAt(object, 'spec', 'clusterIPs')[0], '<none>'),
   externalAddress(object),
   servicePorts(object),
   age(object, now),
@@ -46,9 +46,9 @@ const printService: Printer = (object, now) => [
 ]
 
 const printEndpointSlice: Printer = (object, now) => {
-  const ports = listOf(at(object, 'ports')).map(port => text(at(port, 'port'), text(at(port, 'name'), '*')))
-  const addresses = listOf(at(object, 'endpoints')).flatMap(endpoint =>
-    listOf(at(endpoint, 'addresses')).map(address => text(address)),
+  const ports = listAt(object, 'ports').map(port => text(at(port, 'port'), text(at(port, 'name'), '*')))
+  const addresses = listAt(object, 'endpoints').flatMap(endpoint =>
+    listAt(endpoint, 'addresses').map(address => text(address)),
   )
   return [
     text(at(object, 'addressType')),
@@ -59,9 +59,9 @@ const printEndpointSlice: Printer = (object, now) => {
 }
 
 const printEndpoints: Printer = (object, now) => {
-  const all = listOf(at(object, 'subsets')).flatMap(subset => {
-    const addresses = listOf(at(subset, 'addresses')).map(address => text(at(address, 'ip')))
-    const ports = listOf(at(subset, 'ports')).map(port => text(at(port, 'port')))
+  const all = listAt(object, 'subsets').flatMap(subset => {
+    const addresses = listAt(subset, 'addresses').map(address => text(at(address, 'ip')))
+    const ports = listAt(subset, 'ports').map(port => text(at(port, 'port')))
     if (ports.length === 0) return addresses
     return ports.flatMap(port => addresses.map(address => `${address}:${port}`))
   })
@@ -69,13 +69,13 @@ const printEndpoints: Printer = (object, now) => {
 }
 
 const printIngress: Printer = (object, now) => {
-  const rules = listOf(at(object, 'spec', 'rules'))
+  const rules = listAt(object, 'spec', 'rules')
   const hosts = rules.map(rule => text(at(rule, 'host'))).filter(host => host !== '')
   return [
     text(at(object, 'spec', 'ingressClassName'), '<none>'),
     hosts.length === 0 ? '*' : joinTruncated(hosts, 3, ',', rules.length),
     loadBalancerAddresses(object).join(','),
-    listOf(at(object, 'spec', 'tls')).length > 0 ? '80, 443' : '80',
+    listAt(object, 'spec', 'tls').length > 0 ? '80, 443' : '80',
     age(object, now),
   ]
 }
@@ -119,7 +119,7 @@ export const networkPrinters: Readonly<Record<string, Printer>> = {
     age(object, now),
   ],
   'networking.k8s.io/servicecidrs': (object, now) => [
-    listOf(at(object, 'spec', 'cidrs'))
+    listAt(object, 'spec', 'cidrs')
       .map(cidr => text(cidr))
       .join(','),
     age(object, now),

@@ -1,5 +1,5 @@
 import { summarizePod } from '#shared/kinds/index.ts'
-import { at, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Cell } from './print.ts'
@@ -16,7 +16,7 @@ export function printPod(pod: KubeObject, now: number): readonly Cell[] {
     summary.status,
     restarts,
     ageCell(pod.metadata.creationTimestamp, now),
-    text(at(listOf(at(pod, 'status', 'podIPs'))[0], 'ip'), '<none>'),
+    text(at(listAt(pod, 'status', 'podIPs')[0], 'ip'), '<none>'),
     text(at(pod, 'spec', 'nodeName'), '<none>'),
     text(at(pod, 'status', 'nominatedNodeName'), '<none>'),
     summary.readinessGates,

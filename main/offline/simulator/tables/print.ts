@@ -1,4 +1,4 @@
-import { at, type Fields, fieldsOf, type KubeObject, listOf, ownValue } from '#shared/kube/index.ts'
+import { at, type Fields, fieldsOf, type KubeObject, listAt, listOf, ownValue } from '#shared/kube/index.ts'
 import { text } from './cells.ts'
 
 export type Cell = string | number | boolean | null
@@ -18,9 +18,9 @@ export function selectorCell(selector: unknown): string {
     key,
     term: `${key}=${text(value)}`,
   }))
-  for (const expression of listOf(at(selector, 'matchExpressions'))) {
+  for (const expression of listAt(selector, 'matchExpressions')) {
     const key = text(at(expression, 'key'))
-    const values = listOf(at(expression, 'values'))
+    const values = listAt(expression, 'values')
       .map(value => text(value))
       .sort()
       .join(',')
@@ -39,7 +39,7 @@ export function selectorCell(selector: unknown): string {
 
 /** Returns the Containers and Images cells for a Pod template. */
 export function containerCells(template: unknown): readonly [string, string] {
-  const containers = listOf(at(template, 'spec', 'containers'))
+  const containers = listAt(template, 'spec', 'containers')
   return [
     containers.map(container => text(at(container, 'name'))).join(','),
     containers.map(container => text(at(container, 'image'))).join(','),

@@ -1,5 +1,5 @@
 import { jobStatus } from '#shared/kinds/index.ts'
-import { at, formatAge, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { at, formatAge, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { integer, text } from './cells.ts'
 import { age, ageCell } from './duration.ts'
 import { booleanCell, containerCells, labelsCell, type Printer, selectorCell } from './print.ts'
@@ -74,7 +74,7 @@ const printCronJob: Printer = (object, now) => {
     text(at(object, 'spec', 'schedule')),
     text(at(object, 'spec', 'timeZone'), '<none>'),
     booleanCell(at(object, 'spec', 'suspend')),
-    listOf(at(object, 'status', 'active')).length,
+    listAt(object, 'status', 'active').length,
     last === undefined ? '<none>' : ageCell(last, now),
     age(object, now),
     ...containerCells(at(job, 'template')),

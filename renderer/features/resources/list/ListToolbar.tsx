@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { createObject } from '#renderer/components/panels/create.ts'
 import { focusRows, getHideableColumns } from '#renderer/components/table/index.ts'
 import {
+  Age,
   Button,
   Chip,
   DropdownButton,
@@ -20,9 +21,8 @@ import type { ListModel } from './listModel.ts'
 import { NamespaceSelect } from './NamespaceSelect.tsx'
 import styles from './ResourceList.module.css'
 import { SelectorFields } from './SelectorFields.tsx'
-import { UsageNote } from './UsageNote.tsx'
 import { saveColumnPreferences } from './useColumnPreferences.ts'
-import { usageColumns } from './useListUsage.ts'
+import { type ListUsage, usageColumns } from './useListUsage.ts'
 
 /** The list's context, namespace, filter, selector, column and copy controls. */
 export function ListToolbar(props: ListModel) {
@@ -152,5 +152,22 @@ function ColumnChooser({ snapshot, resource, query, columns: choice, usage, onCh
         </>
       }
     />
+  )
+}
+
+/** A chip shown when the list's metrics are forbidden or stale. */
+export function UsageNote({ usage }: { readonly usage: ListUsage }) {
+  const problem = usage.metrics.find(({ state, at }) => state === 'denied' || (state === 'failing' && at > 0))
+  if (problem === undefined) return null
+  return (
+    <Chip tone={problem.state === 'denied' ? 'unknown' : 'warning'} title={problem.error?.message}>
+      {problem.state === 'denied' ? (
+        'No permission to list metrics'
+      ) : (
+        <>
+          Metrics are <Age since={problem.at} /> old
+        </>
+      )}
+    </Chip>
   )
 }

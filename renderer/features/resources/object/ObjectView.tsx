@@ -1,6 +1,6 @@
-import { Suspense, use } from 'react'
+import { type ReactNode, Suspense, use } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
-import { Loading, lazyNamed, Tabs, useEventListener } from '#renderer/components/ui/index.ts'
+import { Banner, Loading, lazyNamed, Tabs, useEventListener } from '#renderer/components/ui/index.ts'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
@@ -21,7 +21,6 @@ import { SubjectProvider, useSubject } from './subject.ts'
 import { SummaryTab } from './summary/SummaryTab.tsx'
 import { getObjectTabs, getTabForKey, type ObjectTab, parseObjectTab } from './tabs.ts'
 import { ObjectMapContext, useObjectMapStream } from './tree/useObjectMap.ts'
-import { ViolationNotice } from './ViolationNotice.tsx'
 
 export interface ObjectViewProps extends ObjectProps {
   /** The tab ID from the URL. An unknown ID selects the first tab. */
@@ -139,4 +138,18 @@ function isTyping({ target }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false
   if (target.closest(keyHandlingSelector) !== null) return true
   return target.isContentEditable && target.closest('[data-reads-only]') === null
+}
+
+/** The Pod Security checks from the error that led to this Namespace. */
+export function ViolationNotice({ violation }: { readonly violation: PodSecurityViolation }): ReactNode {
+  return (
+    <Banner tone="warning">
+      <strong>{`The error reports violations of Pod Security ${violation.level}`}</strong>
+      <ul aria-label="Violated checks">
+        {[...new Set(violation.checks)].map(check => (
+          <li key={check}>{check}</li>
+        ))}
+      </ul>
+    </Banner>
+  )
 }

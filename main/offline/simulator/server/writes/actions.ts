@@ -5,6 +5,7 @@ import {
   type Json,
   type JsonObject,
   type KubeObject,
+  listAt,
   listOf,
   objectOf,
 } from '#shared/kube/index.ts'
@@ -34,7 +35,7 @@ export function bindPod(pod: KubeObject, binding: JsonObject, now: number): Kube
     lastProbeTime: null,
     lastTransitionTime: formatTimestamp(now),
   }
-  const others = listOf(at(pod, 'status', 'conditions')).filter(
+  const others = listAt(pod, 'status', 'conditions').filter(
     existing => at(existing, 'type') !== 'PodScheduled',
   )
   return {

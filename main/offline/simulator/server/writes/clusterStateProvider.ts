@@ -5,7 +5,7 @@ import {
   at,
   fieldsOf,
   type GroupVersionKind,
-  listOf,
+  listAt,
   type ObjectListState,
   type ObjectQuery,
   type ResourceInfo,
@@ -143,7 +143,7 @@ function readDocument(document: NonNullable<ReturnType<typeof openApiDocument>>)
   const schemas = fieldsOf(at(JSON.parse(text), 'components', 'schemas'))
   const roots = new Map<string, string>()
   for (const [name, schema] of Object.entries(schemas))
-    for (const kind of listOf(at(schema, 'x-kubernetes-group-version-kind')))
+    for (const kind of listAt(schema, 'x-kubernetes-group-version-kind'))
       roots.set(`${at(kind, 'group')}/${at(kind, 'version')}/${at(kind, 'kind')}`, name)
   return { tag: document.tag, schemas, roots }
 }

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import type { ClusterState, WebhookCall, WebhookResponse } from '#shared/apiserver/request/types.ts'
-import { at, listOf } from '#shared/kube/index.ts'
+import { at, listAt, listOf } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore } from '../../store/index.ts'
 import { integer, text } from '../../tables/index.ts'
@@ -59,7 +59,7 @@ function findServiceError(
   const service = store.get({ group: '', resource: 'services' }, namespace, name)
   if (service === null) return `service "${name}" not found`
   if (at(service, 'spec', 'type') === 'ExternalName') return null
-  if (!listOf(at(service, 'spec', 'ports')).some(item => at(item, 'port') === port))
+  if (!listAt(service, 'spec', 'ports').some(item => at(item, 'port') === port))
     return `no service port ${port} found for service "${name}"`
   const isReady = store
     .list({ group: 'discovery.k8s.io', resource: 'endpointslices' }, namespace)

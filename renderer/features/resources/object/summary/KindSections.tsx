@@ -1,12 +1,15 @@
 import type { ReactNode } from 'react'
+import { useWebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
 import { kindOf } from '#shared/kinds/index.ts'
 import { fieldsOf, isSet } from '#shared/kube/index.ts'
 import { useSubject } from '../subject.ts'
 import { BackendSection } from './BackendSection.tsx'
 import { CrdSections } from './definition/CrdSections.tsx'
+import { FactTableView } from './FactView.tsx'
 import { NamespaceSections } from './NamespaceSections.tsx'
-import { WebhookHealth } from './WebhookHealth.tsx'
-import { isWebhookConfiguration } from './webhookHealth.ts'
+import { healthTable, isWebhookConfiguration } from './webhookHealth.ts'
 
 /** The parts of a summary that are interactive or need data from other objects. */
 export function KindSections(): ReactNode {
@@ -26,4 +29,18 @@ export function KindSections(): ReactNode {
     default:
       return isWebhookConfiguration(object) && <WebhookHealth />
   }
+}
+
+/** Summarizes the health of this configuration's webhooks. */
+export function WebhookHealth() {
+  const { context, ref } = useSubject()
+  const { value } = useStream('admission.webhooks', { context })
+  const statuses = useWebhookStatuses(context)
+  if (value === null) return null
+  return (
+    <FactTableView
+      table={healthTable(value.webhooks, ref, statuses)}
+      actions={<a href={addressOf.webhooks(context)}>All webhooks</a>}
+    />
+  )
 }
