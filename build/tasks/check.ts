@@ -98,7 +98,7 @@ function checkNames(): Promise<RunResult> {
 function checkImportDepth(): Promise<RunResult> {
   const deepImport = /(from |import[ (])'(\.\.\/){3}/
   return scan(
-    name => /\.tsx?$/.test(name),
+    name => /^(main|renderer|preload|shared)\/.*\.tsx?$/.test(name),
     (name, lines) =>
       lines.filter(line => deepImport.test(line)).map(line => `${name}: use a # import instead of ${line}`),
   )

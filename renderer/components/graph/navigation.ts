@@ -1,8 +1,8 @@
 /** Keyboard navigation for the graph and the outline. */
 
 import type { KeyboardEvent } from 'react'
-import { stepIndex } from '#renderer/components/matrix/rowKeys.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { stepIndex } from '#renderer/platform/keys/rowKeys.ts'
 import { type Box, headerHeight, type Layout, nodeBox } from './layout/geometry.ts'
 import type { GraphProps } from './model.ts'
 

@@ -13,9 +13,9 @@ import {
 } from 'react'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getRowForKey } from '#renderer/platform/keys/rowKeys.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Matrix.module.css'
-import { getRowForKey } from './rowKeys.ts'
 
 /** In pixels, as in Matrix.module.css. */
 const cellSize = 26

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { getTargetIndex } from '#renderer/platform/keys/rowKeys.ts'
 import type { Row } from '#shared/ipc/index.ts'
-import { getTargetIndex, TableCursor } from './cursor.ts'
+import { TableCursor } from './cursor.ts'
 import { emptySnapshot, type TableSnapshot } from './snapshot.ts'
 
 it.each([

@@ -1,5 +1,6 @@
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getTargetIndex } from '#renderer/platform/keys/rowKeys.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { rowAt, type TableSnapshot } from './snapshot.ts'
 
@@ -133,35 +134,6 @@ export class TableCursor {
 
 function hasCtrlOrMeta(event: CursorEvent): boolean {
   return event.ctrlKey || event.metaKey
-}
-
-/** Returns the row index that a navigation key moves to. Null for other keys. */
-export function getTargetIndex(
-  key: string,
-  index: number,
-  pageSize: number,
-  rowCount: number,
-): number | null {
-  switch (key) {
-    case 'ArrowDown':
-    case 'nextRow':
-      return index + 1
-    case 'ArrowUp':
-    case 'previousRow':
-      return index - 1
-    case 'PageDown':
-      return index + pageSize
-    case 'PageUp':
-      return index - pageSize
-    case 'Home':
-    case 'firstRow':
-      return 0
-    case 'End':
-    case 'lastRow':
-      return rowCount - 1
-    default:
-      return null
-  }
 }
 
 /** Returns the keys of the loaded rows in a range. */

@@ -6,7 +6,7 @@
 export { CellContent } from './CellContent.tsx'
 export { ClockSkewNotice } from './ClockSkewNotice.tsx'
 export { type DisplayColumn, getDisplayColumns, getHideableColumns } from './columns.ts'
-export { type Cursor, getTargetIndex } from './cursor.ts'
+export type { Cursor } from './cursor.ts'
 export { findActiveRowContainer, focusRows, rowKeyTargetProps } from './focus.ts'
 export { LocalTable, type LocalTableProps } from './LocalTable.tsx'
 export { column, filterRows, type LocalRow } from './localRows.ts'

@@ -21,10 +21,12 @@ const maxTextLength = 50_000
 const maxAttributeLength = 2000
 
 function sanitizeText(text: string, maxLength: number): string {
-  // Markers are longer than the characters that they replace, so truncate afterward.
-  const visible = hasHiddenCharacters(text) ? visibleText(text) : text
-  if (visible.length <= maxLength) return visible
-  const rest = (visible.length - maxLength).toLocaleString('en')
+  const head = text.slice(0, maxLength)
+  const visible = hasHiddenCharacters(head) ? visibleText(head) : head
+  // Markers are longer than the characters that they replace, so the limit applies again.
+  const excess = visible.length + text.length - head.length - maxLength
+  if (excess <= 0) return visible
+  const rest = excess.toLocaleString('en')
   return `${visible.slice(0, maxLength)}⟨${rest} more characters⟩`
 }
 

@@ -70,7 +70,7 @@ const builtIn = new BuiltInKinds()
 export async function readAsSnapshot(path: string, limits = defaultLimits): Promise<ReadResult> {
   const problems = new Problems()
   const intake = new RecordingIntake(problems, builtIn, limits.totalObjectBytes)
-  const stats = { files: 0, bytes: 0, skippedLogs: 0, skippedFiles: 0, archiveEntries: { count: 0 } }
+  const stats = { files: 0, bytes: 0, skippedLogs: 0, skippedFiles: 0, archiveEntries: 0 }
   const reader = new FileReader({
     collector: intake,
     problems,

@@ -1,9 +1,9 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { getRowForKey } from '#renderer/components/matrix/rowKeys.ts'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { DataTable, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getRowForKey } from '#renderer/platform/keys/rowKeys.ts'
 import { findContextEntry, useContextLabels } from '#renderer/platform/live/index.ts'
 import styles from './Clusters.module.css'
 import {

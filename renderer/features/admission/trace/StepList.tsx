@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useRef } from 'react'
-import { getRowForKey } from '#renderer/components/matrix/rowKeys.ts'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getRowForKey } from '#renderer/platform/keys/rowKeys.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import { Fold } from './Fold.tsx'

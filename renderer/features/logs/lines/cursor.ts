@@ -1,4 +1,4 @@
-import { getTargetIndex } from '#renderer/components/table/index.ts'
+import { getTargetIndex } from '#renderer/platform/keys/rowKeys.ts'
 
 /** Identifies a line by its current index and by its number, which stays the same when indexes shift. */
 export interface LineRef {

@@ -1,6 +1,6 @@
 import { Age } from '#renderer/components/ui/index.ts'
-import { StatusNote } from '#renderer/components/view/StatusNote.tsx'
 import type { MetricsState } from '#shared/ipc/index.ts'
+import { StatusNote } from './StatusNote.tsx'
 
 /** Explains missing, partial or stale metrics. Renders nothing if they are live and complete. */
 export function MetricsNote({ metrics }: { readonly metrics: MetricsState }) {

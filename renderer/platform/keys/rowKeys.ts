@@ -1,0 +1,39 @@
+/** Returns the row index that a navigation key moves to, or null for other keys. */
+export function getRowForKey(key: string, index: number, count: number): number | null {
+  const target = getTargetIndex(key, index, 10, count)
+  return target === null || count === 0 ? null : Math.max(0, Math.min(count - 1, target))
+}
+
+/** Like `getRowForKey`, but leaves Page Up and Page Down to the browser. */
+export function stepIndex(key: string, index: number, count: number): number | null {
+  return key.startsWith('Page') ? null : getRowForKey(key, index, count)
+}
+
+/** Returns the row index that a navigation key moves to. Null for other keys. */
+export function getTargetIndex(
+  key: string,
+  index: number,
+  pageSize: number,
+  rowCount: number,
+): number | null {
+  switch (key) {
+    case 'ArrowDown':
+    case 'nextRow':
+      return index + 1
+    case 'ArrowUp':
+    case 'previousRow':
+      return index - 1
+    case 'PageDown':
+      return index + pageSize
+    case 'PageUp':
+      return index - pageSize
+    case 'Home':
+    case 'firstRow':
+      return 0
+    case 'End':
+    case 'lastRow':
+      return rowCount - 1
+    default:
+      return null
+  }
+}
