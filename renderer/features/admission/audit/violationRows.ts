@@ -8,7 +8,14 @@ import { ruleLabel } from '#shared/policy/audit/labels.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { changeLabels } from './auditSummary.ts'
 
-function cell(index: number, name: string, description: string, rest: object = {}): DisplayColumn {
+type CellColumn = Extract<DisplayColumn, { readonly type: 'cell' }>
+
+function cell(
+  index: number,
+  name: string,
+  description: string,
+  rest: Partial<CellColumn> = {},
+): DisplayColumn {
   return { type: 'cell', index, name, description, isNumber: false, ...rest }
 }
 
@@ -20,12 +27,12 @@ const result = cell(
   { showsHealth: true },
 )
 const subject: readonly DisplayColumn[] = [
-  cell(1, 'Policy', 'The policy and its rule, or the constraint', { widest: 21 }),
-  cell(2, 'Kind', 'The kind of the object', { widest: 14 }),
-  cell(7, 'Namespace', 'The namespace of the object', { widest: 14 }),
+  cell(1, 'Policy', 'The policy and its rule, or the constraint', { maxChars: 21 }),
+  cell(2, 'Kind', 'The kind of the object', { maxChars: 14 }),
+  cell(7, 'Namespace', 'The namespace of the object', { maxChars: 14 }),
   { type: 'name', name: 'Name', description: 'The name of the object', maxChars: 26 },
 ]
-const message = cell(5, 'Message', 'The message of the policy', { widest: 90 })
+const message = cell(5, 'Message', 'The message of the policy', { maxChars: 90 })
 
 export const violationColumns: readonly DisplayColumn[] = [
   result,
