@@ -4,7 +4,7 @@ import { createProgram } from './program.ts'
 
 afterEach(() => vi.restoreAllMocks())
 
-/** The options that the real command receives, and the warnings. */
+/** Parses a command line and returns its options and any warnings. */
 function parse(line: string) {
   const warnings = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const program = createProgram()

@@ -88,7 +88,7 @@ async function audit(options: AuditOptions): Promise<void> {
   if (view.gaps.length > 0 || omitted.length > 0 || (countsEngines && gaps.length > 0)) throw new ExitError(3)
 }
 
-/** One line of JSON per object, so the line of an error identifies its object. */
+/** Serializes one object per line, so that an error's line number identifies the object. */
 function draftText(
   source: OpenedSource,
   draft: readonly InputObject[],

@@ -58,7 +58,7 @@ export async function loadEngineResults(
       ...(engines?.gaps ?? []),
       ...gaps,
       ...(isLoading ? ['Timed out loading reports.'] : []),
-      // A constraint's total covers all namespaces.
+      // Gatekeeper's totals span all namespaces, so omit them when filtering by namespace.
       ...(scope.namespaces?.length ? [] : caps.map(formatViolationCap)),
     ],
     findings,

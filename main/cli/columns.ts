@@ -1,6 +1,6 @@
 import { hiddenMark, visibleText } from '#shared/kube/index.ts'
 
-/** kubectl's minimum, without the gap between columns. */
+/** kubectl's minimum column width, excluding padding. */
 const minWidth = 3
 
 /**

@@ -39,7 +39,7 @@ function handleFailure(error: unknown): number {
   return exitCodes.failed
 }
 
-/** What a step would change, as `diff -u` prints it. */
+/** Formats a step's changes as a unified diff. */
 export function formatDiff({
   live,
   result,

@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander'
 import type { ImpersonationOverride } from '#main/cluster/kubeconfig/index.ts'
 import { UsageError } from './exit.ts'
 
-/** What the global flags add to the options of every command. */
+/** Options that the global flags add to every command. */
 export interface GlobalOptions {
   readonly kubeconfig?: string
   readonly impersonate?: ImpersonationOverride

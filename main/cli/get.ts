@@ -107,7 +107,7 @@ function resolveTargets(
   return resources.flatMap(resource => expandTargets({ ...scope, entry, api, resource }, 'get'))
 }
 
-/** Like kubectl, prints what could be read before reporting what could not. */
+/** Like kubectl, prints the results first and the errors last. */
 async function printOnce(
   targets: readonly GetTarget[],
   options: GetOptions,

@@ -56,7 +56,7 @@ export function healthJson({ items, skipped }: HealthReport): string {
   return JSON.stringify(json, null, 2)
 }
 
-/** @param listsAll whether healthy objects are listed too, or only counted */
+/** @param showAll whether healthy objects are listed too, or only counted */
 export function healthText({ items, skipped }: HealthReport, listsAll: boolean): string {
   if (items.length === 0) return skipped.length === 0 ? 'No objects found.' : 'No objects were checked.'
   const groups = Map.groupBy(items, stateOf)
@@ -106,7 +106,7 @@ export function skippedLines({ skipped }: HealthReport): readonly string[] {
     .map(oneLine)
 }
 
-/** Notes the limits of the check when nothing is degraded. */
+/** Returns a note about what was not checked, unless an object is degraded. */
 export function scopeNotes({ items, namespaces }: HealthReport): readonly string[] {
   if (namespaces === undefined || items.some(item => stateOf(item) === 'degraded')) return []
   const scope = namespaces.includes('') ? '' : ` in namespace ${namespaces.join(', ')}`

@@ -94,7 +94,7 @@ async function accessFindings(source: OpenedSource): Promise<IncludedFindings> {
       ],
     }
   const escalations = result.paths.flatMap(({ steps, isDefault }) => {
-    // A user may have been added to a default binding.
+    // Prefer a non-default grant, but fall back because users can be added to default bindings.
     const permissions = steps[0]?.permissions ?? []
     const binding = (permissions.find(({ grant }) => !grant.isDefault) ?? permissions[0])?.grant.binding
     const evidence = steps.map(

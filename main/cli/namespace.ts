@@ -18,7 +18,7 @@ export function declaredNamespace({ metadata }: Readonly<Record<string, unknown>
   return isMapping(metadata) && typeof metadata.namespace === 'string' ? metadata.namespace : ''
 }
 
-/** As in kubectl, -n is also a guard. Returns the error message if an object's namespace contradicts it. */
+/** Returns an error message if an object's namespace differs from -n, as kubectl does. */
 export function namespaceMismatch(declared: string, flag: string): string | undefined {
   if (declared === '' || flag === '' || declared === flag) return undefined
   return `The namespace of the object (${declared}) does not match -n ${flag}. Remove -n, or change metadata.namespace.`

@@ -102,7 +102,8 @@ async function printNetwork(
 }
 
 /**
- * Lists each namespace once, because without cluster-wide access only previously read namespaces are watched.
+ * Lists Pods once in each namespace so that it gets watched. Without cluster-wide access, only namespaces
+ * that have been read are watched.
  */
 async function visitNamespaces(
   api: OpenedSource['api'],

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { Socket } from 'node:net'
 
-/** Never 1, which is a verdict in most commands. */
+/** Not 1, which most commands use to report a negative result. */
 const outputErrorCode = 2
 
 /** How each platform reports that the reader of a pipe or socket has exited. */

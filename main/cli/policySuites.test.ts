@@ -56,7 +56,7 @@ test.runIf(existsSync(archiveOf('kyverno-policies')))(
       ),
       'psa-mpol/add-psa-labels: Expected fail, but got pass: The mutations apply.',
     ])
-    // The one pass is an expected skip of a rule that does not match.
+    // The only passing case expects a non-matching rule to be skipped.
     expect(countOutcomes(results.filter(result => !isCel(result)))).toEqual({
       passed: 1,
       failed: 5,

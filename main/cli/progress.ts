@@ -1,4 +1,4 @@
-/** Shorter runs show no progress. Also the time between updates. */
+/** Delay before progress is first shown, and between updates. */
 const intervalMs = 250
 
 export interface Progress {

@@ -44,7 +44,7 @@ const attribute = (text: string): string =>
     .replace(/[<>&"]/g, character => `&#${character.charCodeAt(0)};`)
     .replace(/[\p{Cs}\uFFFE\uFFFF]/gu, '\uFFFD')}"`
 
-/** An undetermined case is an error, because CI systems show a skipped case as harmless. */
+/** Reports undetermined cases as errors, because CI systems do not fail on skipped cases. */
 export function testJunit({ results, errors }: TestReport): string {
   const all = [
     ...results,

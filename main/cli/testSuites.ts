@@ -169,7 +169,7 @@ function loadSuites(file: string, builtIns: BuiltIns, errors: Diagnostic[]): rea
   })
 }
 
-/** Engine mutations and validations can each wait for a round of Rego queries. */
+/** Limit on reruns: a test may need Rego results once for mutation and again for validation. */
 const maxRounds = 3
 
 export async function runSuites(

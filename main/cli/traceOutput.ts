@@ -238,7 +238,7 @@ function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly str
   return lines
 }
 
-/** The rules behind an engine's webhook. */
+/** Formats the policy engine rules that a webhook evaluates. */
 function ruleLines(rules: readonly TraceStep[], showsAll: boolean): readonly string[] {
   const visible = rules.filter(({ outcome }) => showsAll || outcome !== 'notMatched')
   const hidden = rules.length - visible.length

@@ -102,7 +102,7 @@ function treeJson(
   return JSON.stringify({ version: 1, nodes: items, edges, warnings, incomplete }, null, 2)
 }
 
-/** The cause first, then each object once, below the first object that points to it. */
+/** Formats the root cause, then the tree. Each object is expanded only at its first occurrence. */
 function treeText({ nodes, edges }: MapGroup, subject: MapNode): string {
   const byId = new Map(nodes.map(node => [node.id, node]))
   const outgoing = Map.groupBy(edges, edge => edge.from)

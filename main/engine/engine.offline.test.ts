@@ -15,7 +15,7 @@ const { signal } = new AbortController()
 const start = (): Promise<Engine> => createEngine({ host: 'serve', version: '0', env: { HOME: home } })
 /** The core cases that depend only on API objects. Their expectations were recorded on a real API server. */
 const variants = readCases('core')
-  // W27 calls an unreachable webhook.
+  // Case W27 is excluded because it calls an unreachable webhook.
   .filter(item => item.class === 'R' && item.id !== 'W27')
   .flatMap(({ id, variants: all }) => all.map(variant => ({ ...variant, title: `${id} ${variant.id}` })))
 let engine: Engine

@@ -98,7 +98,7 @@ function runProbes(isSnapshot: boolean, fault?: Fault): Promise<readonly ProbeRe
       return results
     }
     const target = { engine, context, reference, manifest, eventSubject }
-    // An open audit would add its findings to the violations.
+    // Run the audit probe last, because an open audit changes the violations probe's results.
     const nonAuditResults = streamProbes.map(({ name, run }) =>
       name === 'admission.audit' ? null : run(target),
     )

@@ -188,7 +188,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
 
 type Services = Awaited<ReturnType<typeof createServices>>
 
-/** Creates what the features share. Each feature declares the part that it needs. */
+/** Creates the services shared by all features. */
 async function createServices(options: EngineOptions) {
   const env = {
     ...(options.env ?? process.env),

@@ -1,4 +1,4 @@
-/** Addresses: parsing, formatting and navigation. */
+/** Route parsing, URL formatting and navigation. */
 export {
   type Address,
   addressOf,

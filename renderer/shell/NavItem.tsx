@@ -17,7 +17,7 @@ interface ViewLinkProps extends ComponentProps<'a'> {
   readonly isCurrent: boolean
 }
 
-/** Opens a view with the filters it last had. A double click keeps its tab. */
+/** Opens a view with its previous filters. Double-clicking keeps the tab open. */
 export function ViewLink({ context, href, isCurrent, ...props }: ViewLinkProps) {
   return (
     <a

@@ -19,7 +19,7 @@ const reasons: Partial<Record<SkippedResource['code'], string>> = {
 
 /** The palette's footer: the progress of the object search, and what it could not search. */
 export function SearchStatus({ search, hasItems, isWaiting }: SearchStatusProps): ReactNode {
-  // Failures first, and partly searched kinds last, which is also the alphabetical order of the codes.
+  // Sorting by code puts failures first and partially searched kinds last.
   const skipped = (search.results?.skipped ?? []).toSorted(
     (a, b) => a.code.localeCompare(b.code) || a.resource.localeCompare(b.resource),
   )

@@ -17,7 +17,7 @@ import { tabIdentity } from './tabs.ts'
 import { useDropTarget } from './useDropTarget.ts'
 import { type TabTitle, viewOf } from './viewRegistry.ts'
 
-/** The open views of a context. A middle click closes one; dragging or Alt+Shift with the arrows moves it. */
+/** A context's tabs. Middle-click closes a tab. Drag or Alt+Shift+Arrow moves it. */
 export const TabBar = memo(function TabBar({ context }: ContextProps) {
   const { addresses, active, preview } = useTabs(context)
   const getTitle = useTabTitles(context)

@@ -42,7 +42,7 @@ interface ViewContainerProps {
 const ViewContainer = memo(function ViewContainer({ address, isActive }: ViewContainerProps) {
   const containerRef = useRef<HTMLDivElement>(null)
   useRestoreFocus(containerRef, isActive)
-  // Typing in a code editor keeps the tab. Typing in a filter does not.
+  // Typing in a code editor makes a preview tab permanent. Typing in a filter does not.
   const onEdit = ({ target }: SyntheticEvent) => {
     if ('context' in address && target instanceof HTMLElement && target.isContentEditable)
       keepTabOpen(address.context)

@@ -1,6 +1,6 @@
 /**
- * A window that opens while the settings file is invalid starts without its saved layout. After a repair,
- * the window must merge that layout before it saves its own.
+ * Prevents a window from overwriting its saved layout. A window that opens while the settings file is invalid
+ * starts without that layout, so it must merge it after the file is repaired.
  */
 export class LayoutGuard {
   canSave = true

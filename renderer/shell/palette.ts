@@ -19,7 +19,7 @@ export interface PaletteItem {
   readonly run: () => void
 }
 
-/** On the scale of `matchScore`. An exact object name beats the prefix of a kind, but not its exact name. */
+/** Uses the `matchScore` scale. An exact object match ranks between exact and prefix kind matches. */
 const objectScores: Readonly<Record<SearchHit['match'], number>> = {
   exact: 90,
   prefix: 55,
@@ -64,13 +64,13 @@ export function isExactMatch(item: PaletteItem | undefined, text: string): boole
 export function enterDelayMs(best: PaletteItem | undefined, text: string): number {
   if (best === undefined) return Number.POSITIVE_INFINITY
   if (best.object !== undefined) return 3000
-  // Several words that match a command are not the name of an object.
+  // Object names contain no spaces, so multi-word text does not need to wait for the search.
   return /\s/.test(text.trim()) ? 0 : 500
 }
 
 /**
  * Keeps the rows that the user has seen in their order, and puts new rows after them.
- * @param isTruncated a row that is missing from `items` may only have been pushed out, so it stays
+ * @param isTruncated whether `items` was cut off at a limit; if so, all seen rows are kept
  */
 export function keepOrder(
   items: readonly PaletteItem[],

@@ -76,7 +76,7 @@ export function getContextUrl(context: ContextId): string {
   return addresses[active] ?? addressOf.overview(context)
 }
 
-/** The address that the same view had when the user left it, with typed filters. Otherwise `address`. */
+/** Returns the view's last URL, including filters the user typed. Falls back to `address`. */
 export function getLastUrl(context: ContextId, address: string): string {
   const state = store.getState()
   const identity = tabIdentity(address)

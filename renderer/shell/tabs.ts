@@ -17,8 +17,8 @@ export function tabIdentity(text: string): string {
 }
 
 /**
- * Activates the tab that shows the address. If there is none, the address opens in the preview tab.
- * With `keep`, it opens in a permanent tab, and the tab it was opened from becomes permanent too.
+ * Activates the tab that shows the address, or opens the address in the preview tab. With `isPermanent`,
+ * opens a permanent tab instead and makes the previously active tab permanent too.
  */
 export function visit(tabs: ContextTabs, address: string, keep = false): ContextTabs {
   const { addresses, active, preview } = tabs

@@ -7,7 +7,7 @@ import type { PaletteItem } from './palette.ts'
 import { joinParts } from './tabTitles.ts'
 
 export interface ObjectSearch {
-  /** Can belong to the previous text until `results` arrives. */
+  /** May contain matches for the previous text until `results` arrives. */
   readonly items: readonly PaletteItem[]
   /** Null until the results for the current text arrive. */
   readonly results: SearchResults | null

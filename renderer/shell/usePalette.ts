@@ -28,10 +28,10 @@ interface Selection {
 const maxItems = 60
 const maxCommandLength = 2048
 const searchDelayMs = 150
-/** A text such as `po` is rarely a search for objects, so the user gets more time to press Enter. */
+/** Text that exactly matches a command, such as `po`, is rarely an object search, so wait longer. */
 const searchDelayAfterExactMatchMs = 600
 
-/** The palette's text, rows and selection. Rows that arrive late never move a selection that the user made. */
+/** Manages the palette's text, rows and selection. Late results never move the user's selection. */
 export function usePalette(source: PaletteSource, run: (item: PaletteItem) => void): PaletteState {
   const [{ text, typedAt }, setInput] = useState({ text: '', typedAt: 0 })
   const [selection, setSelection] = useState<Selection | null>(null)

@@ -12,14 +12,14 @@ interface PastedError {
   /** The causes in the current context, then those that exist only in other open contexts. */
   readonly items: readonly PaletteItem[]
   readonly notes: readonly string[]
-  /** The first item is in the current context, so an Enter that was pressed early can open it. */
+  /** Whether the first item is in the current context. Only then does a pending Enter open it. */
   readonly hasOwnCause: boolean
 }
 
 const isPending = (value: readonly ContextCauses[] | null): boolean =>
   value === null || value.some(({ causes }) => causes.some(({ state }) => state === 'loading'))
 
-/** The causes of an error in the palette. Null if the text is not an error. */
+/** Looks up the causes of an error pasted into the palette. Null if the text is not an error. */
 export function usePastedError(context: ContextId | null, text: string): PastedError | null {
   const denials = useMemo(() => findDenials(text), [text])
   const problems = useProblems(context ?? '')

@@ -135,7 +135,7 @@ function sendToRows(event: KeyboardEvent, command: string): Handler {
       target.closest('[role=listbox],[role=menu],[role=tree]'))
   if (rows === null || isOwned) return null
   return () => {
-    // Focusing activates the first row, so a move must come first or it would skip that row.
+    // Focusing selects the first row, so navigation keys are dispatched first to avoid skipping it.
     if (!rowMoves.has(command)) rows.focus()
     rows.dispatchEvent(
       new KeyboardEvent('keydown', { key, code, ctrlKey, metaKey, altKey, shiftKey, bubbles: true }),

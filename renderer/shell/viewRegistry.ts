@@ -39,7 +39,7 @@ interface ViewOptions<A> {
   readonly nav?: NavEntry
   /** Other words that find the view in the palette. */
   readonly keywords?: readonly string[]
-  /** A second address of another view. It gets no section tab or palette entry. */
+  /** Marks an alternative route to another view. Aliases have no section tab or palette entry. */
   readonly isAlias?: boolean
   /** The view never opens in the preview tab. */
   readonly keepsTab?: boolean
@@ -55,7 +55,7 @@ export function registerView<Id extends Address['view']>(
   id: Id,
   options: ViewOptions<Extract<Address, { readonly view: Id }>>,
 ): void {
-  // `viewOf` pairs a view only with addresses of its own route.
+  // The cast is safe because `viewOf` only returns a view for addresses of its own route.
   views.set(id, { ...options, id } as unknown as View)
 }
 

@@ -1,4 +1,4 @@
-/** Every view. To add one, add a `registerView` call here; the order is the sidebar's. */
+/** Registers all views. The sidebar lists them in registration order. */
 
 import {
   Braces,

@@ -12,7 +12,7 @@ let page: string | undefined
 
 const repairListeners = new Set<(layout: WindowLayout) => void>()
 
-// A new stream, because the shared one can deliver the repaired settings after the problem has cleared.
+// Opens its own settings stream, because the shared one may still be stale when the error clears.
 const guard = new LayoutGuard(onRead => {
   const stream = engine.openStream(
     'settings.get',
@@ -35,7 +35,7 @@ export function onLayoutRepaired(listener: (layout: WindowLayout) => void): () =
   return () => repairListeners.delete(listener)
 }
 
-/** The ID is in sessionStorage only between two loads, because a duplicated tab gets a copy of that storage. */
+/** Stores the ID in sessionStorage only during a reload, so duplicated tabs do not inherit it. */
 function takePageId(): string {
   const id = sessionStorage.getItem(pageKey) ?? crypto.randomUUID()
   sessionStorage.removeItem(pageKey)

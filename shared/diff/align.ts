@@ -1,6 +1,6 @@
 import { diffArrays } from 'diff'
 
-/** Bounds the work of one diff. Only entries that occur on both sides count toward it. */
+/** Limits the edit distance of one diff. Entries that exist on only one side are not counted. */
 const maxEditLength = 2000
 
 type IndexPair = readonly [before: number, after: number]

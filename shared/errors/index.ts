@@ -81,7 +81,10 @@ export function errorBody(error: unknown): AppErrorBody {
   return isAppError(error) ? error.body : { kind: 'internal', message: errorMessage(error) }
 }
 
-/** A `catch` handler that turns errors of these kinds into null. Without kinds, any expected failure. */
+/**
+ * Returns a `catch` handler that maps errors of the given kinds to null. By default, it ignores every
+ * `AppError` except cancellation.
+ */
 export function ignoreErrors(...kinds: readonly AppErrorKind[]): (error: unknown) => null {
   return error => {
     if (isAppError(error) && (kinds.length === 0 ? !isCancelled(error) : kinds.includes(error.body.kind)))

@@ -13,7 +13,7 @@ const text = z.string().max(2000)
 
 const accessQuery = z.strictObject({
   type: z.enum(['whoCan', 'permissions', 'check', 'risks', 'flow']),
-  /** `whoCan` accepts several, separated by commas. The other types use the first. */
+  /** `whoCan` accepts comma-separated verbs. Other query types use only the first verb. */
   verb: text,
   /** `RESOURCE[.GROUP][/SUBRESOURCE]`, or a non-resource URL, which starts with a slash. */
   resource: text,
@@ -26,13 +26,16 @@ const accessQuery = z.strictObject({
 
 export type AccessQuery = z.infer<typeof accessQuery>
 
-/** A review is `skipped` for snapshots or too many subjects. `failed` usually means forbidden. */
+/**
+ * A server-side access review. `skipped` for a snapshot or if there are too many subjects. `failed` usually
+ * means that the user is not allowed to create reviews.
+ */
 export interface AccessReview {
   readonly state: 'allowed' | 'denied' | 'pending' | 'failed' | 'skipped'
   readonly reason: string
 }
 
-/** Verbs that a subject has in the same namespaces. */
+/** A group of verbs that a subject is granted in the same set of namespaces. */
 export interface AllowedScope {
   readonly verbs: readonly string[]
   /** Empty for cluster-wide. */
@@ -52,12 +55,12 @@ export interface AllowedSubject extends SubjectGrants {
 
 export interface WhoCanResult {
   readonly type: 'whoCan'
-  /** Uses the first verb. Includes a namespace if any verb is authorized per namespace. */
+  /** The request for the first verb. Has a namespace if any verb is namespace-scoped. */
   readonly request: AccessRequest
   readonly subjects: readonly AllowedSubject[]
   /** Why the API server's decisions may differ from RBAC. */
   readonly disagreements: readonly string[]
-  /** Reviews that failed, and unknown verbs. */
+  /** Warnings about failed reviews and unknown verbs. */
   readonly warnings: readonly string[]
   /** Hints on which RoleBindings apply to a cluster-scoped resource and which verbs expose Secrets. */
   readonly notes: readonly string[]
@@ -81,14 +84,14 @@ export interface AccessCheckResult {
   readonly type: 'check'
   readonly identity: Subject
   readonly request: AccessRequest
-  /** According to the readable roles and bindings. */
+  /** Whether the roles and bindings that could be read allow the request. */
   readonly isAllowed: boolean
   readonly grant: Grant | null
   readonly review: AccessReview
   readonly nearest: readonly NearGrant[]
   /** YAML of a role and a binding that allow only this request. */
   readonly draft: string
-  /** Set if no binding names the subject. */
+  /** A hint for the user if no binding references the subject. */
   readonly note: string
 }
 
@@ -113,7 +116,7 @@ export interface AccessState {
   readonly sources: readonly SourceNote[]
   /** Roles and bindings that could not be fully evaluated. */
   readonly malformed: readonly string[]
-  /** Every subject that a binding names. */
+  /** All subjects referenced by bindings. */
   readonly subjects: readonly RbacSubject[]
   /** Null while loading, or an error message on failure. */
   readonly result: AccessResult | string | null
@@ -124,6 +127,6 @@ export const access = {
     z.strictObject({ context: contextId, query: accessQuery }),
     accessQuery,
   ),
-  /** The name of a FlowSchema. Empty while it is unknown. */
+  /** Resolves a FlowSchema UID to its name. Emits an empty string until the name is known. */
   'access.flowSchemaName': stateStream<string>()(z.strictObject({ context: contextId, uid: text }), noParams),
 }

@@ -216,7 +216,7 @@ export const admission = {
       consented: z.boolean().optional(),
     }),
   ),
-  /** Sends dry runs that a webhook matches. A read-only context requires `consented`. */
+  /** Tests a webhook with matching dry-run requests. A read-only context requires `consented`. */
   'admission.testWebhook': method<WebhookTest>()(
     z.strictObject({ context: contextId, ref: objectRef, name: z.string().max(253), consented: z.boolean() }),
   ),

@@ -6,7 +6,7 @@ import { contextId, noParams, z } from './schemas.ts'
 
 /** A policy or binding is identified as `validating/<name>` or `mutating/<name>`. */
 export interface PolicySelection {
-  /** Empty to select the binding. */
+  /** Empty if only a binding is selected. */
   readonly policy: string
   readonly binding: string
   /** Paths under the policy's `spec`, such as `validations[1]`. */
@@ -44,9 +44,9 @@ export interface DenialCause {
   readonly state: 'loading' | 'found' | 'missing' | 'unknown'
   /** Every object that matches the message, most likely first. */
   readonly targets: readonly CauseTarget[]
-  /** Why there is no target, or more than one. */
+  /** Explains to the user why no target, or more than one, was found. */
   readonly note: string
-  /** Why there may be more targets than were found. */
+  /** Explains why the list of targets may be incomplete. */
   readonly gap?: string
 }
 
@@ -57,12 +57,12 @@ export interface ContextCauses {
 }
 
 export const causes = {
-  /** Looks up the objects that an error names. The text is not sent to a cluster. */
+  /** Finds the objects mentioned in an error message. The text is not sent to a cluster. */
   'admission.causes': stateStream<readonly ContextCauses[]>()(
     z.strictObject({
       contexts: z.array(contextId).max(200),
       text: z.string().max(1_000_000),
-      /** The namespace of the request, if it is known and the text does not name it. */
+      /** The request's namespace, if known. Used when the message does not include one. */
       namespace: z.string().max(maxNameLengths.namespace),
     }),
     noParams,

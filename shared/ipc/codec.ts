@@ -98,7 +98,7 @@ function isPlain(value: unknown): boolean {
 
 function isPlainObject(value: object): boolean {
   if (Array.isArray(value)) {
-    // Indexed, with strings tested inline: large replies run this before the JIT has compiled it.
+    // Uses an index loop and an inline string check, which are faster before the JIT warms up.
     for (let index = 0; index < value.length; index++)
       if (typeof value[index] !== 'string' && !isPlain(value[index])) return false
     return true

@@ -36,9 +36,9 @@ export interface ContextEntry {
   readonly namespace: string
   readonly isCurrent: boolean
   readonly isReadOnly: boolean
-  /** Set if the context is read-only because the settings cannot be read: the reason and the remedy. */
+  /** If unreadable settings make the context read-only, explains the problem and how to fix it. */
   readonly writeBlock?: string
-  /** IDs of this context under other paths to its kubeconfig: the real path, and those marked read-only. */
+  /** Alternate IDs for a symlinked kubeconfig: its real path and any paths marked read-only. */
   readonly aliases?: readonly ContextId[]
   /** A palette index (0–11), set by the user or derived from the name. Differs for duplicate names. */
   readonly color: number

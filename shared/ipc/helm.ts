@@ -30,7 +30,7 @@ export interface HelmRevision extends HelmDetails {
   /** Why the details could not be read. */
   readonly error: AppErrorBody | null
   readonly failure: Failure | null
-  /** Why `helm upgrade` would fail from this revision, with the remedy. Otherwise empty. */
+  /** Why `helm upgrade` would fail from this revision and how to fix it. Empty if not blocked. */
   readonly upgradeBlocker: string
 }
 
@@ -49,7 +49,7 @@ export interface HelmContent {
   readonly computedValues: string
   readonly manifest: string
   readonly hooks: string
-  /** Null while hidden. */
+  /** Null unless `reveal` is set. */
   readonly notes: string | null
 }
 

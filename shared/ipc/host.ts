@@ -49,7 +49,7 @@ export const host = {
   'host.requests': stateStream<readonly HostRequest[]>()(noParams, noParams),
   /** Marks a request as handled. */
   'host.acknowledge': method<null>()(z.strictObject({ id: z.int() })),
-  /** The menu commands that the window can run now, and the context that it shows. */
+  /** Sets the window's enabled menu commands and its active context. */
   'host.setMenuState': method<null>()(
     z.strictObject({
       commands: z.array(z.enum(hostCommands)).max(50),

@@ -17,10 +17,10 @@ export interface ImpactCause {
 
 /** A predicted effect of a change, independent of the policy engine. */
 export interface ImpactEffect {
-  /** Stable, such as `denied` or `uncovered`. */
+  /** A stable identifier, such as `denied` or `uncovered`. */
   readonly id: string
   readonly severity: 'danger' | 'warning' | 'unknown' | 'info'
-  /** Such as `Would deny 48 existing Deployments`. */
+  /** A one-line summary, such as `Would deny 48 existing Deployments`. */
   readonly headline: string
   readonly count: number
   /** The largest causes first. */

@@ -97,7 +97,7 @@ export interface Coverage {
 }
 
 export interface ResourceMap extends Coverage {
-  /** The worst first. An object map has exactly one group, which is always expanded. */
+  /** Sorted by health, worst first. An object map has one group, which is always expanded. */
   readonly groups: readonly MapGroup[]
   readonly omittedGroups: number
   readonly objects: number
@@ -112,9 +112,9 @@ export interface ClusterProblem extends Cause {
   /** The number of topmost owners, including those that are not in `affected`. */
   readonly affectedCount: number
   readonly podCount: number
-  /** The chain from the API server's dependency to the responsible object. */
+  /** The dependency chain from the object that the API server relies on to the root cause. */
   readonly chain: readonly LinkedObject[]
-  /** A malfunction makes API requests fail. False for a policy that denies as intended. */
+  /** Whether a malfunction makes API requests fail. False for a policy that denies as intended. */
   readonly blocksRequests: boolean
   /** The affected namespaces. Null for all of them. */
   readonly namespaces: readonly string[] | null
@@ -124,7 +124,7 @@ export interface ClusterProblem extends Cause {
   readonly finding: string
 }
 
-/** One domain's contribution to the problem list. */
+/** The failures that one feature, such as admission, adds to the problem list. */
 export interface FailureReport extends Coverage {
   readonly failures: readonly Failure[]
   /** The number of findings that have not caused a failure. */
@@ -149,7 +149,7 @@ export interface ClusterProblems extends Coverage {
   readonly problems: readonly ClusterProblem[]
   readonly total: number
   readonly risks: number
-  /** A background stream does not watch the workloads of a very large cluster. */
+  /** True if a background stream is not watching workloads because the cluster is too large. */
   readonly isPaused: boolean
 }
 

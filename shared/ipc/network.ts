@@ -8,7 +8,7 @@ import { contextId, z } from './schemas.ts'
 
 const peer = z.string().max(1500)
 
-/** Each part is computed only if it is set. A peer is `NAMESPACE/KIND/NAME`, an address or a CIDR block. */
+/** Only the queries that are set are evaluated. A peer is `NAMESPACE/KIND/NAME`, an IP or a CIDR. */
 const networkQuery = z.strictObject({
   /** `port` is empty, `N` or `N/PROTOCOL`. */
   check: z.strictObject({ from: peer, to: peer, port: z.string().max(20) }).optional(),
@@ -50,7 +50,7 @@ export interface NetworkPeers {
   readonly targets: readonly PeerGroup[]
 }
 
-/** A part that failed is an error message string. */
+/** If a query fails, its field (`check`, `peers` or `list`) contains the error message instead. */
 export interface NetworkResult {
   readonly workloads: readonly NetworkRef[]
   readonly services: readonly NetworkRef[]

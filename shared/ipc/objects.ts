@@ -7,7 +7,7 @@ import { contextId, noParams, objectRef, z } from './schemas.ts'
 export interface Revision {
   /** An opaque ID for `objects.revision`. */
   readonly id: string
-  /** `seen`: observed since the object was opened. `kept`: from a ReplicaSet or ControllerRevision. */
+  /** `observed`: seen since the object was opened. `stored`: from a ReplicaSet or ControllerRevision. */
   readonly origin: 'observed' | 'stored'
   /** For `template`, the object contains only `spec.template`. */
   readonly part: 'object' | 'template'

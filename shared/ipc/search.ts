@@ -34,7 +34,7 @@ export interface SearchResults {
   readonly total: number
   /** The number of kinds that are still loading. Until it is 0, hits can be missing or out of date. */
   readonly pending: number
-  /** No kind that is still loading can change the first hit. */
+  /** True once the kinds that are still loading can no longer change the top hit. */
   readonly isBestFinal: boolean
   readonly skipped: readonly SkippedResource[]
 }

@@ -1,4 +1,4 @@
-/** Separate from the schemas, which the renderer must not load. */
+/** Kept out of the schema modules so that the renderer can import it without loading them. */
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import type { ClusterProblem, ClusterProblems } from './map.ts'
 

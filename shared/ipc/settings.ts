@@ -133,7 +133,7 @@ export type Settings = import('zod').infer<typeof settingsSchema>
 
 export const maxUsedNamespaces = 20
 
-/** `drafts` are unapplied edits. `journal` is the write history used for undo. */
+/** `drafts` are unapplied edits. `history` is the write history used for undo. */
 const storageCategory = z.enum(['settings', 'log', 'pasted', 'drafts', 'history'])
 export type StorageCategory = import('zod').infer<typeof storageCategory>
 

@@ -66,7 +66,7 @@ export interface ViolationCount {
   readonly binding?: string
   /** Counted by top-level owner. */
   readonly count: number
-  /** The count without the audit. */
+  /** The number of violations reported by the cluster, excluding audit results. */
   readonly reported: number
   /** The constraint has unlisted violations, so `reported` is a minimum. */
   readonly isCapped?: boolean

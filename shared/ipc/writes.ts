@@ -102,9 +102,9 @@ export interface PlanStep {
   readonly isPreviewed: boolean
   /** A webhook rejected the dry run. The step can still be sent after a typed confirmation. */
   readonly isDryRunRejected?: boolean
-  /** Changes `managedFields` and no value. */
+  /** Whether the step changes only `managedFields`. */
   readonly isOwnershipOnly?: boolean
-  /** The text sets `status`, which only the status subresource can change. */
+  /** Whether the manifest sets `status`, which only the status subresource can change. */
   readonly isStatusIgnored?: boolean
   /** Set for a manifest of a workload. */
   readonly pods?: PodPreview
@@ -124,7 +124,7 @@ export interface Consequence {
 
 export interface Plan {
   readonly id: string
-  /** `Apply 3 objects to prod`, `Drain node a`. */
+  /** For example `Apply 3 objects to prod` or `Drain node a`. */
   readonly title: string
   readonly context: ContextId
   readonly steps: readonly PlanStep[]
@@ -230,7 +230,7 @@ export interface WriteHistoryEntry {
   readonly contextName: string
   readonly ref: ObjectRef | null
   readonly kind: string
-  /** `apply Deployment shop/web`. */
+  /** For example `apply Deployment shop/web`. */
   readonly title: string
   readonly method: string
   readonly path: string
@@ -314,7 +314,7 @@ export const writes = {
     z.strictObject({ context: contextId, ref: objectRef, kind: z.string().max(200), patch: text }),
   ),
   /**
-   * Executes a plan. `confirmation` must match the plan's confirmation text, if any.
+   * Executes a plan. `typed` must match the plan's confirmation text, if any.
    * @throws AppError if the plan has expired, was already sent or is rejected
    */
   'writes.send': method<{ readonly run: string }>()(

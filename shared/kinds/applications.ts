@@ -56,7 +56,7 @@ export function detectApplication(object: KubeObject): Application | null {
 /** The Argo CD Application that tracks an object, or an empty string. */
 export function argoApplication(object: KubeObject): string {
   const trackingId = textAt(object, 'metadata', 'annotations', 'argocd.argoproj.io/tracking-id')
-  // An ID that names another object was copied from that object.
+  // Ignore a tracking ID that refers to a different object, since the annotation was copied.
   const isOwn = trackingId.includes(`/${object.kind}:`) && trackingId.endsWith(`/${object.metadata.name}`)
   return isOwn
     ? (trackingId.split(':')[0] ?? '')

@@ -26,7 +26,10 @@ export function policyBindingReferences(binding: KubeObject): readonly Reference
   return policy === null ? [] : referenceByName('binds', { group, kind: policy.kind }, '', policy.name)
 }
 
-/** The parameters of a binding. The policy sets their kind. Without a namespace, each request's namespace applies. */
+/**
+ * Returns references to a binding's parameter objects, whose kind is the policy's `paramKind`. If `paramRef`
+ * has no namespace, parameters are looked up in the request's namespace.
+ */
 export function bindingParameters(binding: KubeObject, policy: KubeObject): readonly Reference[] {
   const { group } = parseApiVersion(textAt(policy, 'spec', 'paramKind', 'apiVersion'))
   const kind = { group, kind: textAt(policy, 'spec', 'paramKind', 'kind') }

@@ -69,7 +69,10 @@ export interface Failure extends Cause {
   readonly dependency?: LinkedObject | undefined
   /** The Service that a failing webhook calls, even if it looks ready. */
   readonly service?: LinkedObject | null
-  /** How API errors name the failing part: `webhook|NAME`, `policy|NAME`, or `KIND|NAME` for a CRD or APIService. */
+  /**
+   * Identifies the failing component in API errors: `webhook|NAME`, `policy|NAME`, or `KIND|NAME` for a CRD
+   * or APIService.
+   */
   readonly errorKey?: string
   /** The namespaces whose requests are affected. Null for all of them. */
   readonly namespaces?: readonly string[] | null

@@ -59,7 +59,7 @@ export function generalHealth(object: unknown): Health {
     generation,
     /^(complete|succe)/i.test(mainState(status)),
   )
-  // A condition such as Initialized covers only one part, so it does not outweigh an unrecognized phase.
+  // A condition such as Initialized describes one component, so an unrecognized phase takes priority.
   const isUnrecognized = fields.some(candidate => candidate?.type === 'unknown')
   const signal = strongest([
     ...conditions.filter(

@@ -1,6 +1,6 @@
 /** Classifies phases, reasons and condition types by keyword, independent of kind or group. */
 
-/** `absent` is the negation of a good word, as in `NotReady`. It is weaker than `failure`. */
+/** `absent` is a negated healthy keyword, as in `NotReady`. It ranks below `failure`. */
 export type KeywordClass = 'failure' | 'paused' | 'activity' | 'absent' | 'good' | 'unknown'
 
 /**

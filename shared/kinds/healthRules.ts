@@ -59,7 +59,7 @@ function replicaHealth(object: KubeObject, readyField: string, desired: number):
   return health(ready >= desired ? 'healthy' : ready === 0 ? 'degraded' : 'progressing', '', text)
 }
 
-/** Ready Pods of an old template do not make a workload healthy. */
+/** Downgrades the health during a rollout, when the ready Pods may still use the old template. */
 function withRollout(object: KubeObject, base: Health, updated: number, desired: number): Health {
   if (base.state === null || base.state === 'degraded' || base === noStatus) return base
   const observed = numberAt(object, 'status', 'observedGeneration')

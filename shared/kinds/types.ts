@@ -78,7 +78,7 @@ export interface KindEntry {
   readonly podTemplate?: readonly string[]
   /** The objects that this one references or selects, in addition to those in its Pod template. */
   readonly references?: (object: KubeObject) => readonly Reference[]
-  /** The kinds that can reference or select this one. The map of an object searches them. */
+  /** The kinds that can reference or select this one. The resource map searches them for referrers. */
   readonly usedBy?: readonly KindName[]
   /** A pattern for what its controller appends to Pod names. Prometheus queries use it to find deleted Pods. */
   readonly podNameSuffix?: string

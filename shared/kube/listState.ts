@@ -36,7 +36,7 @@ export interface SourceNote {
 
 export function toSourceNote(kind: string, list: ObjectListState): SourceNote {
   if (list.state === 'known') {
-    // Manifests in a snapshot are checked as they are, although the cluster may have more.
+    // A non-empty partial list from a snapshot counts as readable, so its manifests are still checked.
     if (list.partial !== undefined && (list.items.length === 0 || !isNotInSnapshot(list.partial)))
       return { kind, state: 'unreadable', error: list.partial }
     return list.staleSince === null

@@ -14,8 +14,8 @@ export function matchesName(pattern: string, name: string): boolean {
 }
 
 /**
- * For the patterns in the settings. A stray space, several names in one string, or a context ID (`path#name`)
- * in place of the name must not turn a safeguard off.
+ * Matches a context name against a pattern from the settings. Tolerates extra spaces, comma-separated lists
+ * and context IDs (`path#name`), so that a typo cannot disable a safeguard.
  */
 export function matchesContextName(pattern: string, name: string): boolean {
   const parts = [pattern, ...pattern.split(',')].map(part => part.trim())

@@ -41,7 +41,7 @@ export function parseApiVersion(apiVersion: string): GroupVersion {
   return { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) }
 }
 
-/** Returns an error for an invalid kind. `spelling` is the built-in kind that matches ignoring case. */
+/** Returns an error for an invalid kind. `canonicalKind` is the correctly capitalized built-in kind. */
 export function kindError(kind: string, spelling: string = kind): string | undefined {
   // The kind of a CRD may contain hyphens.
   if (!/^[A-Za-z][A-Za-z0-9-]*$/.test(kind)) return 'The kind is invalid. Use only ASCII letters and digits.'

@@ -44,7 +44,7 @@ function decodeUtf8(bytes: Uint8Array): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
   } catch {
-    // In slices: replacing millions of matches at once takes hundreds of megabytes.
+    // Replace in chunks, because millions of matches at once would use hundreds of megabytes.
     const markInvalid = (part: string): string => part.split('\ufffd').join('\udcff')
     return new TextDecoder('utf-8').decode(bytes).replace(/.{1,8192}/gs, markInvalid)
   }

@@ -4,7 +4,7 @@ export function countLineFeeds(text: string): number {
   return count
 }
 
-/** Lines of the file that were cut out of a text. Later lines keep their numbers. */
+/** A range of lines omitted from the text. Lines after it keep their original line numbers. */
 export interface LineGap {
   readonly afterLine: number
   readonly lines: number

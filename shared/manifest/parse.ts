@@ -38,7 +38,7 @@ export interface ParsedText {
   readonly manifest: ParsedManifest
 }
 
-/** The last two texts: an edit alternates between the text before and after it. */
+/** Caches the last two texts, because an edit parses both the old and the new text. */
 let cache: readonly ParsedText[] = []
 /** A larger text is evicted before the next one is parsed, so two large trees never coexist. */
 const maxRetainedNodes = 200_000
@@ -65,7 +65,7 @@ export function parsePatch(text: string, budget?: Budget): ParsedManifest {
   return parseText(text, 'values', undefined, budget).manifest
 }
 
-/** For a text that was split from a larger file. */
+/** Describes a text that was extracted from a larger file. */
 export interface Fragment {
   readonly firstLine: number
   readonly gap?: LineGap | undefined

@@ -35,7 +35,7 @@ function* candidates(
   context: ScalarContext,
 ): Generator<string | null> {
   const isBlock = node.style === 'literal' || node.style === 'folded'
-  // A block ending in blank lines would absorb those after it, so allow it only if it already did.
+  // Block scalars with trailing blank lines absorb the following ones, so avoid creating new ones.
   const canBlock = !after.endsWith('\n\n') || node.text.endsWith('\n\n')
   if (node.style === 'literal' && canBlock) yield reformatLiteral(source, after, context)
   else if (

@@ -1,7 +1,7 @@
 import { parseAddress, printAddress } from '#shared/ip/address.ts'
 import { pairsOf, type Ranges, unionAll } from './ranges.ts'
 
-/** IPv6 addresses follow IPv4 on the number line. The gap keeps a range within one family. */
+/** Both families share one integer space. IPv6 starts after a gap so that no range spans both. */
 const ipv6Offset = 1n << 33n
 
 export const allIpv4: Ranges = [0n, 1n << 32n]

@@ -20,9 +20,9 @@ export interface BlockingPolicy {
 const meshPorts = [15_008, 4143].map(port => portRange('TCP', port, port) ?? [])
 
 /**
- * Null if any Pod of the Service may be reachable.
+ * Returns null if any Pod of the Service may be reachable.
  * @param port the number or name of a Service port
- * @param proxies empty if they are unknown. The port must then be closed to every source.
+ * @param proxies the proxy workloads. If empty, the port counts as blocked only if no source can reach it.
  */
 export function findBlockingPolicy(
   model: NetworkModel,

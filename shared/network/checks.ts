@@ -82,7 +82,7 @@ export function networkProblems(
   return [...problems.values()]
 }
 
-/** Ingress rules that name a Service's port, while no rule allows the different port that its Pods use. */
+/** Finds ingress rules that mistakenly allow a Service's `port` instead of its `targetPort`. */
 function* servicePortRules(model: NetworkModel) {
   const withPolicies = new Set(model.policies.map(({ ref }) => ref.namespace))
   for (const service of model.services.filter(({ metadata }) => withPolicies.has(metadata.namespace ?? '')))
@@ -118,7 +118,10 @@ export function allowedPeers(
     )
 }
 
-/** The API server's address is unknown. It may use a tunnel Pod, and OpenShift has a label for the host network. */
+/**
+ * The API server's address is unknown, so accept any IP block, a tunnel Pod or OpenShift's host-network
+ * label.
+ */
 function couldBeApiServer(model: NetworkModel, selector: PeerSelector): boolean {
   if (selector.type !== 'pods' || selector.namespaces.some(({ key }) => key.endsWith('/host-network')))
     return true

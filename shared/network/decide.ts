@@ -1,4 +1,4 @@
-/** Decides one direction of a connection: the admin tier, then NetworkPolicy, then the baseline tier. */
+/** Evaluates one direction of a connection: admin tier, then NetworkPolicy, then baseline tier. */
 import { type Match, no, yes } from './matching.ts'
 import type { Action, NetworkPolicy, NetworkRule, Tier } from './policies.ts'
 import { allPorts } from './ports.ts'
@@ -132,7 +132,7 @@ function namespaceTier(
   steps: Step[],
 ): Ranges {
   if (policies.length === 0) return open
-  // If an uncertain policy does isolate the Pod, its own rules still allow their ports.
+  // A policy that only probably selects the Pod is assumed to, so the ports it allows are not denied.
   const isIsolated = policies.some(({ selects }) => selects === yes)
   const assumeSelected = (applied: AppliedPolicy): AppliedPolicy =>
     isIsolated || !applied.selects.matches ? applied : { ...applied, selects: yes }

@@ -9,7 +9,7 @@ export interface Endpoint {
   readonly addresses: Ranges
   /** Null for external addresses. */
   readonly pod: PodFacts | null
-  /** Equal for Pods with the same named ports. */
+  /** A cache key that is the same for Pods with the same named ports. */
   readonly portsKey: string
   readonly namespace: string
   readonly namespaceLabels: Labels

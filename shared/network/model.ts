@@ -63,7 +63,7 @@ interface Subject {
   readonly rules: readonly {
     readonly rule: NetworkRule
     readonly tier: Tier
-    /** By the index of the other end. */
+    /** Cached match results, indexed by the peer endpoint's number in `#indexes`. */
     readonly matches: Match[]
   }[]
   readonly hasNamedPorts: boolean
@@ -195,7 +195,7 @@ export class NetworkModel {
     return [...new Set([...found.flat(), ...this.#onHostNetwork])]
   }
 
-  /** External addresses, split so that every rule treats all addresses of a part alike. */
+  /** Splits external addresses into ranges that each rule matches either fully or not at all. */
   external(addresses: Ranges = this.addressSpace): readonly Endpoint[] {
     return pairsOf(addresses).flatMap(([start, end]) => {
       const starts = [start, ...this.#bounds.filter(bound => bound > start && bound < end)]

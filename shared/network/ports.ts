@@ -1,6 +1,6 @@
 import { covers, pairsOf, type Ranges } from './ranges.ts'
 
-/** The ports of each protocol occupy their own section of one number line, in this order. */
+/** All protocols share one integer space. Each gets a block of 65,536 values, in this order. */
 export const protocols = ['TCP', 'UDP', 'SCTP'] as const
 export type Protocol = (typeof protocols)[number]
 

@@ -28,7 +28,10 @@ export interface Target {
   readonly isProxied?: boolean
 }
 
-/** A rule, or isolation by `policies` if `field` is empty, or the default if there are no policies. */
+/**
+ * Why ports are allowed or denied: a rule (`field` is set), isolation by `policies` (`field` is empty), or
+ * the default allow (`policies` is empty).
+ */
 export interface Decision {
   readonly action: Action
   readonly ports: Ports

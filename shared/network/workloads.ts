@@ -67,7 +67,7 @@ export function workloadFacts(object: KubeObject): WorkloadFacts {
       labels: { ...controllerLabels(object), ...textsAt(template, 'metadata', 'labels') },
       ports: containers.flatMap(container => listAt(container, 'ports').flatMap(containerPort)),
       isHostNetwork: at(template, 'spec', 'hostNetwork') === true,
-      // Another Pod may have the address of a finished Pod.
+      // A finished Pod's IP address may have been reassigned to another Pod.
       addresses: isFinished ? [] : addressesAt('podIP'),
       nodes: addressesAt('hostIP'),
       isFinished,
@@ -76,7 +76,7 @@ export function workloadFacts(object: KubeObject): WorkloadFacts {
   }
 }
 
-/** The labels that Kubernetes adds to a template. No selector can name a generated value. */
+/** Returns the labels that controllers add to Pods. Generated values use an unmatchable placeholder. */
 function controllerLabels({ kind, metadata, spec }: KubeObject): Labels {
   const generated = '(generated)'
   if (kind === 'Deployment') return { 'pod-template-hash': generated }

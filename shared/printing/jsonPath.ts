@@ -25,7 +25,7 @@ type Step =
 
 export type JsonPath = readonly Step[]
 
-/** A path that does not fit the data, such as an index beyond the end of a list. */
+/** Thrown if a path cannot be applied to the data, such as for an out-of-range index. */
 export class JsonPathError extends Error {}
 
 /** Paths also come from CRDs, so their size and the work they cause are limited. */
@@ -129,7 +129,7 @@ export function findAll(path: JsonPath, root: unknown): readonly unknown[] {
   return new Evaluation(maxResults).run(path, [root])
 }
 
-/** The value of a printer column: the first match, or undefined if there is none or the path does not fit. */
+/** Returns the first match for a printer column, or undefined on no match or an evaluation error. */
 export function findFirst(path: JsonPath, root: unknown): unknown {
   try {
     return new Evaluation(maxColumnResults).run(path, [root])[0]

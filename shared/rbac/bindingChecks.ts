@@ -8,9 +8,9 @@ export interface BindingProblem {
 }
 
 export interface KnownObjects {
-  /** Whether all roles that could have this name were read. */
+  /** Whether the list that would contain this role was fully loaded. */
   readonly hasReadRole: (role: RbacRef) => boolean
-  /** Null if unknown. */
+  /** Returns null if the ServiceAccounts could not be read. */
   readonly accountExists: (namespace: string, name: string) => boolean | null
 }
 
@@ -25,7 +25,7 @@ export function bindingProblems(
     isDefault: false,
   }))
   for (const { ref, role, rules, subjects, isDefault } of model.bindings) {
-    // Kubernetes has one anonymous grant. Any other was added to a default binding later.
+    // By default, anonymous users get only system:public-info-viewer, so other grants are not defaults.
     const add = (check: BindingProblem['check'], message: string): number =>
       problems.push({
         check,

@@ -10,7 +10,7 @@ type Rules = readonly BoundRule[]
 
 const noRules: Rules = []
 
-/** The rules of each binding are reduced to the single permissions that differ. */
+/** Each binding in `gained` and `lost` contains only the individual permissions that changed. */
 export interface PermissionChange {
   readonly subject: RbacSubject
   readonly gained: readonly Binding[]
@@ -73,7 +73,7 @@ export function missingFrom(
       const { namespace } = binding.ref
       const owned = getOwnedRules(namespace)
       const parts = splitRules(owned.reduce(withoutIdentical, binding.rules ?? noRules))
-      // Only a ClusterRoleBinding grants URLs.
+      // Non-resource URLs can be granted only by a ClusterRoleBinding.
       const rules = owned.reduce(withoutCovered, namespace === '' ? parts : withoutUrls(parts))
       return rules.length === 0 ? [] : { ...binding, rules }
     })

@@ -28,20 +28,20 @@ export interface EscalationPath {
   readonly subject: RbacSubject
   /** Empty if the subject is a cluster administrator already. */
   readonly steps: readonly EscalationStep[]
-  /** True if only Kubernetes' default bindings make the subject an administrator, or allow its first step. */
+  /** True if the subject's admin access, or its first step, comes only from Kubernetes' default bindings. */
   readonly isDefault: boolean
 }
 
-/** Each list is null if it is unknown. */
+/** A list is null if it could not be read. */
 export interface AccountUses {
   readonly pods: readonly AccountUse[] | null
   readonly tokens: readonly AccountUse[] | null
 }
 
-/** A ClusterRoleBinding with this permission makes an administrator. */
+/** A subject that has this permission cluster-wide is a cluster administrator. */
 const wildcardRequest = accessRequest('*', '*.*')
 
-/** Default bindings come last, so a step prefers the others. */
+/** Sorts default bindings last, so that user-created bindings are reported first. */
 const defaultsLast = (bindings: readonly Binding[]): readonly Binding[] =>
   bindings.toSorted((a, b) => Number(a.isDefault) - Number(b.isDefault))
 

@@ -34,7 +34,10 @@ export interface EscalationRule {
   readonly summary: string
   /** The verbs and resources of the permissions that the rule can need. Only roles that have one are searched. */
   readonly uses: { readonly verbs: readonly string[]; readonly resources: readonly string[] }
-  /** For the target `system:masters`, a rule must make the subject a cluster administrator. */
+  /**
+   * Returns the permission sets that allow escalating to `target`. The target `system:masters` means becoming
+   * a cluster administrator.
+   */
   needs(target: RbacSubject, context: EscalationContext): Alternatives
 }
 

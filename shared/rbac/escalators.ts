@@ -16,7 +16,7 @@ export interface Escalator {
 
 type TargetFacts = Pick<EscalationContext, 'pods' | 'tokens' | 'isAdmin'>
 
-/** One escalation rule that a binding has a permission for. */
+/** An escalation rule for which a binding grants at least one required permission. */
 interface Foothold {
   readonly namespace: string
   readonly rule: EscalationRule
@@ -58,7 +58,7 @@ function footholdsBySubject(model: AccessModel): ReadonlyMap<string, readonly Fo
 
 export class Escalators {
   readonly #byNamespace = new Map<string, Escalator[]>()
-  /** By a name in `resourceNames`. */
+  /** Keyed by `namespace/name`, for each entry in `resourceNames`. */
   readonly #byName = new Map<string, Escalator[]>()
   readonly #tried = new Set<string>()
 

@@ -88,7 +88,7 @@ export class AccessModel {
   readonly absentDefaultRoles = new Set<string>()
   readonly #roles: ReadonlyMap<string, KubeObject>
   readonly #rules = new Map<KubeObject, readonly BoundRule[]>()
-  /** By subject, and by subject and namespace. */
+  /** Bindings keyed by both `subject` and `subject\nnamespace`. */
   readonly #bySubject = new Map<string, Binding[]>()
   readonly #reaggregate: boolean
 

@@ -49,7 +49,7 @@ export function expandPermissions(rules: readonly ScopedRule[]): readonly Permis
   for (const { namespace, rule, grant } of rules) {
     for (const part of breakDownRule(rule)) {
       const [path = ''] = part.nonResourceURLs
-      // Only a ClusterRoleBinding grants URLs.
+      // Non-resource URLs can be granted only by a ClusterRoleBinding.
       if (path !== '' && namespace !== '') continue
       const permission = {
         namespace,

@@ -53,12 +53,12 @@ export function subjectKey({ kind, namespace, name }: RbacSubject): string {
   return `${kind}/${namespace}/${name}`
 }
 
-/** The keys of the subjects under which a binding can name a user. */
+/** Returns the keys of all binding subjects that match a user: the user and each of its groups. */
 export function subjectKeysOf({ username, groups }: Subject): readonly string[] {
   return [...(username === '' ? [] : [userSubject(username)]), ...groups.map(groupSubject)].map(subjectKey)
 }
 
-/** The identity of a subject, with the groups that the API server adds. A group's identity is any member's. */
+/** Returns a subject's user info with implicit groups. A group is treated as an unnamed member. */
 export function identityOfSubject({ kind, name, namespace }: RbacSubject): Subject {
   if (kind !== 'Group')
     return withImplicitGroups(kind === 'User' ? name : serviceAccountUsername(namespace, name))

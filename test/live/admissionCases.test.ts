@@ -61,7 +61,7 @@ function byCase(check: (recorded: Recorded) => readonly string[]): ReadonlyMap<s
 
 const passes = ({ id }: AdmissionCase): boolean => !mismatches.server.has(id) && !mismatches.library.has(id)
 
-/** The server's messages for these name Go internals, so Gatehouse predicts only the status code. */
+/** Decoder error messages mention Go internals, so Gatehouse predicts only their status code. */
 const isDecoderError =
   /mutating-\w+\/(text-patch|truncated-patch|list-document|(other|unknown|no)-(kind|version))-/
 

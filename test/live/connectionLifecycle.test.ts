@@ -203,7 +203,7 @@ it('notices a revoked permission although the server keeps the watch', async () 
 
 it("shows the plugin's redacted error when the login expires, and keeps the rows", async () => {
   await writePlugin(null)
-  // No count: the other contexts behind the proxy could use it up before this one reconnects.
+  // The fault has no `count`, because other proxied contexts could consume it before this one.
   await proxy.addFault({ action: 'status', status: 401, match: { path: '^/api' } })
   await proxy.cut()
   const { error, since: staleSince } = await waitForPhase('plugin', 'loginNeeded')
@@ -301,7 +301,7 @@ it('reconnects many contexts after a sleep with a bounded number of requests', a
   }
   await waitForRecovery('proxied', row, start)
   reportBudget('life.herd.back', elapsedSince(start), 'ms', 5000)
-  // The wait above accepts a frame from before the sleep for kinds without a new row.
+  // For kinds without a new row, the wait above can match a stale frame, so check them again.
   await expect
     .poll(() => opened.filter(({ view }) => view.stream.value === null || !isLive(view.stream.value)))
     .toEqual([])
@@ -323,7 +323,7 @@ it('recovers from an API server restart and from an etcd restore', async () => {
   // During a graceful shutdown, open watches keep working, and their bookmarks postpone the heartbeat.
   await waitForPhase('direct', 'stale')
   const state = await waitForSession('direct', ({ phase: current }) => current === 'unreachable')
-  // No limit applies, because the data stays current for as long as the watches deliver it.
+  // This has no time budget, because the data stays current while the watches are still open.
   reportFigure('life.restart.said', elapsedSince(refusedAt), 'ms', 'report')
   await shutdown
   expect(state.reason?.message).toMatch(/refused\. Check that the server is running/)

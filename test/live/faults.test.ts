@@ -21,7 +21,7 @@ let proxy: FaultProxy
 let gatehouse: RunningApp
 let context: string
 let heapFile: string
-/** Object counts while a view is open. A zero would mean that the leak check misses that class. */
+/** Object counts while a view is open. All must be nonzero, or the leak check is ineffective. */
 let inUse: ReadonlyMap<string, number>
 let before: { readonly files: number; readonly alive: ReadonlyMap<string, number> }
 const path = '/api/v1/configmaps'

@@ -284,7 +284,7 @@ it('prints the impact on standard error in diff and a dry run, but not in apply 
     roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
     subjects: [{ kind: 'User', name: 'carol' }],
   }
-  // Only the stored policies show that this ConfigMap is a parameter.
+  // The CLI must load the cluster's policies to detect that this ConfigMap is a parameter.
   const diff = await cli('diff', configMap('limits', '3'))
   expect(diff).toMatchObject({ code: 1, stdout: expect.not.stringContaining('Would') })
   expect(diff.stderr).toContain('danger: Would deny 1 existing Deployment\n  Policy limit: ')

@@ -1,4 +1,4 @@
-/** Incidents from public reports. Each is one problem with its root cause, and the object's map agrees. */
+/** Reproduces public incidents. Each must yield one problem with the same root cause as the map. */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
@@ -195,7 +195,7 @@ it('shows all dependents of a built-in object in `gatehouse tree`', async () => 
 })
 
 it('filters `gatehouse problems` by namespace', async () => {
-  // A new process cannot tell when these webhooks failed, so it would report an incomplete list.
+  // Delete these webhooks first: the CLI cannot date their past failures and would report a gap.
   await kubectl('delete mutatingwebhookconfigurations slow-1 slow-2')
   expect(await gatehouse('problems -n retired')).toMatchObject({
     ...{ code: 1, version: 1, incomplete: [] },
@@ -209,7 +209,7 @@ it('filters `gatehouse problems` by namespace', async () => {
   expect(await gatehouse('problems -n kube-public')).toMatchObject({ code: 0, problems: [] })
 })
 
-// Last, because a broken conversion also stalls the garbage collector and namespace deletion.
+// Runs last, because a broken conversion also stalls garbage collection and namespace deletion.
 it('names the CRD and the Service of a missing conversion webhook', { timeout: 120_000 }, async () => {
   for (const file of ['conversion-1', 'pool', 'conversion-2']) await apply(`incidents/${file}.yaml`)
   await apply('window/crd-conversion-missing.yaml')

@@ -17,7 +17,7 @@ import { isLive, phasesOf, type RunningApp, startGatehouse, tableViewParams } fr
 let cluster: Cluster
 let proxy: FaultProxy
 let app: RunningApp
-/** Events have their age as text, which lags by the time that a busy machine takes to deliver the list. */
+/** Tolerance for Event ages, which arrive as text and can lag on a busy machine. */
 const maxDelayMs = 30_000
 const views = new Map<string, WatchedView>()
 const groupCount = new Set(comparedKinds.map(({ group }) => group)).size

@@ -178,13 +178,13 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
 
 it('prediction and dry run agree', async () => {
   const mismatches: string[] = []
-  // One command traces all requests with the same flags, except updates, which would see each other.
+  // Batch requests with the same flags. Updates run separately, since they would affect each other.
   const batches = Map.groupBy(requests, ([name, , args]) => (args.includes('update') ? name : args.join(' ')))
   for (const batch of batches.values()) {
     const list = { apiVersion: 'v1', kind: 'List', items: batch.map(([, object]) => object) }
     const args = batch[0]?.[2] ?? []
     const checked = await trace(list, ...args, '--dry-run')
-    // A dry run also predicts, and reports any difference.
+    // A dry run includes the prediction, so most batches skip the separate run outside soak tests.
     const predicted = isSoak || args.length === 0 ? await trace(list, ...args) : checked
     for (const [index, [name, , , verdict]] of batch.entries()) {
       const prediction = predicted.out.traces?.[index] ?? predicted.out

@@ -322,7 +322,7 @@ it.each(['fromContainer', 'toContainer'] as const)(
       expect(transfer).toMatchObject({ phase: 'failed', reason: { kind: 'unreachable' } })
       await expectCleanedUp()
     }
-    // The first count may lack the session's own connections, so cut them again if they have come back.
+    // The baseline count may exclude the session's connections, so drop them again before recounting.
     let after = files()
     await eventually(async () => {
       if (after < before + cuts) return true

@@ -113,7 +113,7 @@ async function expectSortedByUsage(): Promise<void> {
   // An update contains only the changed rows, but always all keys.
   const hasOrder = (names: string) =>
     view.until(({ keys }) => keys.map(key => key.split('|').at(-1)).join() === names)
-  // sidecar: 6 × 12.3 + 7, plain: 7 × 12.3, …
+  // CPU in millicores: `plain` uses 7 × 12.3, just above `sidecar` with 6 × 12.3 + 7.
   await hasOrder('plain,sidecar,initial,whole,two')
   view.update({ sort: { column: 'Memory', descending: true } })
   await hasOrder('two,whole,initial,sidecar,plain')

@@ -48,7 +48,7 @@ afterAll(() => {
   return cluster?.stop()
 })
 
-/** The API server checks that a name is free only after it has validated the object. */
+/** A 409 means that the object is valid, because name conflicts are checked after validation. */
 const isValid = ({ code }: Comparison): boolean => code < 300 || code === 409
 
 describe('gatehouse trace', () => {

@@ -111,7 +111,7 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     await client.open('resources.namespaces', { context }).until(({ names }) => names.includes(namespace))
     const { groups } = await map.until(({ complete }) => complete, timeout)
     expect(groups[0]?.nodes).toMatchObject([{ type: 'object', title: 'first' }])
-    // These have their own watches, which must read the first version before it changes.
+    // The object view and the CLI have separate watches. Wait until both have the initial version.
     await object.until(({ revisions }) => revisions.length === 1, timeout)
     await expect.poll(output, { timeout }).toMatch(/^first /m)
 

@@ -1,4 +1,4 @@
-/** Incidents from public reports: the real error leads to its cause, and trace agrees with the API server. */
+/** Reproduces public incidents to check that `why` finds the cause and `trace` matches the server. */
 import { cp, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'

@@ -142,7 +142,7 @@ it('recovers saved drafts and reports the correct write outcome after a kill at 
     }
     proxy.stop()
   }
-  // Processes that start together all miss the compile cache.
+  // Run serially outside soak tests, because concurrent processes would all miss the compile cache.
   await Promise.all(Array.from({ length: isSoak ? 3 : 1 }, runWorker))
   reportFigure('writes.kills', `${count - failures.length}/${count}`, 'kills', 'all')
   expect(failures).toEqual([])

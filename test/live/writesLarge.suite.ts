@@ -55,7 +55,7 @@ it('applies many documents with progress, and resumes after a cancellation', asy
 
 const crds = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
 
-/** Each adds about 60 kB of YAML: 1.4 MB in the soak. */
+/** Each field adds about 60 kB of YAML, for a total of 1.4 MB in soak tests. */
 const topFields = isSoak ? 24 : 3
 
 /** A CRD whose schema has many fields with long descriptions. */

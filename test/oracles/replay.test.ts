@@ -1,4 +1,4 @@
-/** Replays the responses of the real controllers. `npm run soak -- --engines --record` records them again. */
+/** Replays recorded Kyverno and Gatekeeper responses. Re-record with `npm run soak -- --engines --record`. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -1,7 +1,7 @@
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 
-/** Average spacing of background requests. Leaves room for a pair within a limit of 12 a minute. */
+/** Average interval between background requests. Stays within 12 a minute, even if sent in pairs. */
 const spacingMs = 5500
 /** A burst, such as reconnecting every watch, delays background requests by no more than this. */
 const maxDebtMs = 30_000
@@ -42,7 +42,7 @@ export class RequestBudget {
     }
   }
 
-  /** Records requests that could not wait. */
+  /** Records requests that bypassed the queue, which delays the queued ones. */
   spend(requests: number): void {
     const now = this.#clock.elapsed()
     this.#availableAt = Math.min(Math.max(this.#availableAt, now) + requests * spacingMs, now + maxDebtMs)

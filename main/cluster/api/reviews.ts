@@ -13,7 +13,7 @@ const maxReviews = 500
 /** Permissions cannot be watched, so reviews are repeated at this interval. */
 export const reviewTtlMs = 60_000
 
-/** `pending` lasts until the first response. `skipped` means a snapshot, or that the limit was reached. */
+/** `skipped` means that the context is a snapshot or that `maxReviews` was reached. */
 type ReviewOutcome<Value> =
   | { readonly state: 'pending' | 'skipped' }
   | { readonly state: 'failed'; readonly reason: string }
@@ -31,12 +31,12 @@ interface Entry extends Review<unknown> {
   outcome: ReviewOutcome<unknown>
   isSending: boolean
   isInUse: boolean
-  /** On the monotonic clock. */
+  /** Monotonic timestamp in milliseconds. */
   completedAt: number
 }
 
 interface ReviewsOptions {
-  /** False for a snapshot. */
+  /** False for snapshots, which have no server to query. */
   readonly isEnabled: boolean
   readonly onChange: () => void
   /** Without a clock, reviews are not repeated. */
@@ -44,15 +44,15 @@ interface ReviewsOptions {
 }
 
 /**
- * Caches the reviews of one view or trace, and repeats them every minute while they are in use. Views read
- * outcomes and then call `settle`; traces call `request`. If a review of another user is forbidden, such
- * reviews pause for a minute.
+ * Caches the access reviews of one view or trace and refreshes those in use every minute. Views read outcomes
+ * and then call `flush`; traces call `request`. If a review of another user is forbidden, such reviews pause
+ * for a minute.
  */
 export class Reviews {
   readonly #session: ClusterSession
   readonly #options: ReviewsOptions
   readonly #entries = new Map<string, Entry>()
-  /** The keys that were read since the last `settle` or `request`. */
+  /** Keys of the entries read since the last `flush` or `request`. */
   readonly #readKeys = new Set<string>()
   readonly #abortController = new AbortController()
   #queue: Entry[] = []
@@ -75,7 +75,7 @@ export class Reviews {
     })
   }
 
-  /** @param version a different value repeats the review immediately */
+  /** @param version part of the cache key; change it to force a new review */
   access(query: AuthorizationQuery, isSelf: boolean, version = ''): ReviewOutcome<AuthorizationResult> {
     return this.#outcome(keyOf(query) + version, {
       send: signal => reviewAccess(this.#session, query, isSelf, signal),
@@ -95,7 +95,7 @@ export class Reviews {
   /** Sends the missing access reviews. Other results stay cached but are no longer renewed. */
   request(queries: readonly AuthorizationQuery[], self: Subject | null): void {
     if (this.#entries.size + queries.length > maxReviews) {
-      // Makes room, so that a long batch of requests does not reach the limit.
+      // Evict unrelated entries so that a long batch does not reach the limit.
       const requestedKeys = new Set(queries.map(keyOf))
       for (const [key, { isSending }] of this.#entries)
         if (!isSending && !requestedKeys.has(key)) this.#entries.delete(key)

@@ -33,7 +33,7 @@ export class ContextAliases {
         )
   }
 
-  /** A file that disappeared keeps its last identity, because its sessions stay open. */
+  /** Records each file's identity. A deleted file keeps its last one, as its sessions stay open. */
   async load(
     files: readonly string[],
     storedIds: readonly ContextId[],
@@ -72,7 +72,7 @@ export class ContextAliases {
     return [formatContextId(realPath, context.name, context.occurrence), ...stored]
   }
 
-  /** Falls back to synchronous I/O for a path stored after `load`, so that it applies to the next write. */
+  /** Uses synchronous I/O for paths added after `load`, so read-only settings apply immediately. */
   #getIdentity(file: string): FileIdentity {
     let identity = this.#files.get(file)
     if (identity !== undefined) return identity

@@ -56,7 +56,7 @@ async function acquire(lock: string, { clock, signal }: LockOptions): Promise<vo
 
 /**
  * Replaces a file's content atomically, keeping symlinks, owner and mode.
- * @param spareBytes also fail unless the disk has room for this much more
+ * @param spareBytes additional free disk space to require
  */
 export async function replaceFile(file: string, content: Uint8Array, spareBytes = 0): Promise<void> {
   const target = await realpath(file)

@@ -111,7 +111,7 @@ test.each<[string, () => void]>([
 test('saves the tokens when another program is briefly reading the file', async () => {
   await update(() => {
     const reader = fs.openSync(file, 'r')
-    // Only on Windows does the update have to wait for this.
+    // An open reader blocks the rename only on Windows.
     if (process.platform === 'win32') setTimeout(() => fs.closeSync(reader), 200)
     else onTestFinished(() => fs.closeSync(reader))
   })

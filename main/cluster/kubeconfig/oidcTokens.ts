@@ -44,7 +44,7 @@ export async function updateOidcTokens(
   const update = withFileLock(file, options, async () => {
     const original = await readFile(file)
     withTokens(original, provider, { idToken: 'trial-id', refreshToken: 'trial-refresh' })
-    // Only a real replacement reveals a full disk, a bind mount or an owner that cannot be kept.
+    // Rewrite the file unchanged to detect a full disk, a bind mount or a chown failure early.
     await replaceFile(file, original, spareBytes)
     options.signal.throwIfAborted()
     const stored = parseTokens(original, provider)

@@ -37,7 +37,7 @@ export function withTiles(
       return [entry.id, { initials, color: pickColor(entry.name, uses) }]
     }),
   )
-  // Choosing a color changes only the contexts that had that color.
+  // Apply user-chosen colors last, and reassign only the contexts that conflict with them.
   const reserved = new Set(entries.flatMap(({ id }) => ownValue(chosenColors, id) ?? []))
   for (const color of reserved) uses[color] = entries.length
   for (const [id, tile] of tiles)
@@ -45,7 +45,10 @@ export function withTiles(
   return entries.map(entry => ({ ...entry, ...tiles.get(entry.id) }))
 }
 
-/** Picks the least used color, in an unused hue if possible, and counts it in `uses`. The name breaks ties. */
+/**
+ * Picks the least used color, preferring an unused hue, and increments its count. A hash of the name breaks
+ * ties.
+ */
 function pickColor(name: string, uses: number[]): number {
   const min = Math.min(...uses)
   // Once colors repeat, they are assigned in order.
@@ -63,7 +66,7 @@ function unusedColor(name: string, uses: readonly number[]): number {
 
 /** Returns candidate initials, best first: PR, P12 and PE for `prod-eu-12`. */
 function getInitialsCandidates({ label, shortName = label }: ContextEntry): readonly string[] {
-  // A region or project after the name makes useful letters, but a server or path does not.
+  // Ignore the label's qualifier if it is a server or path, which would make poor initials.
   const name = /[/:@.#]/.test(label) ? shortName : label
   const text = name.toUpperCase().split(/[/:@]/).findLast(Boolean) ?? ''
   const [first = '?', second = ''] = text.match(/[\p{L}\p{N}]+/u)?.[0] ?? ''

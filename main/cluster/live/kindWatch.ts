@@ -47,7 +47,7 @@ export class KindWatch<Fact> {
     this.#syncDiscovery()
     this.#unsubscribe = options.api.discovery.subscribe(() => {
       this.#syncDiscovery()
-      // Let the owner's other watches catch up first, or they would report their kinds as not served.
+      // Defer until sibling watches have seen the update, or they would report `notServed`.
       queueMicrotask(options.onChange)
     })
   }

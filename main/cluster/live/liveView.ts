@@ -6,7 +6,7 @@ import { type KindQuery, KindWatch, type KindWatchOptions } from './kindWatch.ts
 import { createSources, type Sources } from './sources.ts'
 import { WatchSet } from './watchSet.ts'
 
-/** What a feature needs to open views in any context. */
+/** Dependencies for creating live views. */
 export interface ViewDependencies {
   readonly contexts: OpenContexts
   readonly watches: LiveViewOptions['watches']
@@ -19,7 +19,7 @@ export interface LiveViewOptions {
   readonly clock: Clock
   readonly notify: () => void
   readonly debounceMs?: number
-  /** Computes only when the client takes a value. For views that open all their watches before `start`. */
+  /** Defers computation until `take()`. Use only if all watches are opened before `start`. */
   readonly isLazy?: boolean
 }
 

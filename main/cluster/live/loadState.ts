@@ -35,7 +35,7 @@ function errorState(error: AppErrorBody, isSynced: boolean): LoadState {
   return isSynced ? { state: 'stale', since: 0, error } : { state: 'unreadable', error }
 }
 
-/** The state of a kind that is not in discovery. It is unserved only if its group was read. */
+/** Returns the state of a kind missing from discovery: `notServed` only if discovery succeeded. */
 export function missingKindState(
   { readAt, failures }: Discovery,
   group: string,

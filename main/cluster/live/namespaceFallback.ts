@@ -1,6 +1,6 @@
 import type { SourcePhase } from '#shared/ipc/index.ts'
 
-/** Background views watch at most this many namespaces one by one. */
+/** Maximum number of per-namespace watches for a background view. */
 export const maxFallbackNamespaces = 20
 
 /** Watches each readable namespace while a cluster-wide watch is forbidden. */

@@ -87,7 +87,7 @@ function getResult({ watch, listed }: Entry): ObjectListState {
   const phase = watch.phase.get()
   const { state, error } = loadStateOf(phase, watch.isSynced)
   if (state === 'notServed') return { state }
-  // Decisions depend on these objects, so they outlive a lost connection but not a rejected request.
+  // Keep serving cached objects after a lost connection, but not after the server returns an error.
   if (watch.isSynced && !('error' in phase))
     return listed.getResult(phase.phase === 'stale' ? phase.since : null)
   return error && phase.phase !== 'relisting' ? { state: 'unreadable', error } : { state: 'loading' }

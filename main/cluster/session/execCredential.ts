@@ -191,7 +191,7 @@ function parseExecCredential(stdout: string, apiVersion: string, now: number): C
   if ((certificate === '') !== (key === '')) return 'clientCertificateData and clientKeyData must both be set'
   if (token === '' && certificate === '') return 'status has neither a token nor a client certificate'
   const expires = Date.parse(field('status', 'expirationTimestamp'))
-  // Plugins return their cached token until it expires, so renewing it early again would not help.
+  // Skip the margin for a nearly expired token, which the plugin would just return again.
   const margin = expires - now > expiryMarginMs ? expiryMarginMs : 0
   return {
     authorization: token === '' ? '' : `Bearer ${token}`,

@@ -24,7 +24,7 @@ export function retryDelay(
   if (retryAfterSeconds === undefined) {
     return status === 429 && isSafeToRetry(request) && retries < maxRetriesWithoutHeader ? 1000 : null
   }
-  // A write rejected with 429 did not happen. After a 5xx it may have, and consent covers only one.
+  // A write rejected with 429 was not applied. After a 5xx it may have been, so do not resend it.
   const isRetryable = status === 429 || (status >= 500 && isSafeToRetry(request))
   const delay = Math.max(retryAfterSeconds, 1) * 1000
   return isRetryable && retries < maxRetries && delay <= maxDelayMs ? delay : null

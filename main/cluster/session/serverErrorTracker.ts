@@ -36,9 +36,9 @@ export class ServerErrorTracker {
   }
 
   recordError(error: AppErrorBody, path: string): void {
-    // These concern one kind, whose list reports the error.
+    // Ignore errors that affect a single kind. Its list reports them.
     if (/storage is \(re\)initializing|conversion webhook for /.test(error.message)) return
-    // These are forwarded to one kubelet or Service.
+    // Ignore requests that are forwarded to a kubelet or Service.
     if (/\/(pods|nodes|services)\/[^/]+\/(log|proxy)\b/.test(path)) return
     // A PDB also rejects evictions with 429, which is not throttling.
     const isThrottled = error.kind === 'throttled' && !/disruption budget/.test(error.message)

@@ -4,7 +4,7 @@ import { SignIns } from './signIns.ts'
 
 function runInTerminal(script: string, signal: AbortSignal) {
   const signIns = new SignIns(true)
-  // So slow that its timers never fire during a test.
+  // The clock runs so slowly that its timers never fire during a test.
   const clock = new TestClock(0.001)
   const plugin = { context: 'test', command: process.execPath, args: ['-e', script], env: {} }
   return { signIns, clock, outcome: signIns.run({ ...plugin, isInteractive: false, clock, signal }) }

@@ -107,7 +107,7 @@ export class SignIns {
   }
 }
 
-/** Redirected output often ends up in a CI log. */
+/** Masks credentials, because redirected output often ends up in a CI log. */
 function writeMasked(chunk: string): void {
   process.stderr.write(
     parsePluginOutput(chunk)

@@ -2,15 +2,18 @@ import { Buffer } from 'node:buffer'
 import type { Clock } from '#shared/async/index.ts'
 import type { Connection } from './connection.ts'
 
-/** A check asks the server to end it after one second, but not every server does. */
+/** Client-side timeout, because some servers ignore the request's one-second `timeoutSeconds`. */
 const checkLimitMs = 2500
-/** Time for an event to arrive on the checked watch too. */
+/** Time allowed for the same event to reach the main watch. */
 const checkGraceMs = 400
-/** A proxy flushes its buffer when a response ends, so a probe must stay open this long after its event. */
+/** How long a probe must stay open after an event, to rule out a proxy flushing on close. */
 const stillOpenMs = 100
 const newline = 0x0a
 
-/** Reads and closes a check. True if it delivered an event, or if the version is too old to tell. */
+/**
+ * Reads a short-lived watch that starts at the main watch's resourceVersion. Returns true if it receives an
+ * event or 410 Gone, which suggests that the main watch missed events.
+ */
 export async function detectMissedEvents(check: Connection, clock: Clock): Promise<boolean> {
   const limit = clock.after(checkLimitMs, () => check.interrupt({ type: 'ended' }))
   try {
@@ -33,8 +36,8 @@ export async function detectMissedEvents(check: Connection, clock: Clock): Promi
 }
 
 /**
- * Reads and closes a probe. True if it delivered whole events and stayed open. A proxy that
- * forwards only full buffers stops in the middle of a line.
+ * Returns true if the probe watch receives complete events and stays open. A buffering proxy fails this test,
+ * because it stalls in the middle of a line.
  */
 export async function deliversEvents(probe: Connection, clock: Clock): Promise<boolean> {
   try {

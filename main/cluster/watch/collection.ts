@@ -28,7 +28,7 @@ import {
 import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
 
 const pageSize = 500
-/** How long a streaming list may hang, before and after one has completed in this context. */
+/** Stall timeouts for streaming lists. The shorter one applies until the first list succeeds. */
 const firstStreamTimeoutMs = 1200
 const streamTimeoutMs = 5000
 /** Doubles after each timeout, for slow servers. */
@@ -64,7 +64,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   lastByteAt = 0
   #needsVersionCheck = false
   #headerTimeoutMs = watchHeaderTimeoutMs
-  /** An existing object, for probes. */
+  /** An existing object that probe requests can watch. */
   #sample: ObjectName | null = null
   #sampleDeleted: AbortController | null = null
   #isStreamed = false
@@ -235,7 +235,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     )
     this.#headerTimeoutMs = watchHeaderTimeoutMs
     this.#showLive(this.#fallback())
-    // After sleep, every watch reconnects at once. Their TLS handshakes go before the follow-up requests.
+    // Delay the version check so that reconnecting watches finish their TLS handshakes first.
     const { clock, random } = this.#environment
     const delayMs = this.#now() - this.#startedAt + random() * confirmJitterMs
     const timer = this.#needsVersionCheck

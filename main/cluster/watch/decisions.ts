@@ -110,7 +110,7 @@ export function decide(previous: ReflectorState, step: Step, outcome: Outcome, o
         state: { ...state, failures: 0 },
         status: keep,
         step: resumeStep(state),
-        // All streams of a context wake at the same moment.
+        // Add jitter, because all watches of a context wake at the same time.
         wait: outcome.type === 'woken' ? { type: 'backoff', failures: 0 } : noWait,
       }
     case 'stalled':

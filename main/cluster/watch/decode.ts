@@ -24,7 +24,7 @@ export type WatchEvent =
 export interface ListPage {
   readonly columns: readonly ReceivedColumn[] | null
   readonly items: readonly ReceivedItem[]
-  /** Entries that are missing from `items` because they cannot be identified. */
+  /** Number of entries dropped from `items` because they have no name. */
   readonly unnamed: number
   readonly version: string
   /** Token of the next page; empty after the last. */

@@ -1,6 +1,6 @@
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
 
-/** Whether a proxy delays watch events. `buffered` also covers "could not be confirmed". */
+/** Whether a proxy buffers watch events. `buffered` is also assumed when a probe times out. */
 export type DeliveryState = 'unknown' | 'direct' | 'buffered'
 
 export interface ProbeSource {
@@ -63,7 +63,7 @@ export class DeliveryMonitor {
     this.#streamFailedAt = this.#clock.elapsed()
   }
 
-  /** Probes until an event arrives. The state is `buffered` from the deadline until then. */
+  /** Probes until an event arrives. Switches to `buffered` if none arrives before the deadline. */
   verify(): void {
     if (this.#probe !== null || this.#sources.size === 0) return
     const source = [...this.#sources].find(({ canProbe }) => canProbe)

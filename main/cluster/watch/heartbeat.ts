@@ -8,7 +8,7 @@ export interface MonitoredStream {
   /** When its watch last received data, by `Clock.elapsed`. */
   readonly lastByteAt: number
   readonly isWatching: boolean
-  /** No view shows the collection, so other watches are checked first. */
+  /** True if no view displays the collection. Foreground watches are checked first. */
   readonly isBackground: boolean
   /** Checks whether the watch has missed an event. Returns `silent` if the request times out. */
   check(timeoutMs: number): Promise<'alive' | 'silent'>
@@ -123,13 +123,13 @@ export class Heartbeat {
       stream?.stalled(error)
       return
     }
-    // A quiet watch was up to date until the server's last response, however old its own last event is.
+    // Idle watches were still current at the server's last response, so use that as `lostAt`.
     const lostAt = Math.round(this.#clock.now() - (this.#clock.elapsed() - this.#lastTrafficAt))
     for (const affected of this.#streams) affected.stalled(error, lostAt)
     this.#session.reportUnresponsive(error, lostAt)
   }
 
-  /** The heartbeat of a context that has no open watch. An error response counts as a response. */
+  /** Pings /version when no watch is open. Any HTTP response counts as alive. */
   async #ping(): Promise<'alive' | 'silent'> {
     const timeout = new AbortController()
     const timer = this.#clock.after(responseTimeoutMs, () => timeout.abort())

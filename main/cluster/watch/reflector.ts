@@ -22,14 +22,14 @@ const minInterruptAgeMs = 200
 const logRepeatAfterMs = 30_000
 const pollIntervalMs = 5000
 const maxPollIntervalMs = 30_000
-/** A forbidden or missing collection is retried this often before retries join the request budget. */
+/** Number of quick retries for a forbidden or missing collection before rate limiting applies. */
 const quickRechecks = 2
 const maxRecheckMs = 300_000
 const reconnect = { initial: 300, factor: 2, maximum: 30_000, jitter: 0.5 } as const
 
 /**
- * Keeps a store in sync with a server collection. Each iteration runs a step, passes its outcome to `decide`,
- * updates the phase and waits. Pauses while the session is unavailable.
+ * Keeps a store in sync with a server collection. Each iteration runs a step, passes its outcome to
+ * `decideNextStep`, updates the phase and waits. Pauses while the session is unavailable.
  */
 export class Reflector {
   readonly #api: ApiClient
@@ -176,7 +176,7 @@ export class Reflector {
     if (this.#rechecks++ < quickRechecks) return this.#retrySignal.wait(delayMs)
     const backoffMs = isBackground ? maxRecheckMs : delayMs * 2 ** (this.#rechecks - quickRechecks)
     const budget = getRequestBudget(this.#api.session, this.#environment.clock)
-    // A recheck is a streaming list, a plain list, and usually one access review.
+    // Reserve three requests: a streaming list, a plain list, and usually an access review.
     const timer = budget.after(
       Math.min(backoffMs, maxRecheckMs),
       3,

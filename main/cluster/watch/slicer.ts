@@ -36,7 +36,7 @@ export class Slicer {
     })
   }
 
-  /** Runs a computation, pausing whenever this turn's time is spent. */
+  /** Runs a computation, yielding whenever the time slice is used up. */
   async run<Result>(steps: Steps<Result>): Promise<Result> {
     for (;;) {
       while (this.isSpent()) await this.pause()
@@ -52,5 +52,5 @@ export class Slicer {
   }
 }
 
-/** Shared by the graph and the admission checks, so that their time does not add up in one turn. */
+/** Shared by the graph and admission checks, so that together they use one slice per iteration. */
 export const diagnosisSlicer = new Slicer(3)

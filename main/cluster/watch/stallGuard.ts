@@ -1,12 +1,12 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
 
-/** Initial events arrive in bulk. Less than this within the timeout is a trickle of later changes. */
+/** Bytes needed to reset the timeout. Initial events arrive in bulk, unlike later changes. */
 const minProgressBytes = 64 * 1024
 const partialLineTimeoutMs = 2000
-/** After a blocked event loop, timers fire before waiting data is read. This lets the data go first. */
+/** Extra delay, because after a blocked event loop timers fire before pending data is read. */
 const graceMs = 50
 
-/** Detects a watch response that stops short: before the end of its initial events, or within a line. */
+/** Detects a watch response that stalls during its initial events or in the middle of a line. */
 export class StallGuard {
   readonly #clock: Clock
   readonly #initialTimeoutMs: number
@@ -22,7 +22,7 @@ export class StallGuard {
     this.#onStall = onStall
   }
 
-  /** Call before waiting for data that is due. Time spent on processing does not count. */
+  /** Starts the stall timer. Call just before a read, so that processing time is not counted. */
   expect(expected: 'initialEvents' | 'restOfLine'): void {
     this.#waitingSince = this.#clock.elapsed()
     const timeoutMs =

@@ -101,7 +101,7 @@ export interface DecodeOptions {
 /** A store factory. Watches are shared only between users of the same factory instance. */
 export interface StoreFactory<S extends WatchStore> extends DecodeOptions {
   readonly format: WatchFormat
-  /** No view shows the objects, so they are checked and polled less often. */
+  /** True if no view displays the objects, so they can be checked and polled less often. */
   readonly isBackground?: boolean
   /** Whether the Table rows of this resource should come with their full objects. */
   readonly needsRowObjects?: (resource: Resource) => boolean

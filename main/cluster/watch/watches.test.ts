@@ -324,7 +324,7 @@ describe('recovery', () => {
         readableNamespaces: ['shop', 'till'],
       }),
     )
-    // A namespace that is named later is added without another cluster-wide request.
+    // A newly configured namespace is added without another cluster-wide request.
     api.allowed = ['shop', 'till', 'lab']
     session.namespaces.set(['shop', 'till', 'bank', 'lab'])
     await eventually(() =>

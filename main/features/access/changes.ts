@@ -85,7 +85,7 @@ function computeEffects(
   const [lost = [], gained = []] = (['lost', 'gained'] as const).map(side =>
     subjects
       .filter(entry => entry[side].length > 0)
-      // The causes past the limit are only counted.
+      // Skip the summary beyond `maxCauses`, since those causes are not displayed.
       .map((entry, index) =>
         cause(rbacLabel(entry.subject), index < maxCauses ? summarizePermissions(entry[side]) : ''),
       ),
@@ -99,8 +99,7 @@ function computeEffects(
     ownLosses.length === 0
       ? []
       : [cause(`You (${self?.username}) would lose`, summarizePermissions(ownLosses))]
-  // An unreadable role that stays bound to the user may allow an undo. Default bindings grant too little to
-  // matter.
+  // A remaining unreadable role might permit an undo. Default bindings grant too little for that.
   const keepsUnknownRole =
     self !== null &&
     blocked.length > 0 &&

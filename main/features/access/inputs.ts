@@ -20,7 +20,7 @@ export interface AccessDependencies extends ViewDependencies {
 
 export interface Rbac {
   readonly notes: readonly SourceNote[]
-  /** The same array until an object changes. */
+  /** Keeps its identity until a role or binding changes. */
   readonly objects: readonly KubeObject[]
   readonly model: AccessModel
   /** Roles and bindings that could not be fully evaluated. */

@@ -16,7 +16,7 @@ import type { Rbac } from './inputs.ts'
 interface ScopedRequest {
   readonly request: AccessRequest
   readonly scope: ReturnType<typeof scopeOf>
-  /** True if the RoleBindings of every namespace count. */
+  /** True if RoleBindings in all namespaces are considered. */
   readonly inAnyNamespace: boolean
 }
 
@@ -25,7 +25,7 @@ export interface AccessQueryInput {
   readonly query: AccessQuery
   /** The request for the first verb. */
   readonly request: AccessRequest
-  /** One for each verb. */
+  /** One request per verb. */
   readonly requests: readonly ScopedRequest[]
   readonly isUnknownResource: boolean
   readonly rbac: Rbac

@@ -1,4 +1,4 @@
-/** The effects of changed bindings whose role cannot be read. This is the usual case for a namespace administrator. */
+/** Reports changes to bindings whose role is unreadable, which is common for namespace admins. */
 
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import type { AccessModel, Binding } from '#shared/rbac/model.ts'

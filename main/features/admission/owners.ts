@@ -80,7 +80,7 @@ export class OwnerIndex {
     const store = this.#kinds.get(object.kind)?.stores.find(({ facts }) => facts.has(key))
     const [group = '', kind = '', name = ''] = store?.facts.get(key)?.split('/') ?? []
     const info = store && this.#setup.api.findKind(group, kind)
-    // The controller of a static Pod is its Node. Kinds that own themselves could form a cycle.
+    // Ignore Nodes, which own static Pods, and owners that could form a cycle.
     if (!info?.namespaced || kind === 'Pod' || (object.kind !== 'Pod' && ownedKinds.get(kind) === group))
       return object
     return { apiVersion: apiVersionOf(info), kind, namespace: object.namespace, name }

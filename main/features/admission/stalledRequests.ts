@@ -1,4 +1,4 @@
-/** Traces the request that a controller is failing to make. Nothing is sent to admission. */
+/** Simulates admission for a request that a controller keeps failing. Sends no write or dry run. */
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'

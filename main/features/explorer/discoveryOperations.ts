@@ -118,7 +118,7 @@ const healthCheckPattern = /^\/(?:healthz|livez|readyz)(?:\/|$)/
 
 /**
  * GET operations for non-resource paths.
- * @param listed the paths that the server lists at `/`
+ * @param serverPaths the paths that the server lists at `/`
  */
 export function nonResourceOperations(listed: readonly string[]): readonly ApiOperation[] {
   const paths = new Set([

@@ -143,7 +143,7 @@ class Projection {
     field: string,
   ): readonly unknown[] {
     const project = (item: unknown, liveItem: unknown): unknown => this.project(item, liveItem, field, '')
-    // Largest first, so that a general item cannot take the only match of a more specific one.
+    // Match the largest items first, so that a subset does not claim their live counterpart.
     const bySize = expected
       .map((item, index) => ({ item, index, size: JSON.stringify([item]).length }))
       .sort((a, b) => b.size - a.size)

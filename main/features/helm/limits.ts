@@ -11,7 +11,7 @@ export const releaseLimits = {
   documents: manifestLimits.documents,
   characters: manifestLimits.characters,
   depth: 100,
-  /** The spaces that printing the values as YAML would add. */
+  /** Maximum total indentation, in characters, when the values are printed as YAML. */
   indentation: 16_000_000,
 } as const
 

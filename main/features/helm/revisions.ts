@@ -41,7 +41,7 @@ function unique(
   return items.filter(item => !seen.has(keyOf(item)) && seen.add(keyOf(item)))
 }
 
-/** Outlives the views, so that returning to the list does not download every release again. */
+/** Shared across views, so that reopening the list does not download every release again. */
 const caches = new WeakMap<ApiClient, Map<string, HelmDetails>>()
 const maxCached = 5000
 

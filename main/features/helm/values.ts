@@ -6,7 +6,7 @@ const secretSubstringPattern =
   /secret|passw|passphrase|passcode|token|credential|(api|access|private)key|licen[cs]e/i
 const secretWordPattern =
   /^((db|admin|root|user)?(pass|pwd?)|key|pin(code)?|t?otp|psk|salt|seed|cred|auth|jwt|hmac|dsn)s?$/i
-/** Booleans and shorter numbers are common, so they are masked only if they equal a whole Secret value. */
+/** Shorter numbers are common, so they are masked only if they equal a whole Secret value. */
 const minEmbeddedLength = 3
 
 const isSecretName = (name: string): boolean =>

@@ -115,7 +115,7 @@ export class EntryRenderer {
     return line.length
   }
 
-  /** Short lines are always parsed. Long ones use the frame's budget, which allows at least one. */
+  /** Reserves part of the frame's parsing budget. Always succeeds for short lines. */
   #tryReserve(bytes: number): boolean {
     if (bytes <= maxBytesForLength(shortLineLength)) return true
     if (this.#bytesLeft <= 0) {
@@ -139,7 +139,7 @@ function renderLine(bytes: Buffer, maxLength: number): RenderedLine {
   }
 }
 
-/** Allows for multi-byte characters and escape sequences. */
+/** Bytes to decode for `maxLength` characters, allowing for UTF-8 and escape sequences. */
 function maxBytesForLength(maxLength: number): number {
   return 4 * maxLength + 4096
 }

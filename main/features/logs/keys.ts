@@ -18,7 +18,7 @@ export class LineKeys {
   #lines = 0
   #cachedTop: readonly string[] | null = []
 
-  /** @param prefix length of the timestamp at the start of `bytes` */
+  /** @param prefixLength length of the timestamp at the start of `bytes` */
   sample(bytes: Buffer, prefix: number): void {
     if (bytes[prefix] !== openBrace || bytes.length > maxLineBytes) return
     this.#lines++

@@ -30,7 +30,7 @@ export class LineStore {
   #first = 0
   readonly levels = new Uint32Array(8)
   readonly #marks = new Map<number, MarkContent>()
-  /** Keyed by entry number. */
+  /** Keyed by sequence number. */
   readonly #truncatedBytes = new Map<number, number>()
   dropped = 0
   /** Includes evicted lines. */
@@ -40,12 +40,12 @@ export class LineStore {
     this.#limits = limits
   }
 
-  /** Number of the oldest buffered entry. */
+  /** Sequence number of the oldest buffered entry. */
   get first(): number {
     return this.#first
   }
 
-  /** Number of the next entry. */
+  /** Sequence number of the next entry. */
   get end(): number {
     return this.#blocks.at(-1)?.end ?? this.#first
   }
@@ -60,7 +60,7 @@ export class LineStore {
 
   /**
    * @param bytes the line, including its timestamp; it is copied
-   * @param prefix length of the timestamp and the space after it
+   * @param prefixLength length of the timestamp and the space after it
    */
   addLine(source: number, bytes: Uint8Array, prefix: number, truncatedBytes = 0): void {
     const block = this.#getWritableBlock(bytes.length)

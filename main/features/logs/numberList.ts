@@ -27,12 +27,12 @@ export class NumberList {
     return this.#chunks[Math.floor(position / chunkLength)]?.[position % chunkLength] ?? Number.NaN
   }
 
-  /** Returns the index of the first element that is at least `number`. */
+  /** Returns the index of the first element that is at least `value`. */
   lowerBound(number: number): number {
     return bisect(this.#length, index => this.at(index) >= number)
   }
 
-  /** Removes the elements below `number` and returns how many were removed. */
+  /** Removes the elements below `value` and returns how many were removed. */
   dropBelow(number: number): number {
     const count = this.lowerBound(number)
     this.#offset += count

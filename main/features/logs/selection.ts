@@ -15,11 +15,11 @@ export interface Selection {
   readonly evictedCount: number
   /** Entries below this number have been filtered. */
   readonly position: number
-  /** Returns the entry number at an index. */
+  /** Returns the sequence number of the entry at an index. */
   at(index: number): number
   /** Whether the entry is included only as context for a nearby match. */
   isContext(index: number): boolean
-  /** Returns the index of the first entry whose number is at least `number`. */
+  /** Returns the index of the first entry whose sequence number is at least `seq`. */
   lowerBound(number: number): number
   /** Catches up after lines are added to or evicted from the store. */
   advance(): void
@@ -86,7 +86,7 @@ class FilteredSelection implements Selection {
   readonly #slicer: Slicer
   readonly #onChange: () => void
   readonly #context: ContextLines
-  /** Encoded as `number * 2`, plus 1 for context lines. */
+  /** Encoded as `seq * 2`, plus 1 for context lines. */
   readonly #list = new NumberList()
   #position: number
   #isRunning = false

@@ -21,7 +21,7 @@ export class LinesView {
   #start = 0
   #isFrameScheduled = false
   #isClosed = false
-  /** While paused: the first hidden entry number and the total line count at that time. */
+  /** While paused: the first hidden sequence number and the total line count at that time. */
   #pausedAt: { readonly number: number; readonly lines: number } | null = null
 
   /** @throws AppError `invalid` for an invalid pattern */
@@ -90,13 +90,13 @@ export class LinesView {
     }
   }
 
-  /** Returns the entry numbers for a range of filtered rows. */
+  /** Returns the sequence numbers for a range of filtered rows. */
   range(start: number, count: number): readonly number[] {
     const length = Math.max(0, Math.min(count, this.#total - start))
     return Array.from({ length }, (_, index) => this.#selection.at(start + index))
   }
 
-  /** Returns the entry numbers of all filtered rows. */
+  /** Returns the sequence numbers of all filtered rows. */
   all(): readonly number[] {
     return this.range(0, this.#total)
   }
@@ -118,7 +118,7 @@ export class LinesView {
     this.#hits?.close()
   }
 
-  /** The first entry number hidden by pausing. */
+  /** The first sequence number hidden by pausing. */
   get #visibleEnd(): number {
     return this.#pausedAt?.number ?? Number.POSITIVE_INFINITY
   }

@@ -86,7 +86,7 @@ export function computeNetworkChanges(
   }
 }
 
-/** Groups connections by the end that the changed policies probably select. */
+/** Groups connections by source or target, whichever the changed policies probably select. */
 function buildEffect(
   side: 'gained' | 'lost',
   all: readonly ConnectionChange[],

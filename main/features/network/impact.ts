@@ -7,7 +7,7 @@ import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { NetworkChanges, PlannedChange } from './changes.ts'
 import { type NetworkOptions, openNetwork } from './session.ts'
 
-/** Peers can select a namespace by its labels. */
+/** Namespace labels affect reachability, because policies can select peers by them. */
 function isRelabeling({ before, after }: PlannedChange): boolean {
   return (
     before?.kind === 'Namespace' && after !== null && !isEqual(before.metadata.labels, after.metadata.labels)

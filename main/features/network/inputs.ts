@@ -34,7 +34,7 @@ const workloadKinds = [
     .filter(kind => kindInfo(kind).podTemplate?.length),
 ].map(kindInfo)
 
-/** The Pods of one owner usually differ only in name and address, so they share the rest in memory. */
+/** Pods with the same owner are nearly identical, so they share common fields to save memory. */
 const lastFactsByOwner = new LRUCache<string, WorkloadFacts>({ max: 5000 })
 
 function internFacts(facts: WorkloadFacts): WorkloadFacts {
@@ -72,7 +72,7 @@ export class NetworkReader {
     }
     const { resources, failedGroups } = sources.served
     const unevaluatedKinds = resources.filter(info => info.preferred && isUnevaluatedKind(info))
-    // An unavailable API may serve network policies, as Calico's does.
+    // Report unavailable API groups, because they may serve network policies (Calico's does).
     for (const group of failedGroups)
       if (!isBuiltInGroup(group) && !group.includes('metrics.'))
         notes.push(toStrictSourceNote(group, sources.readKind(group, '')))

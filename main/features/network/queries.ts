@@ -120,7 +120,7 @@ function listConnections(model: NetworkModel, filter: Query['list']): readonly C
   for (const result of [sources, targets]) if (typeof result === 'string' && result !== '') return result
   const peers = (matches: typeof sources): readonly Peer[] | undefined =>
     typeof matches === 'string' ? undefined : [...new Set(matches.map(({ peer }) => peer))]
-  // A Service translates the port, so each target has its own.
+  // A Service maps its port to a `targetPort`, which can differ for each target.
   const portsTo = (peer: Peer) =>
     typeof targets === 'string' ? requestedPorts : targets.find(target => target.peer === peer)?.ports
   const results: Connection[] = []

@@ -41,7 +41,7 @@ export function createOperations(options: OperationsOptions): HandlersOf<'operat
       targets,
       operation,
     )),
-    // Drains and collection deletes have no origins, because they list the remaining objects themselves.
+    // `origins` is empty for drains and collection deletes, so all their targets are re-planned.
     replan: (origins, retrySignal) =>
       buildPlanRequest(
         context,

@@ -26,7 +26,7 @@ export interface Listing {
   readonly found: readonly Target[]
   /** Includes objects beyond the limit. */
   readonly total: number
-  /** False if the limit was reached or the list failed (see `unreadable`). */
+  /** False if the limit was reached or the list failed (see `listError`). */
   readonly isComplete: boolean
   readonly unreadable: string | null
 }
@@ -46,7 +46,7 @@ export async function listIfReadable(
     : listKind(ctx, info, options)
 }
 
-/** Lists objects with pagination. Reports API errors in `unreadable` instead of throwing. */
+/** Lists objects with pagination. Reports API errors in `listError` instead of throwing. */
 export async function listKind(
   ctx: OperationContext,
   info: ResourceInfo,
@@ -117,7 +117,7 @@ export async function listNodePods(ctx: OperationContext, nodes: readonly Target
   return mergeListings(await mapConcurrent(nodes, 4, list))
 }
 
-/** The Pods that use a target in their own namespace. */
+/** Lists the Pods that use any of the targets, as determined by `uses`. */
 export async function listConsumers(
   ctx: OperationContext,
   targets: readonly Target[],

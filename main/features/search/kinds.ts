@@ -42,7 +42,7 @@ const ranks: ReadonlyMap<string, number> = new Map(
   }).flatMap(([level, names]) => names.map(name => [name, rank[level as keyof typeof rank]] as const)),
 )
 
-/** These only repeat the names of other objects. */
+/** Excluded from search, because their names duplicate those of other objects. */
 const excluded = /^(events|events\.events\.k8s\.io|componentstatuses|.*\.metrics\.k8s\.io)$/
 
 /** For example `pods` or `deployments.apps`. */

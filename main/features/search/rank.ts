@@ -32,7 +32,7 @@ export async function rankMatches(
   limit: number,
 ): Promise<Ranking> {
   const best: Candidate[] = []
-  /** The last candidate within the limit at the latest sort. Worse candidates are only counted. */
+  /** The worst candidate kept by the last sort. Anything worse is counted but not stored. */
   let cutoff: Candidate | undefined
   let total = 0
   for (const [sourceOrder, { context, groups }] of sources.entries()) {

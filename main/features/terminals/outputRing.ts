@@ -116,7 +116,7 @@ export class OutputRing {
     timer.cancel()
   }
 
-  /** Without a TTY, stdout and stderr are separate writers. */
+  /** Wakes all writers. There are two without a TTY: stdout and stderr. */
   #wakeWriters(): void {
     this.#readerProgress.resolve()
     this.#readerProgress = Promise.withResolvers()

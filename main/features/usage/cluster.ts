@@ -72,7 +72,7 @@ function aggregatePods(pods: readonly PodResources[], { feed }: UsageSetup) {
   return { byNode, byNamespace, incomplete }
 }
 
-/** CPU limits are often omitted on purpose. A Pod missing the others is evicted first. */
+/** Ignores a missing CPU limit, which is often intentional and does not affect eviction order. */
 function hasIncompleteResources({ missing }: PodResources): boolean {
   return missing.some(field => field !== 'cpu limit')
 }

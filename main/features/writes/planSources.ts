@@ -3,8 +3,8 @@ import { getListError, itemsOf } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 
 /**
- * If a cluster-wide list is forbidden, waits for the lists of the namespaces that the plan changes.
- * The general fallback finds readable namespaces only after the first result, and may miss these.
+ * Wraps `sources` so that a forbidden cluster-wide list falls back to the namespaces that the plan changes.
+ * The default fallback discovers readable namespaces later and may miss them.
  */
 export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges): Sources {
   const changed = new Set(changes.flatMap(({ before, after }) => (before ?? after)?.metadata.namespace || []))

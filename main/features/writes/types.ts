@@ -206,7 +206,7 @@ export interface WritesDependencies {
     },
     signal: AbortSignal,
   ) => Promise<readonly AdmissionChange[]>
-  /** The result for the Pods of each workload once all objects are stored; null for other objects. */
+  /** Predicts Pod admission for each workload after the plan is applied. Null for other objects. */
   readonly previewPods: (
     api: ApiClient,
     objects: readonly { readonly ref: ObjectRef; readonly object: KubeObject }[],

@@ -12,7 +12,7 @@ import type { MenuEntry } from './menu.ts'
 export class Updates {
   /** electron-builder writes this file only when the build has a release feed. */
   readonly #hasFeed = app.isPackaged && existsSync(join(process.resourcesPath, 'app-update.yml'))
-  /** Exists while the user has opted in. Not a setting, so that importing settings cannot opt in. */
+  /** This file exists if the user opted in. It is not a setting, so an import cannot enable it. */
   readonly #optInFile: string
   readonly #log: RouterLog
   #isBusy = false

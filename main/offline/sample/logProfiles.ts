@@ -3,7 +3,7 @@ export interface LogProfile {
   /** Milliseconds between entries. */
   readonly period: number
   readonly startup: (ctx: LogContext) => readonly string[]
-  /** Lines written once per period. */
+  /** Lines written once per interval. */
   readonly recurring: (ctx: LogContext) => readonly string[]
   /** The final lines of a failed run. */
   readonly failure?: (ctx: LogContext) => readonly string[]

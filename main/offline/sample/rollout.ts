@@ -35,7 +35,7 @@ export class RollingUpdate {
   step(now: number): 'more' | 'done' {
     const uid = this.#deployment()?.metadata.uid
     if (uid === undefined || this.#isManaged(uid)) return 'done'
-    // These Pods bypass the scheduler and could land on a drained node.
+    // Stop if any node is cordoned, because these Pods bypass the scheduler and could run on it.
     const nodes = this.#store.collection(kinds.Node).list()
     if (nodes.some(node => at(node, 'spec', 'unschedulable') === true)) return 'done'
     if (this.#replaced === null) {

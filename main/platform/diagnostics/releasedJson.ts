@@ -14,7 +14,7 @@ const releasedKeys: ReadonlyMap<string, string> = new Map([
   ['totalMs', 'totalMillis'],
 ])
 
-/** Renames fields to the spelling that `gatehouse contexts -o json` and support bundles were released with. */
+/** Restores the released field names, for compatibility of CLI JSON output and support bundles. */
 export function withReleasedKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withReleasedKeys)
   if (!isMapping(value)) return value

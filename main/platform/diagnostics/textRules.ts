@@ -37,11 +37,11 @@ const headerPattern =
 const parameterPattern =
   /([?&](?:[\w-]*token|[\w-]*secret|[\w-]*password|api[-_]?key|key|sig|signature|code|assertion|x-amz-(?:signature|credential|security-token)|x-goog-(?:signature|credential))=)(?!\[redacted\])[^&\s"'\\#]+/gi
 
-/** `--client-secret X`. */
+/** Matches credential flags, such as `--client-secret X`. */
 const flagPattern =
   /((?:^|\s|["'])--?[\w-]*(?:token|password|passwd|secret|api[-_]?key)[\w-]*(?:=|\s+|\\*["'],\s*\\*["']))(?!\[redacted\])(?!-)[^\s"'\\,]+/gi
 
-/** `AWS_SECRET_ACCESS_KEY=X`, `DB_PASS=X`. */
+/** Matches credential variable names, such as `AWS_SECRET_ACCESS_KEY` and `DB_PASS`. */
 const variableNames =
   '\\b[A-Z][A-Z0-9_]*(?:TOKEN|SECRET|PASSWORD|PASSWD|PASSPHRASE|CREDENTIALS?|API_?KEY|ACCESS_KEY(?:_ID)?|PRIVATE_KEY)[A-Z0-9_]*|\\b(?:[A-Z][A-Z0-9_]*_)?PASS|\\b[A-Z][A-Z0-9_]*_PWD'
 

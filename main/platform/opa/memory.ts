@@ -1,18 +1,18 @@
 /**
- * Bounds opa's memory in the same way on every platform. No operating system limit does that: macOS ignores
- * rlimits, Windows needs native code, and behind a shim the child process may not be opa. Instead, the Go
- * runtime reports its heap after each garbage collection, and a large allocation starts a collection.
+ * Limits opa's memory by monitoring the heap size that the Go runtime prints after each garbage collection.
+ * OS limits are not portable: macOS ignores rlimits, Windows needs native code, and the child process may be
+ * a version manager's shim instead of opa.
  */
 
-/** In opa, typical objects take about 15 times the size of their JSON. The rest is room for the template. */
+/** Parsed input takes about 15 times its JSON size in opa. The rest is headroom for evaluation. */
 export function memoryLimitMb(inputLength: number): number {
   return Math.min(2000, 100 + Math.floor((40 * inputLength) / 1e6))
 }
 
 /**
- * Makes Go collect only just above the limit. GOMEMLIMIT includes the runtime's own memory: without room for
- * that, Go collects constantly as the heap nears the limit. `gcstoptheworld` finishes the collection before
- * opa fills a large allocation. Go cannot interrupt a copy, so the report would otherwise come after it.
+ * Configures Go to run the GC only when the heap is just above the limit. GOMEMLIMIT needs headroom for the
+ * runtime's own memory, or the GC would run constantly. `gcstoptheworld` makes the GC report a large
+ * allocation before opa fills it, since Go cannot interrupt a copy.
  */
 export function memoryEnv(limitMb: number): Readonly<Record<string, string>> {
   return {

@@ -19,7 +19,7 @@ export interface OpaOptions {
 const disabledBuiltIns = /^(http\.|net\.lookup|opa\.runtime|json\.(match|verify)_schema)/
 const maxBatch = 500
 const maxParallel = 2
-/** After a run-time error, a batch is split to find the inputs that cause it. This bounds the extra processes. */
+/** Limits the extra processes used to bisect a batch after a runtime error. */
 const maxRetries = 24
 
 interface Job {

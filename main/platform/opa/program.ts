@@ -109,9 +109,9 @@ function killTree(child: ChildProcess): void {
     const taskkill = join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe')
     execFile(taskkill, ['/pid', String(child.pid), '/t', '/f'], { windowsHide: true }, finish)
   } else {
-    // Pausing stops the growth at once, and keeps the parent ID of the children valid.
+    // Pause the child so that it stops allocating and its children are not reparented.
     child.kill('SIGSTOP')
-    // One command, so that opa is not left paused if Gatehouse exits now.
+    // Use a single shell command so that opa is not left paused if Gatehouse exits now.
     execFile('/bin/sh', ['-c', 'pkill -KILL -P "$0"; kill -KILL "$0"', String(child.pid)], finish)
   }
 }

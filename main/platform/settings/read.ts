@@ -5,7 +5,7 @@ import { nearestName } from '#shared/text/index.ts'
 import { readText } from './file.ts'
 import { describeSyntaxError } from './syntaxError.ts'
 
-/** The settings that restrict writes. A default is never a safe replacement for one of them. */
+/** Settings that restrict writes. Falling back to their defaults would remove the restrictions. */
 export const writeGuardKeys = ['protectedContexts', 'protectedIds', 'confirmTyping'] as const
 
 export interface SettingsFile {

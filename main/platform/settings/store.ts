@@ -59,7 +59,7 @@ class FileSettings implements SettingsStore {
     if (this.#fingerprint !== null && this.#fingerprint === getFileFingerprint(this.#file)) return
     const before = this.#summary()
     this.#load()
-    // Other changes wait for the next `change`, so that two running apps do not react to each other's tabs.
+    // Publishing every change would make two running instances react to each other's tabs.
     if (this.#summary() !== before) this.#publish()
   }
 
@@ -142,7 +142,7 @@ class FileSettings implements SettingsStore {
     this.value.set({ ...this.#saved, ...this.#unsaved })
   }
 
-  /** The state that must take effect as soon as the file changes. */
+  /** Serializes the read errors and read-only settings, which must take effect immediately. */
   #summary(): string {
     return JSON.stringify([this.#readProblem(), writeGuardKeys.map(key => this.#saved[key])])
   }

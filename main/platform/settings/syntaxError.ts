@@ -9,7 +9,7 @@ export function describeSyntaxError(text: string, message: string): string {
   return `The file is not valid JSON (line ${line}: ${message.replace(suffix, '').replace(/\s+/g, ' ')}).`
 }
 
-/** Finds the shortest prefix with an unexpected token. Without one, this is the last character. */
+/** Returns the offset of the first unexpected token, or of the last character if there is none. */
 function unexpectedTokenOffset(text: string): number {
   return bisect(text.trimEnd().length - 1, index => hasUnexpectedToken(text.slice(0, index + 1)))
 }

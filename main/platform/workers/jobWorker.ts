@@ -7,7 +7,7 @@ import { isOutOfMemory, spawnWorker, type WorkerLimits } from './spawn.ts'
 interface JobWorkerOptions extends WorkerLimits {
   readonly url: URL
   readonly timeoutMs: number
-  /** An idle worker stops after this time. Null keeps it, for state that later jobs need. */
+  /** Idle time before the worker is stopped. Null keeps the worker and its state alive. */
   readonly idleMs?: number | null | undefined
 }
 
@@ -45,8 +45,8 @@ export class JobWorker<Job> {
   }
 
   /**
-   * @param createJob called just before the job runs. A new generation is a new worker without state.
-   * @throws AppError `cancelled` on abort, `invalid` beyond the time, memory or nesting limit
+   * @param createJob called just before the job runs. `generation` increases when the worker restarts.
+   * @throws AppError `cancelled` on abort, or `invalid` if a time, memory or nesting limit is exceeded
    */
   async run(createJob: (generation: number) => Job, options: RunOptions = {}): Promise<unknown> {
     const { signal, timeoutMs = this.#options.timeoutMs } = options
@@ -101,7 +101,7 @@ export class JobWorker<Job> {
       return result.value
     } catch (error) {
       if (!(error instanceof RangeError)) throw error
-      // The job could not be copied, so the worker missed any state that came with it.
+      // The job could not be cloned. Restart the worker, which missed the state sent with the job.
       this.#stop(cancelled())
       throw new AppError(nestedTooDeeply)
     } finally {

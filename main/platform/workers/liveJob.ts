@@ -1,6 +1,6 @@
 import { JobWorker } from './jobWorker.ts'
 
-/** Runs the slow part of a live view. Inputs that change while a job runs cause only one more job. */
+/** Runs a live view's expensive computation in a worker and caches the latest result. */
 export class LiveJob<Job, Result> extends JobWorker<Job> {
   #last: { readonly job: Job; readonly result: Result } | undefined
   #isBusy = false

@@ -22,7 +22,7 @@ export function completeCel(
   sources: CompletionSources,
 ): CompletionResult | null {
   const before = sourceBefore(location, context.pos, context.state.sliceDoc(context.pos - 1, context.pos))
-  // A space opens the list only on request.
+  // After whitespace or an operator, complete only if the user explicitly asks.
   if (!/[\w.?]$/.test(before) && !context.explicit) return null
   const suggestions = getCelSuggestions(before, sources)
   if (suggestions === null) return null

@@ -100,7 +100,7 @@ function explainIssue(
   return { message: `${message}. Did you mean ${nearest}?`, range, fix }
 }
 
-/** The checker points at a name, at the dot before it, or at the parenthesis of a call or of `has()`. */
+/** Finds `name` near an error position, which may be the name, a dot or an opening parenthesis. */
 function nameOffset(source: string, name: string, position: number): number {
   if (source[position] === '(' && source.endsWith(name, position)) return position - name.length
   const index = source.slice(Math.max(0, position)).search(new RegExp(`\\b${name}\\b`))

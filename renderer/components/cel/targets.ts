@@ -27,7 +27,7 @@ const maxKinds = 20
 /** Requests to these subresources carry an object of the parent's kind. */
 const sameKindSubresource = /\/(?:status|ephemeralcontainers|resize)$/
 
-/** The kinds that the rules match, and the resource patterns for which no kind is checked. */
+/** Resolves rules to the kinds they match. `skipped` lists the unresolved resource patterns. */
 export function matchedKinds(
   rules: ExpressionGroup['rules'],
   served: readonly ResourceInfo[],

@@ -2,7 +2,7 @@ import styles from './ShareBar.module.css'
 import type { Level } from './usageDisplay.ts'
 
 export interface ShareBarProps {
-  /** 1 or more fills the bar. Null leaves it empty. */
+  /** The filled fraction, from 0 to 1. Null renders an empty bar. */
   readonly share: number | null
   /** `reserved` is for requests and limits. */
   readonly variant: Level | 'reserved'
@@ -10,7 +10,7 @@ export interface ShareBarProps {
   readonly mark?: number | null
 }
 
-/** A share of a capacity. Screen readers skip it, so show the amount next to it. */
+/** A usage bar. It is hidden from screen readers, so callers must also show the value as text. */
 export function ShareBar({ share, variant, mark = null }: ShareBarProps) {
   return (
     <svg className={styles.bar} viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">

@@ -1,7 +1,7 @@
 import { type DiffRow, unifiedDiff } from '#shared/diff/index.ts'
 import { isEqual, isMapping } from '#shared/kube/index.ts'
 
-/** The rows as a patch for `git apply` or `patch -p1`; empty if nothing differs. An empty object is a missing file. */
+/** Formats diff rows as a patch for `git apply`. An empty object is treated as a missing file. */
 export function unifiedPatch(rows: readonly DiffRow[], name: string): string {
   const file = name.replace(/[\s\\/]+/g, '-')
   const [before, after] = [getSideText(rows, 'before'), getSideText(rows, 'after')]

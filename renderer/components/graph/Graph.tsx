@@ -63,7 +63,7 @@ const flowOptions = {
   multiSelectionKeyCode: null,
   panActivationKeyCode: null,
   zoomActivationKeyCode: null,
-  // The page has no external links. The documentation credits the library.
+  // The app does not link to external sites, so React Flow is credited in the docs instead.
   proOptions: { hideAttribution: true },
 }
 

@@ -25,7 +25,7 @@ export interface GraphViewHandle {
 interface GraphViewProps extends GraphProps {
   /** A new value starts a new layout and resets the viewport. Change it when the user asks for other data. */
   readonly resetKey: string
-  /** Positions are kept only after loading has finished. */
+  /** While true, the layout is recomputed from scratch as groups arrive. */
   readonly isLoading?: boolean
   /** The name of exported files, without an extension. */
   readonly fileName: string

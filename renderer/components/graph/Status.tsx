@@ -3,7 +3,7 @@ import { StatusIcon } from '#renderer/components/ui/index.ts'
 import styles from './Graph.module.css'
 import type { GraphStatus } from './model.ts'
 
-/** Status text with the shape and color of its meaning. */
+/** Renders status text with an icon and color for its tone. */
 export function Status({ status: { text, tone } }: { readonly status: GraphStatus }): ReactNode {
   return text === '' ? null : (
     <span className={styles.status} data-tone={tone}>

@@ -8,7 +8,7 @@ export interface Point {
 
 export interface GraphStatus {
   readonly text: string
-  /** Null is neutral. */
+  /** Null for a neutral status. */
   readonly tone: Tone | null
 }
 
@@ -24,9 +24,9 @@ export interface GraphNode {
   readonly secondaryStatus?: (GraphStatus & { readonly label: string }) | undefined
   /** `dashed` marks a missing object. `stacked` represents several objects and can be expanded. */
   readonly shape?: 'dashed' | 'stacked' | undefined
-  /** The fourth line of a node in a frame. */
+  /** An extra line of text, shown on nodes inside a framed group. */
   readonly summary?: string | undefined
-  /** For a node that stays in the graph when it is expanded. */
+  /** Set only on expandable nodes that remain visible after they are expanded. */
   readonly isExpanded?: boolean | undefined
   /** A search match or the subject of the graph. */
   readonly isHighlighted?: boolean
@@ -45,18 +45,18 @@ export interface GraphHeader {
   readonly title: string
   readonly caption: string
   readonly status: GraphStatus
-  /** For example a count. */
+  /** Short text shown after the status, such as a count. */
   readonly summary: string
 }
 
-/** A card while collapsed, and a frame around its nodes while expanded. */
+/** A set of nodes, drawn as a card when collapsed and as a frame around the nodes when expanded. */
 export interface GraphGroup {
   readonly id: string
-  /** Null draws the nodes without a frame. A graph without groups is one such group. */
+  /** Null draws the nodes without a frame. An ungrouped graph uses a single headerless group. */
   readonly header: GraphHeader | null
   readonly isExpanded: boolean
   readonly nodes: readonly GraphNode[]
-  /** Between this group's nodes. Cycles are allowed. */
+  /** Edges between this group's nodes. Cycles are allowed. */
   readonly edges: readonly GraphEdge[]
   /** Nodes keep their positions until this value changes. */
   readonly layoutKey?: string
@@ -77,7 +77,7 @@ export interface GraphProps {
 
 const joinLabels = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(', ')
 
-/** Undefined if the node cannot be expanded. */
+/** Returns whether the node is expanded, or undefined if it is not expandable. */
 export function expansionOf({ shape, isExpanded }: GraphNode): boolean | undefined {
   return shape === 'stacked' ? false : isExpanded
 }

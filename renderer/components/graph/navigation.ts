@@ -6,7 +6,7 @@ import { stepIndex } from '#renderer/platform/keys/rowKeys.ts'
 import { type Box, headerHeight, type Layout, nodeBox } from './layout/geometry.ts'
 import type { GraphProps } from './model.ts'
 
-/** Everything that can be selected, in reading order. The box of a frame is the start of its header. */
+/** Returns the bounds of each selectable item in reading order. Expanded groups use their header. */
 export function selectableBoxes({ groups }: Layout): ReadonlyMap<string, Box> {
   const boxes = new Map<string, Box>()
   for (const [id, group] of groups) {
@@ -19,7 +19,7 @@ export function selectableBoxes({ groups }: Layout): ReadonlyMap<string, Box> {
   return boxes
 }
 
-/** The ID that a command moves to. Null if the command is not a move. */
+/** Returns the ID to select after a navigation command, or null for any other command. */
 export function moveTarget(
   boxes: ReadonlyMap<string, Box>,
   from: string | null,

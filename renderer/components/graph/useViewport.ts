@@ -39,7 +39,7 @@ function shiftAt(before: Layout, after: Layout, top: number): number {
   return 0
 }
 
-/** The smallest change to an offset that shows a range, or its start if it is too long. */
+/** Returns the nearest offset at which a range is visible. A long range is aligned to its start. */
 function reveal(offset: number, start: number, length: number, available: number): number {
   if (start + offset < 0) return Math.min(0, 2 * padding - start)
   return start + length + offset > available

@@ -17,7 +17,7 @@ import { getRowForKey } from '#renderer/platform/keys/rowKeys.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './Matrix.module.css'
 
-/** In pixels, as in Matrix.module.css. */
+/** Cell size in pixels. Must match Matrix.module.css. */
 const cellSize = 26
 const overscan = 2
 
@@ -47,9 +47,9 @@ export interface MatrixHeader {
 
 interface MatrixProps {
   readonly label: string
-  /** The header of the row titles. */
+  /** The text of the top left header cell. */
   readonly corner: string
-  /** For short row titles. */
+  /** Uses a narrower row header column. */
   readonly isNarrow?: boolean
   readonly rows: readonly MatrixHeader[]
   readonly columns: readonly MatrixHeader[]
@@ -75,7 +75,7 @@ export function MarkLabel({ mark, label }: { readonly mark: Mark; readonly label
   )
 }
 
-/** A grid of marks. Only the visible rows and columns are rendered. */
+/** A virtualized grid that shows a status symbol in each cell. */
 export function Matrix(props: MatrixProps): ReactNode {
   const { rows, columns, active, onActive, onOpen } = props
   const id = useId()

@@ -5,7 +5,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { type PolicyTemplate, templateManifest } from '#shared/policy/authoring/templates.ts'
 import { openEditor } from './review.ts'
 
-/** Opens a starter manifest with the create method, which never overwrites an object. The namespace defaults to the context's. */
+/** Opens a starter manifest in create mode. Defaults to the context's namespace. */
 export function createObject(context: ContextId, kind: CreatableKind, namespace?: string): void {
   const entry = currentContexts().find(({ id }) => id === context)
   const target = namespace || entry?.namespace || 'default'
@@ -18,7 +18,7 @@ export function createObject(context: ContextId, kind: CreatableKind, namespace?
   openEditor({ context, ref: null, text, choices, title: `New ${kind.kind}` }).catch(announceError)
 }
 
-/** Opens a policy template and its binding with the create method. */
+/** Opens a policy template and its binding in the editor, in create mode. */
 export function createPolicy(context: ContextId, template: PolicyTemplate): void {
   const choices = { name: 'create', fieldValidation: 'Strict', namespace: '' } as const
   openEditor({

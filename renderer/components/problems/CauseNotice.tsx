@@ -31,7 +31,7 @@ export function ObjectName({
   )
 }
 
-/** Why an object fails, with a link to the responsible object. */
+/** Shows the cause of a failure, with a link to the responsible object. */
 export function CauseNotice({
   context,
   cause,

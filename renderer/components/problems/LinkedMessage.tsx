@@ -15,10 +15,10 @@ interface LinkedMessageProps {
   readonly onNavigate?: () => void
 }
 
-/** Workload controllers create objects in their own namespace. Argo CD and Flux can use any namespace. */
+/** Matches errors from workload controllers, which create objects only in their own namespace. */
 const workloadMessage = /^(Error creating|create (Pod|Claim) |pods |\w+ quota: |violates |\[?m(in|ax)imum )/i
 
-/** The message of a condition or event. The policy, binding, webhook or quota that it names is a link. */
+/** Renders a condition or event message, linking any policy, binding, webhook or quota in it. */
 export function LinkedMessage({ context, namespace, text, onNavigate }: LinkedMessageProps): ReactNode {
   const denials = useMemo(() => findDenials(text), [text])
   const params = { contexts: [context], text, namespace: workloadMessage.test(text) ? namespace : '' }
@@ -43,11 +43,11 @@ export function LinkedMessage({ context, namespace, text, onNavigate }: LinkedMe
       position = end
     }
   }
-  // Only JSX children are shortened when they are too long to lay out, so do not return a bare array.
+  // Return a fragment, not an array: overly long text is truncated only in JSX children.
   return <>{[...parts, visibleText(text.slice(position))]}</>
 }
 
-/** The second name in a policy's denial is the binding. */
+/** A policy denial message mentions the policy first and its binding second. */
 function targetAt(target: CauseTarget, spanIndex: number): CauseTarget {
   if (target.type !== 'policy' || spanIndex === 0) return target
   return { ...target, selection: { policy: '', binding: target.selection.binding, rules: [] } }

@@ -52,7 +52,7 @@ function Watcher({ context, isReady, isForeground }: WatcherProps): null {
     const timer = setTimeout(() => setIsStarted(true), isForeground ? 0 : backgroundDelayMs)
     return () => clearTimeout(timer)
   }, [isReady, isForeground])
-  // The background stream is paused in a very large cluster. Only then does Overview need a stream of its own.
+  // Background checks pause on very large clusters, so Overview then opens a foreground stream.
   const background = useStream(
     'graph.problems',
     isStarted || isForeground ? { context, isBackground: true } : null,

@@ -48,7 +48,7 @@ export function violationRef(
   return { resource: { group: info.group, version: info.version, resource: info.resource }, namespace, name }
 }
 
-/** Null for a tool that only writes reports, whose policies are not objects in the cluster. */
+/** Returns the URL of the violated policy, or null if it is not shown in the Policies view. */
 function getPolicyUrl(context: ContextId, violation: Violation): string | null {
   const { engine = 'Kubernetes', kind, policy, binding: name } = sourceRule(violation)
   if (!['Kubernetes', 'Kyverno', 'Gatekeeper'].includes(engine) || kind.endsWith('WebhookConfiguration'))
@@ -65,7 +65,7 @@ function getPolicyUrl(context: ContextId, violation: Violation): string | null {
 interface ViolationLineProps {
   readonly context: ContextId
   readonly violation: Violation
-  /** The part that the surrounding page already names. */
+  /** Hides the policy or object name if the surrounding page already shows it. */
   readonly omit?: 'policy' | 'object'
 }
 

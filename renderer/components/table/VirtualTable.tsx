@@ -51,7 +51,7 @@ export interface VirtualTableProps {
   readonly onKey: (event: KeyboardEvent, row: Row | undefined, selected: ReadonlySet<string>) => void
   /** Called on right-click, Shift+F10, the Menu key or `m`. */
   readonly onMenu?: (request: RowMenuRequest) => void
-  /** Each new object activates the row with this key and scrolls to it. */
+  /** Activates and scrolls to the row with this key. Pass a new object to trigger it again. */
   readonly reveal?: { readonly key: string } | undefined
   readonly contextName: (row: Row) => string
   readonly contextColor: (row: Row) => number

@@ -41,7 +41,7 @@ export function isStatusColumn(name: string): boolean {
   return /^(status|phase|state|health|ready status|type|sync status|health status)$/i.test(name)
 }
 
-/** Adds the reason where the cell does not explain the state, as with `3/3` for a stuck rollout. */
+/** Appends the health reason if the cell text hides a problem, such as `3/3` on a stuck rollout. */
 export function healthCellText(
   { health, cells }: Row,
   column: { readonly name: string; readonly index: number },

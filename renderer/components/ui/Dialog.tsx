@@ -79,7 +79,7 @@ export function ConfirmDialog({
   )
 }
 
-/** A dialog that only informs. Close has the focus. */
+/** An informational dialog with an auto-focused Close button. */
 export function MessageDialog(props: Omit<DialogProps, 'primary'>) {
   return <Dialog {...props} primary={{ text: 'Close', autoFocus: true, onPress: props.onClose }} />
 }

@@ -20,7 +20,7 @@ export interface PathFieldProps {
   readonly onSubmit: () => void
 }
 
-/** A path input for the engine's machine. Tab completes the common prefix, and arrow keys select. */
+/** A file path input with completion. Tab completes the common prefix, and arrow keys select. */
 export function PathField(props: PathFieldProps) {
   const { label, value, completions, error, hint, isCompact = false, onChange, onSubmit } = props
   const id = useId()

@@ -12,7 +12,7 @@ export interface SplitPaneProps {
   readonly second: ReactNode | null
   /** The initial size of the second pane. */
   readonly initialPercent?: number
-  /** For a list and its details: adds buttons that give either one all the space. */
+  /** Adds buttons that maximize either pane of a list/details layout. */
   readonly isExpandable?: boolean
 }
 

@@ -12,13 +12,13 @@ export interface SearchOption {
   readonly aliases?: readonly string[]
 }
 
-/** Case matters, because user names and other typed values are case-sensitive. */
+/** Ranks exact matches: 2 for the ID or label, 1 for an alias. Case-sensitive, like user names. */
 function exactness({ id, label, aliases = [] }: SearchOption, text: string): number {
   if (text === '') return 0
   return id === text || label === text ? 2 : aliases.includes(text) ? 1 : 0
 }
 
-/** The matching options, best first, and whether the text is exactly a name of the first one. */
+/** Returns the matching options, best first. `isExact` is true if the best one matches exactly. */
 export function searchOptions(
   options: readonly SearchOption[],
   text: string,

@@ -8,7 +8,7 @@ interface StatusNoteProps {
   readonly detail: string | undefined
 }
 
-/** A chip that names a gap in the data, followed by its explanation. */
+/** Shows a chip and an explanation for missing or stale data. */
 export function StatusNote({ tone, title, detail }: StatusNoteProps) {
   return (
     <p className={styles.note}>

@@ -42,7 +42,7 @@ interface AccessViewProps extends ContextProps {
   readonly place: AccessParams
 }
 
-/** Who can do what, the permissions of a subject, escalation paths, and flow control. */
+/** The Access view, with tabs for RBAC queries, escalation risks and flow control. */
 export function AccessView({ context, place }: AccessViewProps): ReactNode {
   const query = toQuery(place)
   const { value, error } = useStream('access.view', { context, query }, { updateWith: 'query' })

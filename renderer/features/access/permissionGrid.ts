@@ -28,7 +28,7 @@ export function buildPermissionGrid(
   const resourcesByName = new Map(resources.map(info => [resourceText(info), info]))
   const findInfo = ({ group, resource }: PermissionRow['target']): ResourceInfo | undefined =>
     resourcesByName.get(resourceText({ group, resource: resource.split('/')[0] ?? '' }))
-  // The `*` verb includes `get` on a Namespace and `bind` on a ClusterRole.
+  // A wildcard verb in a RoleBinding still grants `get` on Namespaces and `bind` on ClusterRoles.
   const isEffective = (target: Permission): boolean =>
     target.namespace === '' ||
     (target.verb === '*' && ['namespaces', 'clusterroles'].includes(target.resource)) ||

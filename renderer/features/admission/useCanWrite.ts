@@ -1,7 +1,7 @@
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
-/** False for a snapshot or a read-only context, and if the API server denies all the verbs. */
+/** Returns whether the context is writable and the user is allowed at least one of the verbs. */
 export function useCanWrite(context: ContextId, ref: ObjectRef | null, verbs: readonly string[]): boolean {
   const entry = useContextEntry(context)
   const target = ref !== null && entry?.origin !== 'snapshot' && !entry?.isReadOnly ? ref : null

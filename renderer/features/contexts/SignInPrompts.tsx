@@ -7,7 +7,7 @@ import { errorBody } from '#shared/errors/index.ts'
 import type { OutputPart, RunningSignIn } from '#shared/ipc/index.ts'
 import styles from './SignInPrompts.module.css'
 
-/** Most runs return a cached token and should not show anything. */
+/** Delay the prompt, because most plugin runs return a cached token almost immediately. */
 const outputDelayMs = 300
 const silentDelayMs = 3000
 

@@ -71,7 +71,7 @@ export function removeSnapshot(entry: ContextEntry): void {
     .then(() => announce(`Removed ${entry.label} from the list. Its files were not deleted.`), announceError)
 }
 
-/** Changing the assumption closes the snapshot, so an open snapshot is opened again. */
+/** Marks a snapshot as complete or not. This closes the snapshot, so reopen it if it was open. */
 export function assumeComplete(context: ContextId, isComplete: boolean, isOpen: boolean): void {
   engine
     .call('snapshots.assumeComplete', { context, assumeComplete: isComplete })

@@ -32,7 +32,7 @@ const columns = [
   column('Namespace'),
   column('First seen', 'date'),
 ]
-/** The details pane has the other fields. */
+/** The columns for narrow windows. The details pane shows the omitted fields. */
 const narrowColumns = columns.slice(0, 5)
 const newestFirst = { column: 'Last seen', descending: false }
 /** The minimum window width, in pixels, at which the details fit beside the list. */

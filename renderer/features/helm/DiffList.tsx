@@ -20,7 +20,7 @@ interface DiffListProps {
 
 const pageSize = 30
 
-/** One diff per object, below each other. */
+/** Renders a vertical list with one diff per object. */
 export function DiffList({ entries, ...labels }: DiffListProps): ReactNode {
   const [limit, setLimit] = useState(pageSize)
   return (

@@ -5,6 +5,6 @@ import { ReleasePage, type ReleasePageProps } from './ReleasePage.tsx'
 export function HelmView(props: ReleasePageProps): ReactNode {
   const { context, namespace, name } = props
   if (name === '' || namespace === '') return <ReleaseList context={context} />
-  // The key hides revealed values again when the tab shows another release.
+  // Remount for each release so that revealed values do not carry over.
   return <ReleasePage key={`${context} ${namespace} ${name}`} {...props} />
 }

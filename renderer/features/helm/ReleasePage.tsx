@@ -74,7 +74,7 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
   const selected = items.some(({ id }) => id === tab) ? tab : revisions.length > 1 ? 'changes' : 'resources'
   const select = (id: string): void =>
     navigate(addressOf.helm(context, namespace, name, id), { replace: true })
-  // The header already shows a failure that has no further cause.
+  // Skip problems caused by the release itself, because the header already shows them.
   const cause = findProblemsForObject(useProblems(context), { kind: 'HelmRelease', namespace, name }).find(
     ({ responsible }) => responsible.kind !== 'HelmRelease',
   )

@@ -81,7 +81,7 @@ function workloadGrid({ from, to, cells, outcomes }: NonNullable<NetworkResult['
   }
 }
 
-/** Sources as rows and destinations as columns. A cell of two namespaces opens to their workloads. */
+/** A source-by-destination matrix. Opening a namespace cell drills down to its workloads. */
 export function NetworkMatrix({
   result,
   onChange,

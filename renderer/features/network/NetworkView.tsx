@@ -27,7 +27,7 @@ function toQuery({ from, to, port, tab, cell, focus }: NetworkParams): NetworkQu
   }
 }
 
-/** Whether one workload can reach another, the matrix of all connections, and allowed peers. */
+/** The Network view: a connection check, the connectivity matrix and the peer graph. */
 export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
   const query = toQuery(place)
   const {
@@ -37,7 +37,7 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
   } = useStream('network.view', { context, query }, { updateWith: 'query' })
   // Keep showing the previous result while the next one is computed, except for the connection check.
   const result = useLastLoaded(value?.result ?? null)
-  // Another cell's grid must not stay on screen under the new cell's title.
+  // Track which cell the result belongs to, so that a stale grid is not shown for a new cell.
   const shownCell = useRef('')
   const isCurrent = value?.result != null && JSON.stringify(streamParams?.query) === JSON.stringify(query)
   if (isCurrent) shownCell.current = place.cell

@@ -19,7 +19,7 @@ export function toSearchOptions(refs: readonly NetworkRef[]): readonly SearchOpt
   return refs.map(ref => ({ id: refId(ref), label: refLabel(ref), detail: ref.kind, aliases: [ref.name] }))
 }
 
-/** A Service often has the name of its workload, but different ports. */
+/** Labels Services with their kind, because they often share a name with their workload. */
 function describeTarget(
   options: readonly SearchOption[],
   id: string,

@@ -8,7 +8,6 @@ export type KeyChanges = Extract<Operation, { readonly type: 'keys' }>['set']
 export interface KeyLine {
   readonly key: string
   readonly bytes: number
-  /** `kept` means unchanged. */
   readonly state: 'unchanged' | 'changed' | 'added' | 'removed'
   readonly form: KeyValue['format'] | null
 }

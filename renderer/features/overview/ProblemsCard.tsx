@@ -98,7 +98,7 @@ function Gaps({
     isNotInSnapshot(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
   )
   const namesOf = (group: Coverage['unreadable']): readonly string[] => group.map(({ kind }) => kind)
-  // Failures are unexpected, so they are named even when access is limited.
+  // With namespace-limited access, Forbidden errors are expected, so list only other errors.
   const listedGaps = namespaces.length === 0 ? gaps : gaps.filter(({ error }) => error.kind !== 'denied')
   return (
     <details className={styles.gaps}>

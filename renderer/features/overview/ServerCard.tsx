@@ -3,7 +3,7 @@ import type { ControlPlane, HealthReport } from '#shared/ipc/index.ts'
 import { Card, formatNumber } from './Card.tsx'
 import styles from './Overview.module.css'
 
-/** The API server's version and health. The problem list names the checks that fail. */
+/** Shows the API server's version and health. Failed checks appear in the Problems card. */
 export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPlane }) {
   const { server, health, takenAt } = controlPlane
   if (takenAt !== null) return <SnapshotCard server={server} takenAt={takenAt} />

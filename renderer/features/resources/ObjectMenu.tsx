@@ -21,7 +21,7 @@ interface ObjectMenuProps extends ObjectProps {
   readonly onClose: () => void
 }
 
-/** A Pod has many actions. These are behind More. */
+/** Less common Pod actions, which are hidden until the user selects More. */
 const rarePodActions = new Set(['attach', 'debug', 'files', 'resize', 'containers', 'labels', 'annotations'])
 
 /** The context menu of list rows and map nodes. It leaves out actions that the user has no permission for. */

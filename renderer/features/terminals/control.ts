@@ -1,6 +1,6 @@
 /**
- * Every window can show the same terminal, but its process has one size and expects one response to each query.
- * Both come from the window in which the user typed last.
+ * Coordinates windows that show the same terminal. The window in which the user last typed owns the terminal:
+ * it sets the size and replies to the process's queries.
  */
 export class TerminalControl {
   readonly #channel: BroadcastChannel

@@ -197,7 +197,7 @@ export class TerminalScreen {
       this.#listener.onFind()
       return false
     }
-    // On macOS, an unhandled ⌘⇧C would reach the menu and leave the view. ⌘C is the system's own Copy.
+    // Handle ⌘⇧C too, or macOS would trigger the app menu's shortcut. ⌘C copies natively.
     if ((event.ctrlKey || isCommand) && event.shiftKey && key === 'c') {
       event.preventDefault()
       if (this.selection !== '') this.#listener.onCopy(this.selection)

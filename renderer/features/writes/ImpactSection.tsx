@@ -25,7 +25,7 @@ const maxVisibleCauses = 3
 const maxVisibleLines = 4
 const maxVisibleExamples = 4
 
-/** What a plan would do to the rest of the cluster. Renders nothing for an unrelated change. */
+/** Shows a plan's predicted impact on other objects. Renders nothing if no check applies. */
 export function ImpactSection({ plan, steps, onLeave }: ImpactSectionProps): ReactNode {
   // Snapshots and read-only contexts reject every step, but the impact can still be predicted.
   const isReadOnly = useContextEntry(plan.context)?.origin === 'snapshot' || plan.isReadOnly

@@ -12,7 +12,7 @@ export interface OwnershipConflict extends FieldConflict {
   readonly decision: Decision | null
 }
 
-/** Returns the plan's conflicts, plus those already left or released, so that the user can change them. */
+/** Returns the plan's conflicts plus previously resolved ones, so the user can revise them. */
 export function collectConflicts(
   { steps }: Plan,
   previous: readonly OwnershipConflict[],
@@ -22,7 +22,7 @@ export function collectConflicts(
     conflicts.flatMap(conflict => {
       if (ref === null) return []
       const key = `${refKey(ref)} ${conflict.field}`
-      // The plan forces any conflict that it still reports, so only `take` counts as resolved.
+      // The plan force-applies every field it still reports, so only `take` counts as resolved.
       const decision = decisions.get(key) === 'take' ? ('take' as const) : null
       return [{ ...conflict, key, kind, ref, decision }]
     }),

@@ -33,8 +33,8 @@ export function actionOf(
 }
 
 /**
- * What a key handler switches on: the action ID if the key is bound to one, else the key's name, such as
- * `ArrowDown`. Empty for an unbound key with Ctrl, Alt or Command.
+ * Returns the key's action ID if it is bound, otherwise its name, such as `ArrowDown`. Returns an empty
+ * string for an unbound key pressed with Ctrl, Alt or Command.
  */
 export function commandOf(event: Partial<KeyPress>): string {
   return actionOf(event) ?? (event.ctrlKey || event.metaKey || event.altKey ? '' : (event.key ?? ''))

@@ -17,7 +17,7 @@ interface SharedStream {
 
 const sharedStreams = new Map<string, SharedStream>()
 const initialState = { value: null, error: null }
-/** A view that replaces another one reuses its stream. */
+/** Delays closing an unused stream so that the next view can reuse it. */
 const lingerMs = 2000
 
 /** The API resources of an open context. Null until they are known. */

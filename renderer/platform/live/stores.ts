@@ -139,7 +139,7 @@ export function useSession(context: ContextId): SessionState | null {
   return sessions(state => state.value?.find(session => session.context === context) ?? null)
 }
 
-/** True while an open context has no connection. The connection banner reports that, so views need not. */
+/** Returns true while an open context is disconnected, which the connection banner reports. */
 export function useIsDisconnected(context: ContextId): boolean {
   const session = useSession(context)
   return session !== null && session.phase !== 'ready' && session.phase !== 'closed'

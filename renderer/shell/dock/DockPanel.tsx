@@ -89,7 +89,7 @@ interface WhenConnectedProps extends ContextProps {
   readonly children: React.ReactNode
 }
 
-/** A context may have been closed since, or not be open yet after a restart. */
+/** Renders its children once the context is connected. A tab's context may be closed. */
 function WhenConnected({ context, children }: WhenConnectedProps) {
   const entry = useContextEntry(context)
   const session = useSession(context)

@@ -80,7 +80,7 @@ export function webhookPath({ client }: Webhook): string {
   return client.type === 'service' ? client.service.path : client.url.replace(/^\w+:\/\/[^/]*/, '')
 }
 
-/** For a manifest that omits the path. */
+/** Returns the engine's default webhook path, for manifests that omit it. */
 function getDefaultPath({ name, phase }: Webhook): string {
   if (name.endsWith('.gatekeeper.sh')) return phase === 'mutating' ? '/v1/mutate' : '/v1/admit'
   const [, type, failurePolicy] = /^(validate|mutate)\.kyverno\.svc-(fail|ignore)$/.exec(name) ?? []

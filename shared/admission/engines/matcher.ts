@@ -22,7 +22,7 @@ export interface Subject {
   readonly request: TraceRequest
   /** The new object, or the old one for a deletion. Null if unknown. */
   readonly object: JsonObject | null
-  /** Empty for a cluster-scoped object. A Namespace has its own name. */
+  /** Empty for a cluster-scoped object. For a Namespace object, this is its name. */
   readonly namespace: string
   readonly isNamespace: boolean
   /** Null if unknown. */
@@ -63,7 +63,7 @@ export function allOf(matchers: readonly Matcher[]): Matcher {
   }
 }
 
-/** If nothing matches, reports an alternative for the right kind if there is one. */
+/** Matches if any matcher does. Otherwise prefers to report a mismatch other than `kinds`. */
 export function anyOf(matchers: readonly Matcher[]): Matcher {
   return subject => {
     const mismatches: Mismatch[] = []

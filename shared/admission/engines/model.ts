@@ -39,7 +39,7 @@ export interface EnginePolicy extends EngineResource {
   readonly engine: EngineId
   readonly isDeprecated: boolean
   readonly readiness: Readiness
-  /** Null for Gatekeeper, where only the webhook has one. */
+  /** Null for Gatekeeper, which sets `failurePolicy` only on its webhook. */
   readonly failurePolicy: string | null
   readonly rules: readonly EngineRule[]
   /** A template's constraints. Null for kinds that need no binding. */
@@ -86,7 +86,7 @@ export interface EngineBinding extends EngineResource {
 }
 
 export interface EngineException extends EngineResource {
-  /** The policies that it names. `kind` is empty for the legacy kind, and `rules` is empty for the new one. */
+  /** The exempted policies. Legacy exceptions leave `kind` empty; CEL exceptions leave `rules` empty. */
   readonly targets: readonly {
     readonly kind: string
     readonly name: string
@@ -102,7 +102,7 @@ export interface EngineException extends EngineResource {
 export interface EngineCheck {
   readonly rule: EngineRule
   readonly binding: EngineBinding | null
-  /** Before per-namespace overrides. */
+  /** The default actions, before per-namespace overrides are applied. */
   readonly actions: readonly EngineAction[]
   /** The matched resources as native rules, autogen included. Names, labels and users can narrow them. */
   readonly resources: readonly Rule[]
@@ -129,7 +129,7 @@ export interface Installation {
   readonly engine: EngineId
   readonly policies: readonly EnginePolicy[]
   readonly exceptions: readonly EngineException[]
-  /** Constraints whose template is missing, as in a snapshot, under a placeholder. They can only be matched. */
+  /** Placeholder policies for constraints whose template is missing. Matched but never evaluated. */
   readonly incomplete?: readonly EnginePolicy[]
   /** The engine-wide exclusions: Kyverno's ConfigMap or Gatekeeper's Config. */
   filter(check: EngineCheck, point: EnforcementPoint): Matcher

@@ -15,7 +15,7 @@ import { type Fields, type JsonObject, type KubeObject, listOf, textAt } from '#
 import type { Mismatch } from './matcher.ts'
 import type { EngineContext, EngineExpression, Outcome } from './model.ts'
 
-/** An engine brings its own CEL libraries, so the cluster's version does not limit them. */
+/** The Kubernetes minor version used for CEL. Fixed, because engines bundle their own libraries. */
 export const engineMinor = 36
 
 export function notEvaluated(reason: string, field: string): Outcome {
@@ -93,7 +93,7 @@ export function celInput(
   return { ...withNamespace(base, namespace), isBrief }
 }
 
-/** Runs a program from `compileAsNative`. `locate` maps a native field path to the engine's. */
+/** Runs a program from `compileAsNative`. `mapField` converts native field paths to engine paths. */
 export function evaluateAsNative(
   program: CompiledPolicy,
   params: JsonObject | null,

@@ -3,9 +3,9 @@ import { childrenOf, type Expr, MapValue, type Observed } from '#shared/cel/inde
 import type { DeclaredVariables } from '#shared/cel/kubernetes/index.ts'
 import { at, textAt } from '#shared/kube/index.ts'
 
-/** A path in which null stands for a computed key. Computed keys are left out because they may be secret. */
+/** A field path. Computed keys are replaced by null, because they may contain Secret data. */
 type Path = readonly (string | number | null)[]
-/** The paths that each macro variable stands for. */
+/** Maps each variable in scope to the field paths it refers to. */
 type Scope = ReadonlyMap<string, readonly Path[]>
 
 const maxPaths = 8
@@ -100,7 +100,7 @@ class FieldFinder {
     return isVariable ? this.#evaluation.variables.find(expr.field)?.expr : undefined
   }
 
-  /** The element at which a macro stopped. In a filtered or concatenated list, it is found by its name. */
+  /** Returns paths to the element where a macro stopped. Derived lists are searched by `name`. */
   #element(macro: Expr & { kind: 'comprehension' }, scope: Scope): readonly Path[] {
     const { object, trace } = this.#evaluation
     const element = trace.get(macro.id)?.element

@@ -82,8 +82,8 @@ export function decodeMutated(
 }
 
 /**
- * Why the API server cannot decode an object whose `apiVersion` or `kind` was mutated. A built-in object may lose
- * them, because its Go type is known. A custom resource with another kind fails later, in validation.
+ * Returns the decoding error caused by a mutated `apiVersion` or `kind`, or null. A built-in object may omit
+ * both, because its Go type is known. A custom resource with a changed kind fails later, in validation.
  */
 function checkTypeMeta(
   { apiVersion, kind }: JsonObject,

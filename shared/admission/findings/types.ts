@@ -84,7 +84,7 @@ export function bySeverity<Item extends Pick<Finding, 'severity'>>(
   return findings.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity))
 }
 
-/** The first of the findings that have the same check, severity and title. */
+/** A group of findings with the same check, severity and title, represented by its first member. */
 export interface FindingRow extends Finding {
   readonly members: readonly Finding[]
 }

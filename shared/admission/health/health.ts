@@ -60,7 +60,7 @@ export function getCallIdentifiers({
   return { id: `${phase}/${configuration}/${name}`, series: `${phase}/${name}`, name }
 }
 
-/** Webhooks with the same name that can fail independently. Metrics and errors omit the configuration. */
+/** Finds same-named webhooks with a different backend. Metrics cannot distinguish between them. */
 function findSameNamedWebhooks(
   { webhook, path }: WebhookEntry,
   allEntries: readonly WebhookEntry[],
@@ -88,7 +88,7 @@ function attributedVerdict(
   const verdict = getCallVerdict({ ...evidence, observations }, webhook.timeoutSeconds.value, now)
   const shared = evidence.observations.findLast(({ source }) => source === 'metrics' || source === 'totals')
   if (duplicate === undefined || shared === undefined || shared.from < verdict.observedAt) return verdict
-  // Newer shared metrics cannot set a status, but they make it unverified if they contradict it.
+  // Metrics shared by same-named webhooks are ambiguous. If they disagree, report "not verified".
   if (verdict.status === (shared.counts.failed ? 'failing' : 'working')) return verdict
   return notVerified(`${describeCalls(shared)}, but a webhook in ${duplicate.ref.name} has the same name`)
 }

@@ -91,7 +91,7 @@ export interface WebhookHealth extends CallVerdict {
   readonly serving: ServingCertificate
   /** The calls of the last 10 minutes. */
   readonly counts: Counts
-  /** `counts` has the totals since the API server started, because no later call was observed. */
+  /** True if `counts` covers the API server's whole uptime, because no interval data exists. */
   readonly isTotal: boolean
   /** Newest first. */
   readonly events: readonly HealthEvent[]

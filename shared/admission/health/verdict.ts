@@ -32,7 +32,7 @@ export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, n
     return { status: 'failing', reason: error ? parseCallError(error) : describeCalls(newest), observedAt }
   }
   if (now - observedAt > successExpiryMs) return notVerified('no calls observed in the last hour')
-  // The duration of a test includes the rest of the request, so only metrics give a latency.
+  // Latency comes only from metrics, because a test call's duration includes the whole request.
   const counts = current.findLast(observation => observation.source !== 'test')?.counts ?? {}
   const hasP99 = (counts.calls ?? 0) >= minCallsForP99
   const latency = counts.failed ? null : quantile(counts, hasP99 ? 0.99 : 0.5)
@@ -47,8 +47,8 @@ function sinceChange({ observations, changedAt, isChangeObserved }: CallEvidence
   const hasEarlierError = observations.some(({ source, at }) => source === 'error' && at < changedAt)
   return observations.filter(({ source, at, counts }) => {
     if (at < changedAt || source !== 'totals') return at >= changedAt
-    // Totals have no timestamps. Ignore their failures if an error predates the change, and their successes
-    // if the change is recent.
+    // Cumulative totals may include calls from before the webhook changed. Ignore their failures if an error
+    // was logged before the change, and their successes if the change is recent.
     return counts.failed ? !hasEarlierError : at - changedAt > recentMs
   })
 }

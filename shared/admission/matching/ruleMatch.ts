@@ -12,7 +12,7 @@ interface PolicyRule {
   readonly title: string
 }
 
-/** `score` is the number of characters of the message that the rule explains. */
+/** `score` is the number of message characters that match the rule. */
 type ScoredRule = PolicyRule & { readonly score: number }
 
 /** The score of a rule that can produce any message. It loses against every other match. */
@@ -22,7 +22,7 @@ const minTruncatedLength = 12
 
 const compact = (text: string): string => compactText(text).text
 
-/** The rules that explain the message best: several if it is ambiguous, none if no rule can produce it. */
+/** Returns the rules that best match the message: several for a tie, or none. */
 export function matchRules(object: KubeObject, message: string): readonly PolicyRule[] {
   const text = compact(message)
   if (text.startsWith('failedtoconfigure')) return []

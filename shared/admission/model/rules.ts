@@ -65,7 +65,7 @@ function scopeMatches(scope: string, request: RequestShape): boolean {
   return scope === 'Namespaced' ? namespaced : scope === 'Cluster' && !namespaced
 }
 
-/** `pods/*` covers pods too; `*` covers no subresource; `*` + `/*` everything. */
+/** Matches a resource pattern. `pods/*` also matches `pods`, and `*` matches no subresources. */
 export function resourceMatches(pattern: string, resource: string, subresource: string): boolean {
   const slash = pattern.indexOf('/')
   const main = slash < 0 ? pattern : pattern.slice(0, slash)

@@ -143,7 +143,7 @@ function toPhrase({ key, operator, values }: LabelRequirement): string {
   }
 }
 
-/** A test on a namespace. `field` names its origin in reasons. With `excludes`, a match exempts the namespace. */
+/** A condition on a namespace. `field` is its source, for messages. `excludes` negates it. */
 export type NamespaceCondition = { readonly field: string; readonly excludes?: boolean } & (
   | { readonly type: 'selector'; readonly selector: LabelSelector }
   /** A name can contain the wildcards `*` and `?`. */

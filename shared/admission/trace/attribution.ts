@@ -46,11 +46,11 @@ const mutatingPolicy = (name: string, binding?: string): Attribution => ({
 export type MessagePattern = readonly [RegExp, (match: readonly string[]) => Attribution]
 
 /**
- * The API server's denial messages. `findDenials` also matches them with all spaces removed, so every
- * repetition must be bounded or end at a delimiter that the pattern's start contains. That keeps matching linear.
- *
- * Sources: apiserver, pkg/admission/plugin/{webhook,policy} and
- * pkg/endpoints/handlers/responsewriters; kubernetes, plugin/pkg/admission; pod-security-admission.
+ * Patterns for the API server's denial messages. `findDenials` also matches them with all spaces removed. To
+ * keep matching linear, each quantifier must be bounded or stop at a delimiter that appears earlier in the
+ * pattern.
+ * Sources: apiserver, pkg/admission/plugin/{webhook,policy} and pkg/endpoints/handlers/responsewriters;
+ * kubernetes, plugin/pkg/admission; pod-security-admission.
  */
 const denialPatterns: readonly MessagePattern[] = [
   [
@@ -89,7 +89,7 @@ const denialPatterns: readonly MessagePattern[] = [
   [/^namespaces "[^"]+" not found$/, () => builtIn('NamespaceLifecycle')],
 ]
 
-/** Adds a mutating policy's configuration error, which `attributeDenial` does not report. */
+/** Patterns for pasted errors: all denials, plus a mutating policy's configuration error. */
 export const pastedPatterns: readonly MessagePattern[] = [
   ...denialPatterns,
   [/policy "([^"]+)" denied request/, ([policy = '']) => mutatingPolicy(policy)],

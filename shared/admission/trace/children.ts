@@ -32,7 +32,7 @@ export function originSelection({ kind, namespace, name, constraint, field }: Po
 
 const effects: readonly StepOutcome[] = ['denied', 'warned', 'audited']
 
-/** The rule with the strongest effect. An observed result comes before a predicted one. */
+/** Returns the child step with the most severe outcome, preferring observed results. */
 export function decidingStep(children: readonly TraceStep[]): TraceStep | undefined {
   const steps = effects
     .map(effect => children.filter(({ outcome }) => outcome === effect))
@@ -40,7 +40,7 @@ export function decidingStep(children: readonly TraceStep[]): TraceStep | undefi
   return steps?.find(({ certainty }) => certainty === 'observed') ?? steps?.[0]
 }
 
-/** The rule that gives an engine's webhook its outcome. Any other step is its own cause. */
+/** Returns the child step that determined a step's outcome, or the step itself if there is none. */
 export function causeOfStep(step: TraceStep): TraceStep {
   const child = decidingStep(step.children ?? [])
   return child?.outcome === step.outcome ? child : step

@@ -34,9 +34,9 @@ export interface Denial {
   readonly namespace: string
   /** The name of the requested object. Empty if the text does not name it. */
   readonly name: string
-  /** The user that RBAC denied, including spaces. Empty if the text names none or is wrapped there. */
+  /** The user that RBAC denied. Empty if the text has no user or the name may be line-wrapped. */
   readonly user: string
-  /** The name of the policy, webhook or quota, then the name of the binding. Otherwise the whole phrase. */
+  /** Locations of the policy, webhook, quota and binding names, or else of the whole phrase. */
   readonly spans: readonly Span[]
 }
 
@@ -60,7 +60,7 @@ export function findDenials(original: string): readonly Denial[] {
   const plain = parse(original)
   const stripped = withoutLinePrefix(original)
   const unprefixed = stripped === original ? plain : parse(stripped)
-  // Similar errors on consecutive lines also start alike. Removing that start loses information.
+  // The common start of similar errors can be mistaken for a log prefix, so keep the better parse.
   const score = (denials: readonly Denial[]): number =>
     denials.length + denials.filter(denial => denial.namespace).length
   return score(unprefixed) >= score(plain) ? unprefixed : plain

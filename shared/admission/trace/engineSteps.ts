@@ -36,7 +36,7 @@ export interface Prediction {
 
 const states = new WeakMap<Run, EngineState>()
 
-/** Read on first use, so that other clusters load nothing. Unreadable policies make only their webhooks unknown. */
+/** Loads engine policies lazily, so that traces that involve no engine make no extra requests. */
 function getEngineState(run: Run): EngineState {
   const state = states.get(run) ?? run.engines.offline ?? readEngines(run.untrackedCluster)
   states.set(run, state)
@@ -64,7 +64,7 @@ export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
   const children = results.map(result => createChildStep(result, webhook, run))
   const { verdict, denial, warnings } = engineResponse(state, engine, results, request)
   const incompleteReason = offline ? null : explainIncomplete(webhook, engine, results, run)
-  // Without a path, the rules are only those that a webhook of this name usually runs.
+  // Without a path, the rules are guessed from the webhook's name, so the response is unknown.
   if (!offline && webhookPath(webhook) === '')
     return {
       response: null,
@@ -99,7 +99,7 @@ function predictLabelCheck(run: Run): Prediction | null {
   return { response: { type: 'answered', allowed: true }, children: [], reason }
 }
 
-/** Why the webhook may do more than the loaded policies show, or null. */
+/** Returns why the loaded policies may not fully determine the webhook's response, or null. */
 function explainIncomplete(
   webhook: Webhook,
   engine: EngineId,
@@ -204,7 +204,7 @@ function createChildStep(result: EngineResult, { phase }: Webhook, run: Run): Tr
   }
 }
 
-/** The outcome of a webhook that allows the request: that of a rule that warns or audits, if there is one. */
+/** Returns the outcome of a webhook that allows the request: `warned`, `audited` or `passed`. */
 export function allowedOutcome(children: readonly TraceStep[]): StepOutcome {
   const outcome = decidingStep(children)?.outcome
   return outcome === 'warned' || outcome === 'audited' ? outcome : 'passed'

@@ -1,4 +1,4 @@
-/** Hides the prefix that a CI log, a quotation or `docker compose` puts on every line. */
+/** Strips the per-line prefix added by CI logs, quoted replies or `docker compose`. */
 
 /** Matches only at the start of a line. Quotes and these words belong to the error, not to a prefix. */
 const prefixParts = /\s*(?!Error from|Warning:|The )[^\s"'>|\]:#]{0,200}[\s>|\]:#]/gy
@@ -25,7 +25,7 @@ export function withoutLinePrefix(text: string): string {
     Math.max(0, Math.min(errorIndex, nonEmptyLines.length - 2)),
   )
   let prefix = sharedParts(first, splitPrefix(second))
-  // A selection often starts after the prefix of its first line.
+  // Copied text often omits the first line's prefix, so compare the next two lines instead.
   if (prefix.length === 0 && /^(\[?\d|>|\S+ +\|)/.test(second))
     prefix = sharedParts(third, splitPrefix(second))
   return lines

@@ -14,7 +14,7 @@ export interface Mention<Rule> {
 }
 
 interface Mark<Rule> {
-  /** Null for the name of a policy in Kyverno's YAML. */
+  /** Null if the match is a policy name in Kyverno's YAML, rather than a rule name. */
   readonly rule: Rule | null
   readonly start: number
   readonly end: number
@@ -45,7 +45,7 @@ function getSearchPhrases({ engine, name, rule, constraint }: PolicyOrigin): rea
   return ruleNames(rule).map(ruleName => `policy${name}.${ruleName}`)
 }
 
-/** The denial of a ClusterPolicy or Policy is a map from policy to rule to message. */
+/** Finds rule names in a Kyverno denial formatted as YAML: `policy: { rule: message }`. */
 function yamlMarks<Rule extends HasOrigin>(
   { text, offsets }: CompactText,
   rules: readonly Rule[],
@@ -78,7 +78,7 @@ function yamlMarks<Rule extends HasOrigin>(
   return [...headers, ...marks]
 }
 
-/** The rules that a message names, in order. */
+/** Returns the rules that a message mentions, in order of appearance. */
 export function findMentions<Rule extends HasOrigin>(
   message: string,
   rules: readonly Rule[],

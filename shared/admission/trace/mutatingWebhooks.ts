@@ -40,7 +40,7 @@ function toRequestVersion(document: JsonObject, { request, cluster }: Run): Json
   return kindInfo.type === 'builtIn' ? convertBuiltIn(document, kind) : null
 }
 
-/** Records why the webhook is not called and returns null, unless it is to be called. */
+/** Selects a webhook for calling. If it is skipped, records the reason and returns null. */
 function select(hook: CompiledWebhook, run: Run, round: 0 | 1): CallSelection | null {
   const selection = selectWebhook(hook, run)
   if (selection.type === 'step') {
@@ -70,7 +70,7 @@ function invoke(call: WebhookInvocation, run: Run): void {
     else if (patch.length === 0) recordResult(call, null, run)
     else {
       const patched = applyPatch(call, allowed.object, patch, run)
-      // Only the result of an engine's patch is predicted, not its operations.
+      // A predicted patch may differ from the engine's real operations, so it is not annotated.
       if (patched && !allowed.predicted) annotate(call, 'patch', { patch, patchType: 'JSONPatch' })
       if (patched) recordResult(call, patched, run)
     }

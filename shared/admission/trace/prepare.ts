@@ -22,7 +22,7 @@ export function prepareObject(run: Run): void {
   run.add({ ...schemaStep, kind: request.kind.kind, outcome: 'mutated', reason, change })
 }
 
-/** Repairs or rejects metadata that the mutating chain broke. `before` is the object that the chain received. */
+/** Restores or rejects metadata that a mutation made invalid. `before` is the unmutated object. */
 export function checkMutatedMetadata(run: Run, before: JsonObject | null): void {
   const { request, object } = run
   if (run.ended !== null || object === null || before === null || object === before) return

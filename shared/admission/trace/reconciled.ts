@@ -5,12 +5,12 @@ export function defaultServiceAccount(namespace: string): KubeObject {
   return { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace } }
 }
 
-/** A namespace that has no manifest. */
+/** Creates a default Namespace object for a namespace that has no manifest. */
 export function bareNamespace(name: string): KubeObject {
   return reconciled({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
 }
 
-/** A manifest with the fields that the control plane adds and that admission depends on. */
+/** Adds the fields that the control plane would set and that admission depends on. */
 export function reconciled(object: KubeObject): KubeObject {
   if (object.apiVersion !== 'v1') return object
   const { metadata } = object

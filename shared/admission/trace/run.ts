@@ -29,7 +29,7 @@ export interface EngineSetup {
   readonly hasRealResponses?: boolean
   /** The caller runs the Rego queries that have no result yet, then traces again. */
   readonly rego?: EngineOptions['rego']
-  /** Policies from test files. Each of an engine's webhooks then runs all its rules of that phase. */
+  /** Policies loaded from test files. If set, rules are selected by phase instead of webhook path. */
   readonly offline?: EngineState
 }
 
@@ -147,7 +147,7 @@ export class Run {
     if (first !== undefined) this.end(first.status, first.source, first.isCertain)
   }
 
-  /** Adds a step of the schema phase. A step with a status denies the request in the name of `source`. */
+  /** Adds a schema step. If it has a status, the request is denied and attributed to `source`. */
   addSchemaStep(details: StepDetails, source = ''): void {
     const certainty = details.outcome === 'unknown' ? 'unknown' : 'predicted'
     this.add({ phase: 'schema', kind: this.#request.kind.kind, name: '', round: 0, certainty, ...details })

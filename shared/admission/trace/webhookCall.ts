@@ -19,7 +19,7 @@ import { findServiceError } from './serviceError.ts'
  * determined without sending the object.
  */
 export type CallResult = {
-  /** For an engine's webhook: the fields that its policies give the step. */
+  /** Step fields predicted from policies. Set only for Kyverno and Gatekeeper webhooks. */
   readonly predicted?: Partial<TraceStep>
 } & (
   | {

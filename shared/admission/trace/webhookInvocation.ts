@@ -28,7 +28,7 @@ export class WebhookInvocation {
     this.turn = turn
   }
 
-  /** Returns a result that allows the request. Reports any other result and returns null. */
+  /** Calls the webhook and returns the result if allowed. Otherwise records a step and returns null. */
   call(): Extract<CallResult, { type: 'allowed' }> | null {
     const { webhook } = this.hook
     const { match, isCertain } = this.selection

@@ -7,7 +7,7 @@ import { diffFields, toFieldSet } from './walk.ts'
 /** The manager of `kubectl apply --server-side`. The API server updates the last-applied annotation only for it. */
 export const kubectlManager = 'kubectl'
 const clientSideManager = 'kubectl-client-side-apply'
-/** Owns only the annotation, so that an apply that omits the annotation does not remove it. */
+/** This manager owns the last-applied annotation, so applies that omit it do not remove it. */
 const annotationManager = 'kubectl-last-applied'
 
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
@@ -37,7 +37,7 @@ export function isAppliedByKubectl(object: KubeObject): boolean {
 interface Migration {
   /** The manager of the upcoming server-side apply. */
   readonly manager: string
-  /** Gatehouse's own manager. Its earlier applies count as kubectl's when it applies as kubectl. */
+  /** Gatehouse's manager name. Its fields are also transferred if `manager` is kubectl. */
   readonly ownManager: string
   readonly shape: Shape
 }

@@ -48,7 +48,7 @@ export function releaseFields(object: KubeObject, manager: string, paths: readon
   return withManagedFields(object, entries)
 }
 
-/** The values that a manager owns through server-side apply, without the maps, items and item keys around them. */
+/** Returns the leaf fields that a manager owns through server-side apply, excluding list keys. */
 export function appliedFields({ metadata }: KubeObject, manager: string): readonly FieldPath[] {
   const entries = metadata.managedFields ?? []
   const all = unionFields(entries)

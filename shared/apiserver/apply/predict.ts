@@ -72,7 +72,7 @@ export function predictApply(request: ApplyRequest): {
     ...owner,
     set: owner.set.difference(changed).difference(omitResetFields(difference.removed, request)),
   }))
-  // An ownership-only change keeps the previous time. A new applier gets none.
+  // If only ownership changes, the timestamp is not updated, and a new manager has no timestamp.
   const isUnchanged = live !== null && isEqual(before, content)
   const currentOwner = { ...identity, set, time: isUnchanged ? (previous?.time ?? '') : now }
   const all = [...remainingOwners, currentOwner]

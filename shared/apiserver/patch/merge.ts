@@ -74,7 +74,7 @@ export function pairListItems<Item>(live: KeyedItems<Item>, applied: KeyedItems<
   for (const [key, item] of live) {
     if (!appliedKeys.has(key)) pairs.push([item])
     else if (key === shared[nextShared]) takeAppliedThrough(shared[nextShared++])
-    // A duplicate after the last shared item lets one more applied item through.
+    // As upstream does, emit one applied item for each live duplicate after the last shared item.
     else if (nextShared === shared.length) takeAppliedThrough(applied[next]?.[0])
   }
   takeAppliedThrough()

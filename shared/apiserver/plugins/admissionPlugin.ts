@@ -120,13 +120,13 @@ export class PluginRun {
     return this.deny(admissionForbidden(request, this.object, message), sentence, details)
   }
 
-  /** Required objects are still loading or cannot be read. */
+  /** Records an unknown step because required objects are loading or unreadable. */
   unknown({ reason, gap }: UnknownLookup, details?: StepDetails): PluginResult {
     if (gap !== undefined) this.set({ gaps: [gap] })
     return this.step('unknown', reason, details)
   }
 
-  /** The plugin needs the object's content, but the trace has no object. */
+  /** Records an unknown step because the plugin needs the object, and none was provided. */
   dependsOn(content: string, prefix = 'The result depends on'): PluginResult {
     return this.step('unknown', `${prefix} ${content}. Provide an object to evaluate this step.`)
   }

@@ -42,7 +42,7 @@ function isOnlyMutatingGcFields(object: JsonObject, old: JsonObject): boolean {
 const userRulesOf = ({ cluster, request }: PluginRun): UserRules =>
   resolveUserRules(cluster, request.user, request.namespace, formatGroupResource(request.resource))
 
-/** Undefined if unknown. */
+/** Returns the authorization decision for a verb on a role, or undefined if it is unknown. */
 function decide(
   { cluster, request }: PluginRun,
   verb: string,

@@ -3,7 +3,10 @@ import { resourceInfo } from '#shared/kinds/index.ts'
 /** The API server validates and warns about Pod templates only in these groups. */
 const workloadGroups = ['', 'apps', 'batch']
 
-/** The path to the Pod template of a built-in resource, in any workload group by default. Empty for Pods. */
+/**
+ * Returns the path to a built-in resource's Pod template, or an empty path for Pods. Searches all workload
+ * groups if `group` is omitted.
+ */
 export function podTemplatePath(resource: string, group?: string): readonly string[] | undefined {
   return workloadGroups
     .filter(candidate => candidate === (group ?? candidate))

@@ -135,7 +135,7 @@ export interface TraceStep {
   readonly certainty: Certainty
   /** User-facing explanation of the outcome. */
   readonly reason: string
-  /** For a webhook with an unknown response: why it is called. Stays true after a dry run. */
+  /** Why the webhook is called. Set if its response is unknown, and still valid after a dry run. */
   readonly matchReason?: string
   /** For authorization: the user who makes the request. */
   readonly access?: { readonly user: string }
@@ -152,7 +152,7 @@ export interface TraceStep {
   readonly change?: {
     readonly before: number
     readonly after: number
-    /** The candidate steps, if it is unknown which made the change. Set on the last of them. */
+    /** The steps that may have made the change, if ambiguous. Set only on the last of those steps. */
     readonly among?: readonly string[]
   }
   readonly expressions?: readonly ExpressionTrace[]

@@ -28,7 +28,7 @@ export function readCustomKind(
   return customKind
 }
 
-/** Converts an object to another version. Returns null if it is unknown or needs a webhook. */
+/** Converts an object to `version`. Returns null if that version is unknown or needs a webhook. */
 export function convertCustomResource(
   custom: CustomKind,
   object: JsonObject,

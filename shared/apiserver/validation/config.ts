@@ -43,7 +43,7 @@ export const configMap: Rule = [
     tooLong('[]', maxBytes),
 ]
 
-/** The API server adds the JSON parser's message, which can quote the Secret. This one does not. */
+/** Unlike the API server, omits the JSON parser's message, because it can leak Secret data. */
 function dockerConfig(entry: Field): Result {
   if (!entry.isSet) return entry.required()
   try {

@@ -9,12 +9,12 @@ import { at, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube/index.ts
 import type { Quantity } from '#shared/quantity/quantity.ts'
 import { toQuantity } from '#shared/quantity/resourceList.ts'
 
-/** What the rules know about the request besides the object. */
+/** Request details that are available to validation rules. */
 export interface Context {
   readonly minor: number
   readonly isUpdate: boolean
   readonly isDryRun: boolean
-  /** Rules add the server settings that a denial depends on. */
+  /** Collects the assumptions about server settings that failed rules relied on. */
   readonly assumptions: Set<string>
 }
 
@@ -73,7 +73,7 @@ export class Field {
     return Object.keys(fieldsOf(this.value))
   }
 
-  /** A field of a struct. `path` may contain dots. */
+  /** Returns a child field. `path` may be a dotted path. */
   get(path: string): Field {
     const dot = path.indexOf('.')
     if (dot >= 0) return this.get(path.slice(0, dot)).get(path.slice(dot + 1))

@@ -74,7 +74,7 @@ export interface Validation {
   /** False if the rules do not cover the kind or the subresource. */
   readonly isModeled: boolean
   readonly problems: readonly FieldProblem[]
-  /** The server settings that the problems depend on. */
+  /** Assumptions about server settings that the reported problems rely on. */
   readonly assumptions: readonly string[]
 }
 
@@ -113,7 +113,7 @@ function apply(rule: Rule, request: ValidationRequest): Omit<Validation, 'isMode
   let problems = check(object, old, assumptions)
   if (old !== null && problems.length > 0) {
     if (request.isPatch && completedByCluster.includes(rule)) {
-      // Omitting a field is not a change. Keep the manifest's own problems, and add those of the changes.
+      // Fields that the manifest omits are unchanged, so check the update on the merged object.
       const manifestMessages = messagesOf(check(object, null))
       const merged = objectOf(simulateApply(object, old))
       const mergedMessages = messagesOf(check(merged, null))

@@ -109,7 +109,7 @@ export const resourceQuota: Rule = {
   },
 }
 
-/** The lower field, the higher field, the reported field and the field whose value is shown. */
+/** Rows are [lower field, higher field, error field, displayed field, message]. */
 const limitOrder = [
   ['min', 'max', 'min', 'min', 'min value %s is greater than max value %s'],
   [

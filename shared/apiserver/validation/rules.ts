@@ -55,7 +55,7 @@ export const optional = (rule: Rule): Check => when(field => !field.isEmpty, rul
 export const onCreate = (rule: Rule): Check => when(field => !field.context.isUpdate, rule)
 export const onUpdate = (rule: Rule): Check => when(field => field.context.isUpdate, rule)
 
-/** For rules that older releases do not have. */
+/** Applies `rule` from the given minor version on, and `before` on older versions. */
 export const since = (minor: number, rule: Rule, before: Rule = []): Check =>
   when(field => field.context.minor >= minor, rule, before)
 
@@ -79,7 +79,7 @@ export const entries =
   field =>
     field.keys.map(key => validate(rule(key), field.key(key)))
 
-/** The same rule for several fields of a table. */
+/** Applies one rule to each of the space-separated field names. */
 export const fields = (names: string, rule: Rule): Record<string, Rule> =>
   Object.fromEntries(names.split(' ').map(name => [name, rule]))
 
@@ -126,7 +126,7 @@ export function findDuplicates(
   })
 }
 
-/** The items of a list must differ in a field. */
+/** Reports list items that have the same value in the named field. */
 export const unique =
   (name: string): Check =>
   field =>
@@ -159,7 +159,7 @@ export function isSame(a: unknown, b: unknown, ignored: readonly string[] = [], 
   return (isEmpty(a) && isEmpty(b)) || (isByValue && compareQuantities(a, b) === 0)
 }
 
-/** Applies on updates that change the field, apart from its `ignored` fields. */
+/** Runs `check` only if an update changes the field. Changes to `ignored` children do not count. */
 export const ifChanged = (check: Check, ignored: readonly string[] = []): Check =>
   evenIfAbsent(field => field.context.isUpdate && !isSame(field.value, field.old, ignored) && check(field))
 
@@ -175,7 +175,7 @@ export const specified =
 
 export const duplicated: Check = field => field.duplicate()
 
-/** Like `each`, and also applies `ifRepeated` to an item that repeats an earlier item, or its `key` field. */
+/** Like `each`, but also applies `ifRepeated` to duplicates, compared by value or by `key`. */
 export const eachDistinct =
   (rule: Rule, ifRepeated: Rule = duplicated, key?: string): Check =>
   list => {

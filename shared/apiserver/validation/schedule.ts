@@ -1,4 +1,4 @@
-/** Cron schedules as the API server parses them, with the messages of its parser. */
+/** The valid range of a cron field. Error messages match the API server's cron parser. */
 
 interface Bounds {
   readonly min: number
@@ -15,7 +15,7 @@ const bounds: readonly Bounds[] = [
   { min: 0, max: 6, names: 'sun mon tue wed thu fri sat'.split(' ') },
 ]
 
-/** The number, or the error message. */
+/** Returns the parsed number, or an error message. */
 function parseValue(text: string, { min, names = [] }: Bounds): number | string {
   const index = names.indexOf(text.toLowerCase())
   if (index >= 0) return min + index

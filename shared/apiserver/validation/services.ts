@@ -55,7 +55,7 @@ const nodePortRange = when(
 )
 
 const nodePort = when(
-  // An object with a UID was read from a cluster, which accepted its ports.
+  // An object with a UID was exported from a cluster, so assume that its node ports are valid.
   field =>
     field.context.isUpdate
       ? !oldNodePorts(field).includes(field.value)
@@ -91,7 +91,7 @@ const ports: Rule = [
   duplicatePorts,
 ]
 
-/** The API server copies `clusterIP` to `clusterIPs`, keeps the stored IP if none is sent, and reports the list. */
+/** The API server copies `clusterIP` (or the stored IP) to `clusterIPs` and reports errors there. */
 function clusterIp(spec: Field): Result {
   const [ip, ips, type] = [spec.get('clusterIP'), spec.get('clusterIPs'), spec.get('type')]
   const first = ip.withPath(`${ips.path}[0]`)

@@ -2,10 +2,7 @@ import { at, fieldsOf, isMapping } from '#shared/kube/index.ts'
 
 const keyOf = (item: unknown): unknown => at(item, 'mountPath') ?? at(item, 'name')
 
-/**
- * Approximates the result of applying a manifest to a stored object: whatever the manifest omits keeps its
- * stored value. `name` is the name of the field that holds the two values.
- */
+/** Approximates applying a manifest to a stored object. Omitted fields keep their stored values. */
 export function simulateApply(manifest: unknown, stored: unknown, name = ''): unknown {
   if (isMapping(manifest)) {
     const merged = Object.entries(manifest).map(([key, value]) => [
@@ -18,7 +15,7 @@ export function simulateApply(manifest: unknown, stored: unknown, name = ''): un
   if (name === 'tolerations') return [...stored, ...manifest]
   if (manifest.length >= stored.length)
     return manifest.map((item, index) => simulateApply(item, stored[index]))
-  // Admission added items, such as a sidecar or the service account token volume.
+  // The stored list can be longer because admission added items, such as a sidecar or token volume.
   const byKey = new Map(manifest.map(item => [keyOf(item), item]))
   const storedKeys = new Set(stored.map(keyOf))
   if (byKey.has(undefined) || ![...byKey.keys()].every(key => storedKeys.has(key))) return manifest

@@ -167,7 +167,7 @@ export const daemonSet: Rule = {
   ],
 }
 
-/** The template as the controller uses it: with a volume for each claim template, and its own hostname. */
+/** Adds a volume for each claim template, and clears the hostname fields that the controller sets. */
 function statefulTemplate(spec: Field): Field {
   const template = spec.get('template')
   const claims = new Set(spec.get('volumeClaimTemplates').items.map(claim => claim.get('metadata.name').text))

@@ -8,7 +8,7 @@ import { type DeclaredVariables, LazyVariables } from './variables.ts'
 
 /** Total CEL cost allowed for each group of expressions. Source: `apis/cel/config.go`. */
 export const budgets = {
-  /** Per binding and parameter. Message expressions use the remainder. */
+  /** Applies per binding and parameter. Message expressions share this budget. */
   validations: 10_000_000,
   auditAnnotations: 10_000_000,
   matchConditions: 2_500_000,
@@ -23,7 +23,7 @@ export type Outcome =
   | {
       readonly kind: 'value'
       readonly value: Value
-      /** Includes the cost of variables that this expression evaluated first. */
+      /** Includes the cost of any variables that this expression was the first to use. */
       readonly cost: number
       readonly trace: ReadonlyMap<number, Observed>
     }
@@ -42,7 +42,7 @@ export type Outcome =
 export interface GroupOptions {
   readonly input: AdmissionInput
   readonly variables: DeclaredVariables
-  /** One of `budgets`, or another group's remainder. */
+  /** A value from `budgets`, or the remaining budget of another group. */
   readonly budget: number
   readonly trace?: boolean
   readonly isCancelled?: () => boolean

@@ -52,7 +52,7 @@ function widenType(type: Type): Type {
   return types.dyn
 }
 
-/** The value of `variables`. Each is evaluated once, at the cost of the first expression to use it. */
+/** Evaluates each variable on first use and charges its cost to the expression that used it. */
 export class LazyVariables extends OpaqueValue {
   readonly type = variablesType
   readonly #declared: DeclaredVariables

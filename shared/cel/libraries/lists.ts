@@ -33,7 +33,7 @@ function isSorted(list: ListValue): Result {
   return true
 }
 
-/** Implements `min` and `max`. An element wins if comparing the best so far to it gives `order`. */
+/** Implements `min` (`order` is 1) and `max` (`order` is -1). */
 function extremum(name: string, order: 1 | -1): (list: ListValue) => Result {
   return list => {
     let best: Value | undefined

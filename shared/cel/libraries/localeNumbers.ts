@@ -3,7 +3,7 @@
 /** Limits the precision and the padded width. */
 const maxDigits = 1000
 
-/** `1,234.500000` */
+/** Formats with thousands separators, such as `1,234.500000`. */
 export function formatGroupedFixed(value: number, digits: number): string {
   const special = formatNonFinite(value)
   if (special !== null) return special

@@ -2,7 +2,7 @@ import { mapKey } from '../values/containers.ts'
 import { equal } from '../values/equality.ts'
 import { CelError, type Value } from '../values/value.ts'
 
-/** Cost is charged only after a call returns, so stop early once it is far over any limit. */
+/** Caps the work in one call, because the cost limit is checked only after the call returns. */
 const maxComparisons = 1_200_000
 
 /** A set of CEL values. Valid map keys are hashed, and other values are searched linearly. */

@@ -152,7 +152,7 @@ class Explainer {
     for (const side of relevant) this.visit(side)
   }
 
-  /** Annotates the result of a function of a collection, and otherwise the arguments. */
+  /** Annotates the call's result if an argument is a collection. Otherwise annotates the arguments. */
   #visitFunction(expr: Expr & { kind: 'call' }): void {
     const operands = expr.target === null ? expr.args : [expr.target, ...expr.args]
     const value = this.#value(expr)

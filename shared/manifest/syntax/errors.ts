@@ -60,7 +60,7 @@ const exactCodes: ReadonlySet<SyntaxCode> = new Set([
 ])
 const maxTabEdits = 10_000
 
-/** Reports a syntax error, or its likely cause when the text around it shows one. */
+/** Reports a syntax error, or its likely cause if the surrounding lines suggest one. */
 export function reportSyntaxError(
   { code, offset }: YamlSyntaxError,
   document: { readonly text: string; readonly from: number },

@@ -136,7 +136,7 @@ export class NodeFactory {
   }
 }
 
-/** Counts nodes without keeping them: every entry and item is replaced by the first one. */
+/** Counts nodes without building a tree. To save memory, it always returns the first entry or item. */
 export class CountingNodeFactory extends NodeFactory {
   #entry: MapEntry | undefined
   #item: ListItem | undefined

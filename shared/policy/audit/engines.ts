@@ -27,7 +27,7 @@ export interface EngineAuditOptions extends Pick<EngineOptions, 'rego' | 'isCanc
   readonly user: Subject
   /** Filters policies and constraints by name. */
   readonly isSelected: (name: string) => boolean
-  /** A draft or review predicts admission. A plain audit reproduces the engine's background scan. */
+  /** True to predict admission for a draft or review. False to reproduce the engine's background scan. */
   readonly isComparison: boolean
 }
 
@@ -180,7 +180,7 @@ export class EngineAuditor {
           findings.push({ ...id, ...item, field, object: toAuditedObject(object) })
       }
     }
-    // CREATE and UPDATE usually give the same result.
+    // Deduplicate, because CREATE and UPDATE usually produce the same findings.
     return {
       findings: [...new Map(findings.map(item => [JSON.stringify(item), item])).values()],
       coverage,

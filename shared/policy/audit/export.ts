@@ -29,7 +29,7 @@ const columns = [
   'namespace',
   'name',
 ] as const
-/** Only in the export of the Violations table. The CLI keeps its released columns. */
+/** Extra columns for the Violations table export. The CLI omits them to keep its format stable. */
 const sourceColumns = ['engine', 'rule', 'source', 'time']
 
 /**

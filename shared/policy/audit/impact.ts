@@ -35,7 +35,7 @@ export interface ImpactGroup {
   readonly kinds: readonly { readonly kind: string; readonly resource: string; readonly count: number }[]
   /** The kinds of the affected objects themselves. */
   readonly memberKinds: readonly string[]
-  /** Some owners are affected only through the objects that they own. */
+  /** True if some owners are affected only through the objects that they own. */
   readonly isIndirect: boolean
   readonly causes: readonly Readonly<Cause>[]
   readonly omittedCauses: number
@@ -50,7 +50,7 @@ function formatSource({ engine, kind, policy, binding, rule, webhook }: AuditFin
 
 const keyOf = (result: AuditFinding | Coverage): string => `${result.kind} ${formatSource(result)}`
 
-/** The differences for one object. Rewording a message or renaming a binding makes no difference. */
+/** Compares an object's results before and after a change, ignoring message and binding renames. */
 export function compareResults(before: ObjectAuditResult, after: ObjectAuditResult): readonly ImpactItem[] {
   const unknown = [...after.findings.filter(({ effect }) => effect === 'unknown'), ...undecided(before)]
   const unknownKeys = new Set(unknown.map(keyOf))
@@ -124,7 +124,7 @@ function bySource(
 
 const maxExamples = 20
 const maxListedCauses = 20
-/** Messages can differ for every object. */
+/** Bounds memory use, because each object can produce a distinct message. */
 const maxCauses = 20_000
 
 interface Tally {
@@ -136,7 +136,10 @@ interface Tally {
   isIndirect: boolean
 }
 
-/** Counts the differences by top-level owner. Add owners first: the first object of each supplies the messages. */
+/**
+ * Counts differences by top-level owner. Add owners before their dependents, because only the first message
+ * for each owner and source is kept.
+ */
 export class ImpactTally {
   readonly #byType = new Map<ImpactType, Tally>()
 

@@ -6,7 +6,7 @@ const violationEffects: readonly string[] = ['denied', 'warned', 'audited', 'rep
 
 export const isViolation = ({ effect }: AuditFinding): boolean => violationEffects.includes(effect)
 
-/** The rule that the user wrote: for a generated native policy, the engine rule behind it. */
+/** Returns the engine rule that generated the finding's native policy, or else the finding itself. */
 export function sourceRule(finding: AuditFinding): AuditFinding | EngineRuleId {
   return finding.generatedFrom ?? finding
 }

@@ -55,7 +55,7 @@ export function withChanges(cluster: ClusterState, changes: readonly ObjectChang
   return mapClusterObjects(cluster, (query, result) => applyChanges(result, changes, query))
 }
 
-/** A query's result after the changes. A kind that is not served counts as served if a change has an object of it. */
+/** Applies changes to a query result. An unserved kind counts as served if a change includes it. */
 export function applyChanges(
   result: ObjectListState,
   changes: readonly ObjectChange[],

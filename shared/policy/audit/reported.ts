@@ -22,7 +22,7 @@ function intern(text: string): string {
   return text
 }
 
-/** An equal finding that uses less memory. */
+/** Reduces a finding's memory use by interning its strings and truncating its message. */
 export function compact(finding: AuditFinding): AuditFinding {
   const { kind, policy, message, object } = finding
   return {
@@ -72,7 +72,7 @@ function parseObjectRef(reference: unknown, apiVersion = textAt(reference, 'apiV
 /** The results of a PolicyReport or Report that are not `pass` or `skip`. Null if there are none. */
 export function readReport(report: KubeObject): ReportedFindings | null {
   const { apiVersion, kind, metadata } = report
-  // A result that names no object is listed under its report.
+  // If a result references no object, attribute it to the report itself.
   const scope = report.scope ?? { apiVersion, kind, namespace: metadata.namespace, name: metadata.name }
   const findings = listAt(report, 'results').flatMap(result => {
     const effect = reportEffects.get(textAt(result, 'result'))
@@ -120,7 +120,7 @@ export function readConstraint(constraint: KubeObject): ReportedFindings | null 
   return findings.length === 0 ? null : { findings }
 }
 
-/** Reports do not name the binding of a native policy, and older constraint statuses have no API group. */
+/** The key omits native bindings and API groups, which reports and older constraints do not include. */
 function keyOf({ kind, policy, binding, rule }: Omit<EngineRuleId, 'engine'>, object: AuditedObject): string {
   const part = kind === 'ConstraintTemplate' ? binding : rule
   return [kind, policy, part, object.kind, object.namespace, object.name].join('\n')

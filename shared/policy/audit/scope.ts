@@ -15,7 +15,10 @@ export function getAuditResources(
   return matchedResources(cluster, collectRules(cluster, webhooks), matchesResource)
 }
 
-/** The resources that engine rules match. Engines name kinds, so a rule may have only a guess of the plural. */
+/**
+ * Returns the resources that engine rules match. Engine rules specify kinds, so their resource names are
+ * guessed plurals, which are also accepted here.
+ */
 export function engineRuleResources(cluster: ClusterState, rules: readonly Rule[]): readonly ResourceInfo[] {
   return matchedResources(
     cluster,

@@ -32,9 +32,9 @@ export interface EngineRuleId {
   readonly rule?: string
 }
 
-/** An engine rule that matches objects but has no result for them. */
+/** An engine rule that matches objects but could not be evaluated for them. */
 export interface NotEvaluated extends EngineRuleId {
-  /** Includes how to get a result. */
+  /** Why the rule was not evaluated, and what the user can do about it. */
   readonly reason: string
   readonly objects: number
 }
@@ -67,7 +67,7 @@ export interface AuditFinding extends Partial<Pick<EngineRuleId, 'engine' | 'rul
   readonly change?: AuditChange
   /** The engine rule that this native policy was generated from. */
   readonly generatedFrom?: EngineRuleId
-  /** Absent if the audit evaluated the object. */
+  /** Where an externally reported finding came from. Absent for the audit's own findings. */
   readonly source?: 'report' | 'constraint'
   /** When the finding was reported or evaluated, in milliseconds since the epoch. */
   readonly time?: number

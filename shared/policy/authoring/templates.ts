@@ -190,7 +190,7 @@ metadata:
   namespace: kube-system
 data:${parameters}
 `
-  // A missing parameter with the action Deny would deny requests even while the binding only warns.
+  // Use Allow, because Deny rejects requests on a missing parameter even if the binding only warns.
   const paramRef = `  paramRef:
     name: ${name}
     namespace: kube-system

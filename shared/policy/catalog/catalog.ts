@@ -37,7 +37,7 @@ export function catalogNamespace(object: KubeObject): CatalogNamespace {
 interface PolicyListing {
   readonly key: string
   readonly name: string
-  /** For a constraint: its template, narrowed to that constraint. */
+  /** For a constraint, its template with that constraint as the only binding. */
   readonly policy: CatalogPolicy
   readonly constraint?: CatalogBinding
 }

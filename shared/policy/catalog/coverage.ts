@@ -127,7 +127,7 @@ function testAll(conditions: readonly NamespaceCondition[], namespace: CatalogNa
   const results = conditions.map((condition): TestResult => {
     const { matches, reason } = test(condition, namespace)
     if (!condition.excludes || matches === null) return { matches, reason }
-    // An exclusion that does not match explains nothing.
+    // Report the reason only if the exclusion matches.
     return { matches: !matches, reason: matches ? reason : '' }
   })
   return (

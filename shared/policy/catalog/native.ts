@@ -155,7 +155,7 @@ function toParameter({ binding: { paramRef }, params }: BindingEntry): CatalogPa
   return { kind, name, state: isMissing ? 'missing' : 'found', refs: params.found }
 }
 
-/** The cases in which the binding's actions do not describe its effect. */
+/** Returns the outcome to show if the binding's actions do not apply, e.g. for a missing policy. */
 function getOverride(entry: BindingEntry, owner: PolicyEntry | null): CatalogBinding['override'] {
   if (owner === null)
     return entry.problems.some(({ id }) => id === 'binding-without-policy')

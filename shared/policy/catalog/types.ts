@@ -47,7 +47,7 @@ export interface CatalogParameter {
   readonly refs: readonly ObjectRef[]
 }
 
-/** Applies a policy somewhere. An engine without binding objects uses one with a null `ref`. */
+/** Binds a policy to namespaces and actions. `ref` is null for engines without binding objects. */
 export interface CatalogBinding {
   /** The `binding` URL parameter. */
   readonly id: string
@@ -111,7 +111,7 @@ export interface CatalogPolicy {
   /** The result of checking the rules, such as the API server's type check. */
   readonly check?: PolicyStatus & { readonly detail: string }
   readonly facts: readonly Fact[]
-  /** Without the problems of its bindings. */
+  /** The policy's own problems, excluding those of its bindings. */
   readonly problems: readonly EntryFinding[]
   /** When the policy or a binding last changed, in milliseconds since the epoch. Older audit results do not apply. */
   readonly changedAt?: number

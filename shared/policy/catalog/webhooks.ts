@@ -4,7 +4,7 @@ import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.
 import { matchLimits, selectorCondition } from './match.ts'
 import type { CatalogPolicy, Outcome } from './types.ts'
 
-/** A webhook in the form of a policy, for Coverage. */
+/** Converts a webhook to a catalog policy so that the Coverage view can list it. */
 export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): CatalogPolicy {
   const { id, ref, webhook, reach, problems } = entry
   const kind = webhook.phase === 'mutating' ? 'Mutating webhook' : 'Validating webhook'

@@ -70,7 +70,7 @@ export function* checkSteps(sources: FindingSources): Steps<CheckResults> {
     list.toSorted((a, b) => rankOf(a) - rankOf(b))
   // Engine findings are omitted first, so that they cannot hide a finding that sets the exit code.
   const sorted = [...byRank(drafts), ...byRank(deduplicate(checkEngines(input)))]
-  // Two API groups can have a kind of the same name. Views use each note as its own key.
+  // Deduplicate: kinds from two API groups can produce the same note, and views use notes as keys.
   const engineNotes = [...new Set(engineGaps(input))]
   return {
     findings: yield* mapSteps(byRank(sorted.slice(0, maxFindings)), toFinding),

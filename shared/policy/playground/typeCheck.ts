@@ -18,7 +18,7 @@ import {
   getWebhookExpressions,
 } from '#shared/policy/findings/expressions.ts'
 
-/** The expressions of one policy or webhook, which all see the same kinds. */
+/** The expressions of one policy or webhook, which are type-checked against the same kinds. */
 export interface ExpressionGroup extends ExpressionTexts {
   /** The start of the path of every expression in the group, such as `webhooks[0].`. */
   readonly prefix: string

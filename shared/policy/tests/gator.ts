@@ -191,7 +191,7 @@ function compare(
     const expected = `${count === 'some' ? 'a violation' : pluralize(count, 'violation')}${pattern === '' ? '' : ` matching ${JSON.stringify(pattern)}`}`
     return failed(`Expected ${expected}, but got ${actual}. ${mismatchNote || messages.join('; ')}`.trim())
   }
-  // `violations: no` is gator's only way to test an exemption, so a mismatch passes if another case matches.
+  // gator tests exemptions with `violations: no`, so fail only if the constraint matches no case.
   if (mismatch !== undefined && !matchesAnyCase())
     return failed(`The constraint matches no case of this test: ${mismatch.reason}`)
   return { ...passed, message: mismatchNote }

@@ -4,7 +4,7 @@ import { readKyvernoTest } from './kyverno.ts'
 import { readNativeSuite } from './native.ts'
 import { Node, type Suite, type SuiteSource } from './suite.ts'
 
-/** Reads one suite document and the files that it names. @throws SuiteError */
+/** Reads a suite document and the files that it references. @throws SuiteError */
 export function readSuite(document: unknown, source: SuiteSource): Suite {
   const root = new Node(document)
   // Kyverno still accepts test files without apiVersion and kind.

@@ -48,7 +48,7 @@ export function writePolicyTest({ request, objects, verdict, policy, message }: 
     user: user.username === '' ? undefined : { username: user.username, groups: user.groups },
     expect: { verdict, policy, message, matched: policy === undefined ? 'any' : undefined },
   }
-  // A quota's usage is part of the test. Other statuses describe the cluster that the objects came from.
+  // Drop the cluster-specific `status`, except for a ResourceQuota, whose usage affects admission.
   const stored = objects.map(item => sanitize(item.kind === 'ResourceQuota' ? item : omit(item, ['status'])))
   return printYaml({ apiVersion: nativeApiVersion, kind: 'PolicyTest', objects: stored, tests: [test] })
 }

@@ -43,7 +43,7 @@ export interface CaseResult {
   readonly message: string
   /** The validations that the request failed. */
   readonly failed?: readonly Validation[]
-  /** Rego that has to run before the case can be decided. */
+  /** Rego queries that must be evaluated before the outcome is known. */
   readonly queries?: readonly RegoQuery[]
 }
 
@@ -143,7 +143,7 @@ export class Node {
     return choice
   }
 
-  /** The objects in the file that the value names. */
+  /** Treats the value as a file path and loads the objects in that file. */
   load(source: SuiteSource): readonly KubeObject[] {
     const file = this.required().text()
     return source

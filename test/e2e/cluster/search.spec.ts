@@ -15,7 +15,7 @@ async function typeInPalette(page: Page, text: string, key?: 'Enter'): Promise<v
   if (key !== undefined) await page.keyboard.press(key)
 }
 
-/** Other kinds have the same name and may be found first, so this waits for this kind to be on top. */
+/** Waits until the given kind is the top result, since other kinds have objects with the same name. */
 async function openObject(page: Page, kind: string, name: string): Promise<void> {
   await typeInPalette(page, name)
   await expect(page.getByRole('option', { selected: true })).toHaveAccessibleName(

@@ -13,7 +13,7 @@ test.describe('real Electron', () => {
     const desktop = await startOnElectron()
     const code = await desktop.evaluate((_electron, maxOldGenerationSizeMb) => {
       const { Worker } = process.getBuiltinModule('node:worker_threads')
-      // Small allocations, because Node can stop a worker only if the last one fits into its reserve.
+      // Allocate in small chunks: one large allocation past the limit would crash the whole process.
       const script = 'const kept = []; for (;;) kept.push(new Array(10_000).fill(0))'
       const worker = new Worker(script, { eval: true, resourceLimits: { maxOldGenerationSizeMb } })
       return new Promise(resolve =>

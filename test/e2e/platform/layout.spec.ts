@@ -118,7 +118,7 @@ async function checkTabs(page: Page, name: string, seen: Set<string>): Promise<r
       })),
     )
     for (const { id, isOpen } of all) if (isOpen) seen.add(id)
-    // Nested tabs come last, and are gone once their parent closes.
+    // Visit nested tabs first, because they disappear when their parent tab is deselected.
     const next = all.findLast(({ id }) => !seen.has(id))
     if (next === undefined) return problems
     seen.add(next.id)

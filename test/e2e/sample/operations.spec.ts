@@ -89,7 +89,7 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
   await open()
   await goTo(page, 'l/apps/v1/deployments?ns=shop')
   const rows = page.getByRole('grid', { name: 'Deployments' })
-  // The header and all three rows: keys that are pressed earlier act on a partial list.
+  // Wait for the header and all three rows, or the key presses would act on a partial list.
   await expect(rows.getByRole('row')).toHaveCount(4)
   await expect(activeView(page).locator('[aria-busy=true]')).toHaveCount(0)
   await rows.focus()

@@ -152,7 +152,7 @@ test('restores tabs, their order and scroll position after a restart without con
     for (let press = 0; press < 8; press++) await page.keyboard.press('PageDown')
     const top = await pods(page).evaluate(grid => grid.scrollTop)
     expect(top).toBeGreaterThan(0)
-    // A pause between two keys puts an earlier row in the URL. Rows are 26 pixels high.
+    // Wait for the URL to contain the final row, not an intermediate one. Rows are 26 pixels high.
     await expect(page).toHaveURL(new RegExp(`row=${Math.round(top / 26)}\\b`))
     await keepTab(page)
     await runInPalette(page, 'svc')

@@ -5,7 +5,7 @@ import { goTo, runCommand } from '../navigation.ts'
 const activeView = (page: Page) => page.locator('[data-view-active]')
 const manifest = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
 const savedIndicator = (page: Page) => activeView(page).getByText('Draft saved')
-/** Not `web`, which the sample cluster rolls out. */
+/** Uses `cart` because the sample cluster rolls out `web` in the background. */
 const deploymentPath = 'o/apps/v1/deployments/shop/cart/yaml'
 const sharedConfigMapUrl = '#/c/sample/o/core/v1/configmaps/shop/shared/yaml'
 

@@ -24,9 +24,9 @@ const goalSeconds = { state: 5, metrics: 70 }
 type Run = readonly Fault[]
 const nameOf = (run: Run): string => run.map(({ name }) => name).join('+')
 const needsMetrics = (run: Run): boolean => run.some(fault => fault.needsMetrics)
-/** These wait for the real metrics interval. */
+/** Runs that wait for the real metrics polling interval instead of skipping ahead. */
 const realTimeRuns = isSoak ? runs.filter(needsMetrics).slice(0, 5) : []
-/** These also reconnect, and compare a new session and the CLI. */
+/** Runs that also reconnect and compare the results with a new session and the CLI. */
 const newProcessRuns = GATEHOUSE_RUNS ? runs : runs.filter((_, index) => index % (isSoak ? 3 : 11) === 1)
 
 const runCli = warmCli()
@@ -92,7 +92,7 @@ async function waitForAgreement(run: Run): Promise<void> {
   }
   const open = ['open stream', async () => problemStatements((await stream.loaded()).problems)] as const
   const order = [open, ...shuffled(sources, random), open]
-  // A new process cannot tell when failures in its first metrics sample happened, so keep calling.
+  // A new process ignores failures from before its first metrics sample, so keep sending requests.
   const traffic = setInterval(() => {
     for (const request of ['ingress', 'namespace', 'meshPod', 'database'] as const)
       send(platform.api, request).catch(() => undefined)

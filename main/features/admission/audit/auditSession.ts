@@ -143,7 +143,7 @@ export class AuditSession {
     }
   }
 
-  /** The result of a review so far. */
+  /** Returns the impact computed so far for the change under review. */
   impact(): Pick<AuditProgress, 'impact' | 'skipsSecrets' | 'resources'> {
     const { impact = [], skipsSecrets = false, resources = [] } = this.#progress ?? {}
     const written = this.#options.review?.changes.flatMap(({ after }) => after ?? []) ?? []

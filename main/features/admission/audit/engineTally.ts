@@ -4,12 +4,15 @@ import { AuditTally } from '#shared/policy/audit/tally.ts'
 import type { AuditFinding, EngineAudit, NotEvaluated } from '#shared/policy/audit/types.ts'
 import type { ObjectId } from './messages.ts'
 
-/** A reason can differ for every object. Past this count, the objects of a rule share its first reason. */
+/** Limit on distinct reasons. Beyond it, unevaluated objects are grouped by rule only. */
 const maxReasons = 500
 
 const keyOf = ({ group, kind, namespace, name }: ObjectId): string => [group, kind, namespace, name].join('/')
 
-/** Counts engine results. Unknown results are counted by rule, because a pattern policy has one for every object. */
+/**
+ * Counts policy engine results. Unknown results are aggregated by rule, because an unsupported rule produces
+ * one for every object.
+ */
 export class EngineTally {
   readonly #tally = new AuditTally()
   readonly #notEvaluated = new Map<string, Omit<NotEvaluated, 'objects'> & { objects: number }>()

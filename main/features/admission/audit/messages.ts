@@ -59,8 +59,8 @@ export interface AuditProgress {
   readonly totals: AuditTotals
   readonly groups: readonly AuditGroup[]
   readonly otherGroups: number
-  /** Empty without a review. */
+  /** Empty unless `AuditConfig.review` is set. */
   readonly impact: readonly ImpactGroup[]
-  /** True if a rule matches Secrets, which a review never lists. */
+  /** True if a rule matches Secrets, which are skipped when reviewing planned writes. */
   readonly skipsSecrets: boolean
 }

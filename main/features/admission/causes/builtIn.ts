@@ -38,7 +38,7 @@ export function quotaCause(denial: Denial, sources: Sources): DenialCause {
       new RegExp(`${label}:([\\w./-]+)=([\\d.]*\\d(?:[KMGTPE]i|[mkMGT])?)`).exec(compactText(denial)) ?? []
     return isSameQuantity(at(quota, 'status', field, resource), value)
   }
-  // Namespaces often have quotas of the same name. Usage changes quickly, so it only sets the order.
+  // Same-named quotas are told apart by their limit. Usage changes often, so it only ranks them.
   const sameLimit = candidates.filter(quota => matchesReported(quota, 'limited', 'hard'))
   const targets = (sameLimit.length > 0 ? sameLimit : candidates)
     .toSorted(

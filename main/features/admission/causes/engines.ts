@@ -13,7 +13,7 @@ import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
 import { joinDetails, lookupResult, shortMessage } from './lookup.ts'
 
-/** The policies, and the lists that they came from. */
+/** Reads the engine policies and returns them with their source lists. */
 function readState(sources: Sources): {
   readonly state: EngineState
   readonly lists: readonly ObjectListState[]
@@ -22,7 +22,7 @@ function readState(sources: Sources): {
   const state = readEngines({
     served: sources.served,
     objects: ({ group, kind }) => {
-      // A lookup does not need the engines' settings.
+      // Skip engine settings and exceptions, which are not needed to find a rule.
       if (!/(kyverno\.io|gatekeeper\.sh)$/.test(group) || kind === 'PolicyException')
         return { state: 'notServed' }
       const list = sources.readKind(group, kind)
@@ -70,7 +70,7 @@ function findMentionedRules(denial: Denial, text: string, sources: Sources): Den
   return result.state === 'found' && !isAmbiguous ? { ...result, note: '' } : result
 }
 
-/** Null for another product's webhook, and if the denial names no known rule. */
+/** Returns null unless a Kyverno or Gatekeeper webhook denied the request with a known rule. */
 export function engineDenialCause(denial: Denial, sources: Sources): DenialCause | null {
   const { webhook = '' } = denial.attribution
   if (!/kyverno|\.gatekeeper\.sh$/.test(webhook) || !denial.phrase.endsWith('deniedtherequest')) return null

@@ -79,7 +79,7 @@ function toFailures(
   const isBackend = kind === 'APIService' || kind === 'CustomResourceDefinition'
   if (isBackend && severity === 'high' && id !== 'ca-bundle-expires')
     return [backendFailure(base, related, input)]
-  // Several configurations often share one CA, which the evidence names.
+  // Key by the CA in the evidence, so that configurations sharing a CA yield one failure.
   if (expiryPattern.test(id))
     return [{ ...base, id: `${id}|${evidence[0]}`, state: 'progressing', effect: 'stuck' }]
   if (inactivePolicyPattern.test(id))
@@ -125,7 +125,7 @@ function policyFailure(
     severity === 'high' && policy.failurePolicy.value !== 'Ignore' && (isEnforcing || isParameter)
   const missing = id === 'parameter-missing' && params.type === 'resolved' ? params : undefined
   const lookup = missing?.lookup.name && !missing.lookup.perNamespace ? missing.lookup : undefined
-  // Optional parameters for each namespace are how namespaces opt in to a policy.
+  // A missing optional per-namespace parameter only means that the namespace has not opted in.
   if (!isBlocking && (!isEnforcing || !isParameter || missing?.lookup.perNamespace)) return null
   const namespaces = missing?.missingIn ?? getAffectedNamespaces(reach)
   const rules =

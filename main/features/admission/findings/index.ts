@@ -70,7 +70,7 @@ export function openFindings(
     const { metrics, note } = background.calls.metricsPoller
     const view: FindingsView = {
       ...result,
-      // Data that arrived during a pause is not part of this result.
+      // Stay in the loading state if data arrived while the checks were running.
       loading: result.loading || before.loading || expressions.completedJobs - before.completedJobs,
       trials: { total: wanted, done: Math.min(done, before.done) },
       readsSecrets: secretReadOptIns.has(api),

@@ -248,7 +248,7 @@ function keyOf({ info, namespace }: Sample): string {
   return objectQueryKey(sampleQuery(info, namespace))
 }
 
-/** The first objects of a cluster-wide list may all be outside the namespaces that a policy selects. */
+/** Samples per namespace if a policy selects only a few, which a cluster-wide page could miss. */
 function selectSamples(infos: readonly ResourceInfo[], reach: BindingEntry['reach']): readonly Sample[] {
   const selected = reach?.everyNamespace === false ? reach.namespaces : null
   const isNarrow = selected !== null && selected.length <= maxSampledNamespaces

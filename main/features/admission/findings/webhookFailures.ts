@@ -19,7 +19,7 @@ import {
 const callErrorPattern =
   /^(no-target|address-refused|service-(missing|port-missing|no-endpoints|not-ready)|ca-bundle-(missing|unreadable|expired|not-yet-valid)|serving-certificate-.*|review-versions|webhook-(deadlock|failing.*))$/
 
-/** A failure for each failing webhook that requests can reach, and the findings that these failures cover. */
+/** Returns a failure for each failing webhook that matches requests, plus the related findings. */
 export function webhookFailures(
   view: FindingsView,
   input: CheckInput,
@@ -61,7 +61,7 @@ function webhookFailure(
       : pluralize(bypassed.length, 'enforcing policy is', 'enforcing policies are')
   return {
     ...base,
-    // Configurations that call one Service with one CA fail together.
+    // Webhooks with the same Service and CA share an ID, so that they are reported as one problem.
     id:
       path.service === null
         ? base.id

@@ -7,7 +7,7 @@ import { type Clock, Observable, type Unsubscribe } from '#shared/async/index.ts
 import { MetricsPoller } from './metricsPoller.ts'
 import { WarningEventPoller } from './warningEventPoller.ts'
 
-/** A controller that keeps failing retries at least every 1,000 s. */
+/** Controllers retry at least every 1,000 s, so an older event means that the failure has ended. */
 const maxEventAgeMs = 1_200_000
 const maxEntries = 5000
 
@@ -75,7 +75,7 @@ export class ObservedCalls {
     this.#notifyChanged()
   }
 
-  /** Also detects whether the target has changed since the previous call. */
+  /** Returns the observed calls for a webhook, and records when its configuration last changed. */
   getEvidence({ id, series, name, fingerprint, modifiedAt }: CallTarget): CallEvidence {
     const now = this.#clock.now()
     const { clockSkew = 0 } = this.#api.session.state.get()

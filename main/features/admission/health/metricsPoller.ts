@@ -7,7 +7,7 @@ import { type Clock, pause } from '#shared/async/index.ts'
 import { type AppErrorKind, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { Poll } from './poll.ts'
 
-/** Leaves time for request budget delays and one follow-up scrape within 70 s. */
+/** Short enough to detect a failure within 70 s, including rate limiting and a follow-up scrape. */
 const intervalMs = 35_000
 /** Delay before a second scrape if the initial totals contain failures. CLI commands wait for it. */
 const confirmMs = 1000

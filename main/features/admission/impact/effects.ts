@@ -10,7 +10,7 @@ import { pluralize } from '#shared/text/index.ts'
 
 type Severity = ImpactEffect['severity']
 
-/** In the order in which effects of one severity are shown. */
+/** Effects with the same severity are displayed in this order. */
 const headlines: Readonly<Record<ImpactType, readonly [Severity, (objects: string) => string]>> = {
   denied: ['danger', objects => `Would deny ${objects}`],
   podsDenied: ['danger', objects => `Would deny new Pods of ${objects}`],

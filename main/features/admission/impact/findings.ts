@@ -33,7 +33,7 @@ export function findingChanges(
     added: after.findings.filter(
       ({ key, severity }) => severities.indexOf(severity) < (ranks.get(key) ?? Infinity),
     ),
-    // The API server type-checks a policy only after it is stored.
+    // Type warnings appear only after a policy is stored, so their absence does not mean resolved.
     resolved: before.findings.filter(({ id, key }) => id !== 'type-warnings' && !remaining.has(key)),
     gaps: [
       ...unreadable,

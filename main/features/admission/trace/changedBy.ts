@@ -7,7 +7,7 @@ import type { Traces } from './handlers.ts'
 import { differingFields, mayHaveChanged } from './observe.ts'
 import { createQuery } from './request.ts'
 
-/** A field that admission changes. `by` is null if the responsible step is unknown. */
+/** A field that admission changes. `changedBy` is null if the responsible step is unknown. */
 interface FieldChange {
   readonly field: string
   readonly changedBy: string | null

@@ -41,7 +41,7 @@ export class EarlierObjects {
   readonly #byKind = new Map<string, KindEntry>()
 
   add(object: KubeObject): void {
-    // Compiled policies are cached by version, and this object is not the version that the cluster has.
+    // Drop resourceVersion so that a cached compilation of the cluster's policy is not reused.
     const { resourceVersion: _version, ...metadata } = object.metadata
     const key = `${parseApiVersion(object.apiVersion).group}/${object.kind}`
     const entry = this.#byKind.get(key) ?? { objects: new Map(), merged: new Map() }
@@ -57,7 +57,7 @@ export class EarlierObjects {
     const { group, kind, namespace, name } = query
     const entry = this.#byKind.get(`${group}/${kind}`)
     const exactMatch = entry?.objects.get(`${namespace}/${name}`)
-    // Secret values are masked only in traces that have Secrets among their dependencies.
+    // Record the Secret as a dependency even on a hit, or its values would not be masked.
     if (kind === 'Secret') readCluster()
     if (exactMatch !== undefined) return { state: 'known', staleSince: null, items: [exactMatch] }
     const cluster = readCluster()

@@ -93,7 +93,7 @@ export type Job =
       /** In a review, the top-level owner of each object. */
       readonly owners: readonly AuditedObject[]
       readonly objects: readonly KubeObject[]
-      /** No more state will arrive. */
+      /** True if the batch must be evaluated now, without waiting for more cluster state. */
       readonly isFinal: boolean
     }
   | {

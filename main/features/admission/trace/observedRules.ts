@@ -8,7 +8,7 @@ import { markObserved } from './observedSteps.ts'
 
 type Effect = 'denied' | 'warned'
 
-/** Gatekeeper's messages omit the constraint's kind. Among equal names, the likeliest rule is chosen. */
+/** Ranks same-named rules by likelihood, since Gatekeeper's messages omit the constraint kind. */
 function rankOf({ outcome }: TraceStep, effect: Effect): number {
   return [effect, 'unknown', 'passed', 'skipped'].indexOf(outcome) >>> 0
 }

@@ -142,8 +142,8 @@ function recordDifference(
 ): void {
   if (denyingStep?.outcome === 'denied' && denyingStep.isNotReached !== true) {
     const text = denyingStep.status?.message ?? message
-    // Only some validation errors are predicted, so the API server's message may list more.
-    // An engine lists its rules in any order, so they are compared one by one.
+    // Skip the comparison for schema errors, which are only partly predicted, and for policy engines, whose
+    // rules are compared individually.
     if (source.phase !== 'schema' && denyingStep.children === undefined && !isSameMessage(text, message))
       differences.push(`The denial message differs. API server: ${message} Predicted: ${text}`)
     return

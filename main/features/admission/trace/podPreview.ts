@@ -32,7 +32,7 @@ export async function previewPods(
     } catch (error) {
       if (!isAppError(error) || signal.aborted) throw error
       const unknown = { outlook: 'unknown', cause: error.body.message } as const
-      // Do not wait for the same timeout again.
+      // Reuse this result for the remaining workloads instead of timing out on each.
       if (error.body.kind === 'unreachable') outage = unknown
       return unknown
     }

@@ -196,7 +196,7 @@ function storedObject({ stored, info, object, query }: RequestInputs, name: stri
     case 'known': {
       const match = stored.items.find(item => item.metadata.name === name)
       if (match !== undefined) return { object: match }
-      // The object may exist outside the partial list, so use the manifest in its place.
+      // The list is partial, so assume that the object exists and matches the manifest.
       if (query.operation === 'DELETE' && object !== null && stored.partial !== undefined)
         return { object: object.object as unknown as KubeObject }
       if (stored.partial !== undefined) return { type: 'invalid', problem: { error: stored.partial } }

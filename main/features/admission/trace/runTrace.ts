@@ -27,7 +27,7 @@ export interface TraceSetup extends SnapshotChecks {
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   readonly maskSecret: MaskSecret
-  /** Without it, Rego is not evaluated. */
+  /** If omitted, Rego policies are not evaluated. */
   readonly opa?: Pick<Opa, 'evaluate'>
 }
 

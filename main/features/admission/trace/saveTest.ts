@@ -65,7 +65,7 @@ function collectObjects(
       for (const exception of exceptions.filter(({ isEnabled }) => isEnabled !== false))
         involved.add(`${exception.kind}/${exception.ref.namespace}/${exception.ref.name}`)
   const objects = loaded.flatMap(({ query: { group, kind }, list }) => {
-    // The trace reads Kyverno's Deployment for its flags, and RBAC for authorization.
+    // Omit RBAC objects and Kyverno's Deployment, which the trace reads but tests do not need.
     if (group === 'rbac.authorization.k8s.io' || (kind === 'Deployment' && itemsOf(list).some(isKyverno)))
       return []
     const isPolicy =

@@ -43,7 +43,7 @@ interface SentObjects {
   readonly list: ObjectListState
   readonly state: string
   readonly items: Map<string, KubeObject>
-  /** Their source, and its version when they were sent. */
+  /** The list that the objects came from. `version` is its version when they were sent. */
   readonly source: ListedObjects | null
   readonly version: number
 }

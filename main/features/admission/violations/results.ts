@@ -245,7 +245,7 @@ export function countResults(
       if (isViolation(row)) entry[field]++
       else if (row.effect === 'unknown' || row.effect === 'error') entry.isPartial = true
     }
-    // The owners of unlisted violations are unknown, so the count is a minimum.
+    // Gatekeeper truncated these constraints' violations, so the count is a lower bound.
     for (const { policy, binding } of caps) {
       const entry = getEntry('ConstraintTemplate', policy, '', binding)
       entry[field] ||= 1

@@ -3,7 +3,7 @@ import { ownValue } from '#shared/kube/index.ts'
 export interface KnownFinalizer {
   /** The responsible controller, e.g. "the garbage collector in kube-controller-manager". */
   readonly owner: string
-  /** A full sentence. So is `removalRisk`, which describes the effect of removing the finalizer manually. */
+  /** A sentence that describes what must happen before the finalizer is removed. */
   readonly waitsFor: string
   readonly removalRisk: string
   readonly liveness: LivenessSource

@@ -4,7 +4,7 @@ import { listIfReadable } from '../listing.ts'
 import { consequenceIfAny } from '../requests.ts'
 import type { OperationContext, Target } from '../targets.ts'
 
-/** Warns about admission policies that may use a target as a parameter. The review evaluates the effect. */
+/** Warns about admission policies that may use a deleted object as a parameter. */
 export async function getParameterWarnings(
   ctx: OperationContext,
   targets: readonly Target[],

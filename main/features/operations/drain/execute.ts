@@ -23,9 +23,9 @@ interface DrainSteps {
   /** The number of leading cordon steps. The remaining steps evict `pods`, in order. */
   readonly cordonCount: number
   readonly pods: readonly Target[]
-  /** In seconds, or -1 for each Pod's default. */
+  /** -1 uses each Pod's default. */
   readonly grace: number
-  /** In seconds, or 0 for no limit. */
+  /** 0 means no limit. */
   readonly timeout: number
 }
 

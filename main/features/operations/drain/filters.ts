@@ -20,7 +20,7 @@ export function getSkipReason({ object }: Target, options: DrainFilterOptions): 
   const isFinished = ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase'))
   if (isManaged && owner.kind.kind === 'DaemonSet' && owner.kind.group === 'apps' && !isFinished)
     return 'daemonSet'
-  // A finished or terminating Pod has nothing to lose, and the drain must wait until it is gone.
+  // Always evict finished and terminating Pods, so that the drain waits for their deletion.
   if (isFinished || object.metadata.deletionTimestamp !== undefined) return null
   if (!isManaged && !options.deletesUnmanaged) return 'unmanaged'
   const hasEmptyDir = listAt(object, 'spec', 'volumes').some(volume => at(volume, 'emptyDir') !== undefined)

@@ -3,7 +3,7 @@ import type { Cell, Column } from '#shared/ipc/index.ts'
 import { type KindInfo, resourceInfo } from '#shared/kinds/index.ts'
 import { formatAge, parseAge, parseAgo, type Resource } from '#shared/kube/index.ts'
 
-/** Per column. Values such as statuses and node names repeat; beyond this count they likely do not. */
+/** Limit per column. A column with more distinct values is unlikely to benefit from interning. */
 const maxInternedStrings = 4000
 
 /**
@@ -100,7 +100,7 @@ function ageToTimestamp(text: string, created: number, now: number): number | nu
   return created > 0 && formatAge(now - created) === text ? created : now - age
 }
 
-/** Compares ages as displayed, because a later copy of an age is only less precise. */
+/** Compares ages by their displayed text, to keep the earlier and more precise timestamp. */
 function isVisiblyEqual(before: Cell, after: Cell, now: number): boolean {
   if (before === after) return true
   if (typeof before !== 'object' || typeof after !== 'object' || before === null || after === null)

@@ -28,7 +28,7 @@ export interface StoredRow {
   readonly cells: readonly Cell[]
   /** Time of the last change after the initial list, in milliseconds since the epoch, or 0. */
   readonly changed: number
-  /** Stored only if the cells do not determine it. Use `RowStore.healthOf`. */
+  /** Set only if health cannot be derived from the cells. Read it with `RowStore.healthOf`. */
   readonly health: Health | undefined
 }
 
@@ -85,7 +85,7 @@ export class RowStore implements WatchStore {
     return this.#rows.values()
   }
 
-  /** Computed on demand where the cells determine it, so that large lists store nothing extra. */
+  /** Derives health from the cells on demand if possible, to save memory in large lists. */
   healthOf(row: StoredRow): Health | undefined {
     const cell: CellText = column => getCellText(row.cells[this.#cells.names.indexOf(column)] ?? null)
     return row.health ?? rowHealthOf(this.#info, row, cell)

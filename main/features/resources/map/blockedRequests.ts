@@ -137,7 +137,7 @@ function findBlocker(
       name: namespace,
       title: `The Pod Security level of namespace ${namespace} denies ${action}`,
     }
-  // The message does not name the LimitRange, so it is certain only if the namespace has just one.
+  // The message omits the LimitRange's name, so blame one only if the namespace has no other.
   const [range, other] =
     kind === 'LimitRanger' ? listObjects([{ group: '', kind: 'LimitRange' }], namespace, context) : []
   return range && !other

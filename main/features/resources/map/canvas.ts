@@ -13,9 +13,9 @@ export class Canvas {
   readonly #maxNodes: number
   readonly #nodes = new Map<string, MapNode>()
   readonly #edges = new Map<string, MapEdge>()
-  /** Nodes whose failure is outdated, and does not affect the health of their ancestors. */
+  /** IDs of nodes with outdated failures, which do not affect the health of their ancestors. */
   readonly superseded = new Set<string>()
-  /** Nodes that become cards. */
+  /** IDs of the workload nodes, which are drawn as cards. */
   readonly workloads = new Set<string>()
   omitted = 0
 
@@ -27,7 +27,7 @@ export class Canvas {
     return this.#maxNodes - this.#nodes.size
   }
 
-  /** False if the canvas is full. */
+  /** Returns false if the canvas is full. */
   add(fields: NodeFields): boolean {
     if (this.#nodes.has(fields.id)) return true
     if (this.remainingCapacity <= 0) {
@@ -102,7 +102,7 @@ export class Canvas {
     }
   }
 
-  /** A NetworkPolicy, autoscaler or RoleBinding applies to its target, and still works when the target fails. */
+  /** Whether the source fails with its target. NetworkPolicies, HPAs and RoleBindings do not. */
   #isDependency({ from, to, type, label }: MapEdge): boolean {
     if (this.#nodes.get(to)?.type === 'missing') return true
     if (type === 'selects') return this.#nodes.get(from)?.kind === 'Service'

@@ -13,13 +13,16 @@ interface FoldOptions {
   readonly superseded: ReadonlySet<string>
 }
 
-/** The parts of each workload, by the workload's ID. Workloads can share a part. */
+/** The related objects ("parts") of each workload, by workload ID. Workloads can share a part. */
 type Parts = ReadonlyMap<string, ReadonlySet<MapNode>>
 
-/** An object that blocks a request has a separate node, which shows that effect. */
+/** Returns the ID of the extra node that is drawn for an object that blocks a request. */
 export const blockerId = (objectId: string): string => `${objectId}!`
 
-/** A part stays visible if its card is expanded, or if it explains a problem or matches the search. */
+/**
+ * Hides each workload's parts, unless its card is expanded or the part explains a problem or matches the
+ * search.
+ */
 export function foldIntoCards(graph: MapGraph, options: FoldOptions): MapGraph {
   const byId = new Map(graph.nodes.map(node => [node.id, node]))
   const parts = findParts(graph.edges, byId, options.workloads)
@@ -46,7 +49,7 @@ export function foldIntoCards(graph: MapGraph, options: FoldOptions): MapGraph {
   }
 }
 
-/** ReplicaSets and PodDisruptionBudgets only repeat the problem of their Pods. */
+/** Ignores ReplicaSets and PodDisruptionBudgets, which only repeat the problems of their Pods. */
 function showsProblem({ kind, cause, health }: MapNode): boolean {
   return (
     kind !== 'ReplicaSet' && kind !== 'PodDisruptionBudget' && (cause !== null || health.state === 'degraded')
@@ -77,7 +80,7 @@ function findParts(
   return new Map([...workloads].map(id => [id, partsOf(id)]))
 }
 
-/** Parts with an edge that would be wrong if it ended at the card, such as the TLS Secret of an Ingress. */
+/** Finds parts that an object outside the card also uses, such as an Ingress's TLS Secret. */
 function partsUsedElsewhere(
   edges: readonly MapEdge[],
   cardsByPart: ReadonlyMap<string, readonly string[]>,
@@ -90,7 +93,7 @@ function partsUsedElsewhere(
   return new Set(edges.filter(({ type, from }) => type !== 'routes' && isOutside(from)).map(({ to }) => to))
 }
 
-/** A route to a folded Service ends at the card, and an edge between two parts starts at the card. */
+/** Reattaches the edges of hidden parts to their workload's card. */
 function reroute(
   edges: readonly MapEdge[],
   cardsByPart: ReadonlyMap<string, readonly string[]>,

@@ -9,7 +9,7 @@ import { type Fact, linkByName, linkedObject, refOf } from './facts.ts'
 import { workloadOf } from './podCauses.ts'
 import type { Symptom } from './symptoms.ts'
 
-/** The messages of admission plugins that name a missing object. */
+/** Admission error patterns that capture the name of a missing object. */
 const missingObjects: readonly (readonly [RegExp, KindName])[] = [
   [/serviceaccount "([^"]+)" not found/, kinds.serviceAccount],
   [/no PriorityClass with name (\S+) was found/, { group: 'scheduling.k8s.io', kind: 'PriorityClass' }],
@@ -36,7 +36,7 @@ export function creationCause(blocked: Fact, symptom: Symptom, context: RuleCont
   )
 }
 
-/** A timeout or an invalid Pod names no webhook or policy, so a trace finds those that match the Pod. */
+/** Timeout and validation errors do not identify a webhook or policy, so find it with a trace. */
 function tracedCause(blocked: Fact, { message, since }: Symptom, context: RuleContext): Explanation | null {
   const isTimeout = findDenials(message).some(({ attribution }) => attribution.failure?.type === 'timeout')
   if (!isTimeout && !message.includes(' is invalid: ')) return null

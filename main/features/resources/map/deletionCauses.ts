@@ -5,7 +5,7 @@ import { byId, type Fact, kindFor, linkedObject, podKind, refOf } from './facts.
 import { nodeCause } from './podCauses.ts'
 import type { Symptom } from './symptoms.ts'
 
-/** A deletion is reported after the first delay, and counts as stuck after the second. */
+/** A deletion is reported after `slowDeletionMs`, and counts as stuck after `stuckDeletionMs`. */
 const slowDeletionMs = 15_000
 const stuckDeletionMs = 5 * minutes
 
@@ -27,7 +27,7 @@ export function deletionCause(fact: Fact, symptom: Symptom, context: RuleContext
   // A namespace always has a finalizer, and deleting its content takes a while.
   if ((isNamespace ? message : finalizers) === '' && waitedMs < stuckDeletionMs) return null
   const isWaiting = finalizers !== '' && !isNamespace
-  // Replicas share one trace.
+  // Key the cache by owner, so that replicas share one admission trace.
   const key = JSON.stringify([fact.kind.key, fact.owners[0]?.uid || fact.id, fact.labels, finalizers])
   const trace = isWaiting
     ? context.reader.evidence.trace(key, { type: 'finalizer', ref: refOf(fact) })
@@ -49,7 +49,7 @@ export function deletionCause(fact: Fact, symptom: Symptom, context: RuleContext
   )
 }
 
-/** The cause of the first object that remains in a namespace. */
+/** Explains why the first remaining object in the namespace is still terminating. */
 function contentCause(
   namespace: Fact,
   { remaining }: Symptom,

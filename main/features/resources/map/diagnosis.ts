@@ -54,7 +54,7 @@ export class Diagnosis implements RuleContext {
     )
   }
 
-  /** The problem that an object is part of. Every view shows this result. */
+  /** Returns the object's root cause, or null if it has no problem. */
   causeOf(fact: Fact): Cause | null {
     return this.roots.causeOf(fact.id, this.explain(fact))
   }
@@ -172,7 +172,7 @@ export class Diagnosis implements RuleContext {
     const broken = links.find(link => this.reader.isMissing(link))
     if (broken !== undefined) return missingTarget(fact, broken)
     if (isRoute(fact.kind)) return this.#routes.explain(fact)
-    // Without this, every update would check the references of all healthy objects again.
+    // Mark the object as checked, so that later updates do not resolve its references again.
     const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
     if (this.reader.isInScope(fact) && !isUnhealthy(fact) && !targetIds.includes('') && this.#isLoaded)
       this.reader.graph.clearSuspect(fact, targetIds)
@@ -184,7 +184,7 @@ export class Diagnosis implements RuleContext {
     const { state, reason, message, since } = health
     const title = `${kind.kind} ${fact.name} is ${state === 'unknown' ? 'in an unknown state' : state}: ${reason || `${healthLabel(health)} ready`}`
     if (state === 'degraded') {
-      // A workload has no ready Pod at first. If one of its Pods gets stuck, that Pod reports it.
+      // Ignore a workload that is still starting. A stuck Pod is reported separately.
       const isStarting = reason === '' && (children.some(isUnhealthy) || this.now - fact.created < minutes)
       return isStarting
         ? null
@@ -192,7 +192,7 @@ export class Diagnosis implements RuleContext {
     }
     const warning = kind.key === '/Service' ? this.reader.warningOf(fact, 'SyncLoadBalancerFailed') : null
     if (warning !== null) return explanation('status', fact, { title, detail: warning.message, since })
-    // Otherwise a workload that reports no status would count as a cluster without problems.
+    // Report objects that have no status, so that the cluster does not appear healthy.
     if (
       state === 'unknown' &&
       since === undefined &&

@@ -17,10 +17,10 @@ export interface DrawingOptions {
   readonly diagnosis: Diagnosis
   readonly options: MapOptions
   readonly maxNodes: number
-  /** Draws no stacks. */
+  /** Draws every object individually, without stacks. */
   readonly isFlat?: boolean
   readonly isBrief?: boolean
-  /** The object that the map is about. Its map loads related objects on demand. */
+  /** The focused object of a single-object map, or null. Its related objects load on demand. */
   readonly subject: Fact | null
   /** Whether to draw an object's descendants. False for objects in other groups. */
   readonly isInside: (fact: Fact) => boolean
@@ -88,7 +88,7 @@ export class Drawing {
     this.addRoots([])
   }
 
-  /** Draws a failed Helm release, which is not an object. */
+  /** Draws a failed Helm release, which has no Kubernetes object of its own. */
   addRelease(failure: Failure): void {
     const cause = this.#setup.diagnosis.roots.causeOf(idOfObject(failure.responsible), null)
     this.#addFailing(failure.responsible, healthOfFailure(failure), cause)
@@ -231,7 +231,7 @@ export class Drawing {
     const { reader } = diagnosis
     const { id, facts } = visit
     const inherited = this.#drawLinks(visit)
-    // Pods own at most a PVC, which their links already show.
+    // Skip the children of Pods. A Pod can own only PVCs, which are already drawn as links.
     const owners = facts[0]?.kind === podKind && facts[0] !== subject ? [] : facts
     if (subject !== null)
       for (const fact of owners)
@@ -296,7 +296,7 @@ export class Drawing {
     return relation !== 'runs as' || name !== 'default'
   }
 
-  /** A selector points to the workloads of the Pods that it matches. */
+  /** Replaces each selected Pod with its workload. */
   #workloadsOf(selected: readonly Fact[]): ReadonlySet<Fact> {
     const workloads = new Set(selected.filter(({ kind }) => kind !== podKind))
     const roots = new Map<string, Fact>()

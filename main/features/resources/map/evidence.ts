@@ -14,10 +14,10 @@ interface Subscription<Value> {
 }
 
 const loading: FailureReport = { failures: [], complete: false, unreadable: [], staleSince: null }
-/** Each trace watches the admission objects of its namespace. */
+/** Limits concurrent traces, because each one opens watches on admission objects. */
 const maxTraces = 20
 
-/** The latest reports and traces. A computation calls `trace`, and `settle` then ends the unused traces. */
+/** Holds the latest failure reports and traces. Call `releaseUnused` after each computation. */
 export class LiveEvidence {
   readonly #open: (request: StalledRequest) => OpenState<never, StalledTrace>
   readonly #unopened: (() => OpenState<never, FailureReport>)[]
@@ -30,14 +30,14 @@ export class LiveEvidence {
     this.#unopened = sources.reports.map(open => () => open(api, onChange))
   }
 
-  /** Opens one report, because opening all takes too long for one task. False if all are open. */
+  /** Opens the next report stream, one per call to avoid blocking. Returns false if none is left. */
   openNext(): boolean {
     const state = this.#unopened.shift()?.()
     if (state !== undefined) this.#reports.push({ state })
     return state !== undefined
   }
 
-  /** Call before a computation, so that the values do not change during it. */
+  /** Reads the latest value of each stream. Call before a computation. */
   update(): void {
     for (const subscription of [...this.#reports, ...this.#traces.values()])
       subscription.value = subscription.state.take() ?? subscription.value
@@ -47,7 +47,7 @@ export class LiveEvidence {
     return this.#reports.map(({ value }) => value ?? loading)
   }
 
-  /** Requests with the same key share a trace. Undefined while loading and above the limit. */
+  /** Returns the trace for `key`, or undefined while it loads or if `maxTraces` is reached. */
   trace(key: string, request: StalledRequest): StalledTrace | undefined {
     if (this.#used.size >= maxTraces && !this.#used.has(key)) return undefined
     this.#used.add(key)
@@ -55,7 +55,7 @@ export class LiveEvidence {
     return this.#traces.get(key)?.value
   }
 
-  /** Returns whether everything has loaded. */
+  /** Closes traces not requested since the last call. Returns whether everything has loaded. */
   settle(): boolean {
     for (const [key, { state }] of this.#traces)
       if (!this.#used.has(key) && this.#traces.delete(key)) state.close()

@@ -67,7 +67,7 @@ export interface Fact {
   readonly podLabels: Labels | null
   /** The label selector of a built-in workload, or an empty string. */
   readonly selector: string
-  /** The controller first. For an Event, the object that it is about. */
+  /** Owners, with the controller first. For an Event, its `involvedObject`. */
   readonly owners: readonly Link[]
   readonly links: readonly Link[]
   readonly application: Application | null
@@ -210,7 +210,7 @@ function ownerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Li
   }
   const service = kind === sliceKind ? textAt(object.metadata.labels, 'kubernetes.io/service-name') : ''
   if (service !== '') return [linkByName(api, kinds.service, namespace, service)]
-  // A node owns its static Pods, but they are not part of it.
+  // Ignore the Node owner of static Pods, so that they are not grouped under the Node.
   const owners = ownersOf(object).filter(owner => kind !== podKind || owner.kind.kind !== 'Node')
   if (owners.length === 0) return emptyList
   return owners
@@ -257,7 +257,7 @@ function storeKind(form: 'objects' | 'metadata'): StoreFactory<FactStore<Fact>> 
 const objectStores = storeKind('objects')
 const metadataStores = storeKind('metadata')
 
-/** The content of these kinds is large or secret, and has no health or references. */
+/** Kinds watched as metadata only, because their content is large or sensitive and not needed. */
 const metadataOnly =
   /^(\/(ConfigMap|Secret|ServiceAccount)|apps\/ControllerRevision|rbac\.[^/]+\/(Cluster)?Role|coordination\.k8s\.io\/Lease)$/
 

@@ -31,7 +31,7 @@ export class ResourceGraph {
   readonly #byTarget = new FactIndex()
   readonly #byPodLabel = new FactIndex()
   readonly #events = new FactIndex()
-  /** Cleared suspects, by the ID of each target that they depend on. */
+  /** Objects removed from `suspects`, indexed by the ID of each object that they reference. */
   readonly #cleared = new FactIndex()
   readonly #targetIds = new Map<Fact, readonly string[]>()
   /** Objects that are unhealthy, or whose references may be broken. Only these can have a cause. */
@@ -69,7 +69,7 @@ export class ResourceGraph {
     for (const id of targetIds) this.#cleared.update(id, fact, true)
   }
 
-  /** An object with the same name and another UID is not the owner. */
+  /** Returns the link's target, unless the link specifies a different UID. */
   target({ id, uid }: Link): Fact | undefined {
     const fact = this.#facts.get(id)
     return fact === undefined || uid === '' || fact.uid === '' || fact.uid === uid ? fact : undefined
@@ -96,7 +96,7 @@ export class ResourceGraph {
     return [...this.#byOwner.get(id)].filter(child => child.owners.some(isOwner))
   }
 
-  /** The objects that name this ID as their owner, whatever the UID. */
+  /** Returns the objects with an owner reference to this ID, regardless of UID. */
   dependentsOf(id: string): ReadonlySet<Fact> {
     return this.#byOwner.get(id)
   }
@@ -138,7 +138,7 @@ export class ResourceGraph {
     this.#byKind.update(kind.key, fact, isPresent)
     for (const { id, selector, relation } of links)
       if (selector === null && relation !== 'runs on') this.#byTarget.update(id, fact, isPresent)
-    // An old ReplicaSet or a finished Job keeps a template that no Pod will use.
+    // Skip old ReplicaSets and finished Jobs, whose templates will not produce Pods.
     if (
       podLabels !== null &&
       !fact.isFinished &&

@@ -109,7 +109,7 @@ export function byNamespace({ namespace }: Fact): GroupName {
   return { ...nameOfGroup(null, namespace), id: `namespace|${namespace}` }
 }
 
-/** The link by which a Service, route, autoscaler or similar object without labels joins an application. */
+/** Returns the link that determines the group of an unlabeled Service, route or autoscaler. */
 function followedLink({ application, owners, links }: Fact): Link | undefined {
   if (application !== null || owners.length > 0) return undefined
   return links.find(
@@ -118,7 +118,7 @@ function followedLink({ application, owners, links }: Fact): Link | undefined {
   )
 }
 
-/** The object whose application this one shares: the Pod that mounts a PVC, or the target of `followedLink`. */
+/** Returns the object to inherit a group from: a PVC's Pod, or the `findGroupingLink` target. */
 function leaderOf(fact: Fact, graph: ResourceGraph): Fact | undefined {
   if (
     fact.kind === claimKind &&
@@ -134,14 +134,14 @@ function leaderOf(fact: Fact, graph: ResourceGraph): Fact | undefined {
 
 /** Groups an object with its topmost owner. */
 export function byApplication(fact: Fact, graph: ResourceGraph): GroupName {
-  // Two steps lead from a route through its Service to the workload.
+  // Resolve twice, to get from a route through its Service to the workload.
   const first = leaderOf(fact, graph) ?? fact
   const leader = leaderOf(first, graph) ?? first
   const { application, namespace } = graph.rootOf(leader, isGitOpsObject) ?? fact
   return nameOfGroup(application, namespace)
 }
 
-/** These start their own group, even when an ApplicationSet or another object owns them. */
+/** GitOps objects start their own group, even if an ApplicationSet or another object owns them. */
 function isGitOpsObject({ kind }: Fact): boolean {
   return (
     kind.key === 'argoproj.io/Application' ||

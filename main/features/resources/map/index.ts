@@ -59,7 +59,7 @@ export function createGraph(deps: GraphDependencies): HandlersOf<'graph'> {
   }
 }
 
-/** A snapshot lacks most kinds. Its map marks the affected references as unknown instead of listing the kinds. */
+/** Omits warnings for kinds that a snapshot lacks. References to them are drawn as unknown. */
 function withoutAbsentKinds(map: ResourceMap | undefined): ResourceMap | undefined {
   return map && { ...map, unreadable: map.unreadable.filter(({ error }) => !isNotInSnapshot(error)) }
 }

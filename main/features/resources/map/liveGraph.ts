@@ -15,7 +15,7 @@ export interface LiveGraphSetup extends LiveViewOptions {
 export type Compute<Value> = (reader: ClusterReader, now: number, slicer: Slicer) => Promise<Value>
 
 const loadingIntervalMs = 20
-/** Grace periods end without a watch event. */
+/** Recompute periodically, because a grace period can expire without a watch event. */
 const refreshMs = 10_000
 
 /** A stream that recomputes its value after changes, at most once per interval, and sends it if it differs. */

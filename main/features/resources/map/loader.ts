@@ -30,7 +30,7 @@ interface Attachment {
 
 /** After this many filtered watches of one kind and namespace, one unfiltered watch is cheaper. */
 const maxFiltered = 4
-/** A namespace can contain thousands of Pods or Secrets. */
+/** A higher limit for Pods and Secrets, because a namespace can contain thousands. */
 const maxFilteredLarge = 20
 const maxWatches = 250
 const tooManyWatches: AppErrorBody = {
@@ -39,7 +39,7 @@ const tooManyWatches: AppErrorBody = {
   message: `Some related objects were not loaded, because one view uses at most ${maxWatches} watches.`,
 }
 
-/** Keeps a graph filled from watches. A computation calls `require`, and `settle` then ends the unused watches. */
+/** Fills a graph from watches. Call `require` during a computation and `releaseUnused` after it. */
 export class GraphLoader {
   readonly #setup: KindWatchOptions
   readonly #graph: ResourceGraph
@@ -99,7 +99,7 @@ export class GraphLoader {
     return [...this.#watches.keys()].every(watch => !watch.isUsed || availabilityOf(watch, '') !== 'loading')
   }
 
-  /** Ends the watches that the last computation did not require, and reports on the others. */
+  /** Closes the watches that the last computation did not require, and returns the others' errors. */
   settle(): Omit<Coverage, 'complete'> {
     const unreadable = new Map([...this.#kindsOverLimit].map(kind => [kind, tooManyWatches]))
     let staleSince: number | null = null

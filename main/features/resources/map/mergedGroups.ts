@@ -24,7 +24,7 @@ export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Gro
   return new Map(titled.toSorted(byTitle).map(group => [group, merged.get(group.id)?.parts ?? []]))
 }
 
-/** Hooks and PVCs carry only the labels of their release, so a label group joins the release of the same name. */
+/** Finds the release that a label or hook group belongs to. Hooks and PVCs carry only its labels. */
 function releaseOf({ application }: Group, groups: ReadonlyMap<string, Group>): Group | undefined {
   if (application?.source !== 'Labels' && application?.source !== 'Helm hook') return undefined
   const { source, namespace } = application
@@ -42,8 +42,8 @@ function releaseOf({ application }: Group, groups: ReadonlyMap<string, Group>): 
 }
 
 /**
- * An instance joins the application that it is part of. Labels such as `app` name a single component,
- * so those groups join the other objects of their namespace.
+ * Returns the group that a label group merges into: the application in its `part-of` label, or the
+ * namespace's default group if it has neither a `part-of` nor an `instance` label.
  */
 function parentOf(group: Group): Group | undefined {
   const { application, namespace, members } = group

@@ -62,7 +62,7 @@ export function objectMap(
     )
     const subjectNode = nodes.find(node => node.isSubject)
     const state = worse(subjectNode?.health.state ?? null, subjectNode?.descendantHealth ?? null)
-    // Only the admission checks can tell whether these kinds work.
+    // The health of webhooks, CRDs and APIServices comes from the admission reports.
     const coverage = combineCoverage(apiExtensions.test(info.group) ? reader.evidence.reports : [])
     return {
       ...coverage,

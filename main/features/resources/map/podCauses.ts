@@ -123,7 +123,9 @@ function crashCause(pod: Fact, workload: Fact, symptom: Symptom, { reader, now }
   return explanation('crash', workload, { title, detail: `${advice}\n${message}`.trim(), since })
 }
 
-/** A missing ConfigMap, Secret or key. The kubelet's message also works for users who cannot read Secrets. */
+/**
+ * Finds a missing ConfigMap, Secret or key. Parses the kubelet's message, since Secrets may be unreadable.
+ */
 function configurationCause(
   pod: Fact,
   { message, since }: Symptom,

@@ -95,7 +95,7 @@ function createTally(outage: Outage, affected: readonly LinkedObject[] = []): Ta
   return { ...outage, roots, errors: new Map(), pods: 0 }
 }
 
-/** Picks the same cause to represent a problem, whatever the order of the objects. */
+/** Orders causes by time, then name, so that a group's representative cause is deterministic. */
 function isEarlier(a: Cause, b: Cause): boolean {
   const order = (a.since || Number.MAX_VALUE) - (b.since || Number.MAX_VALUE)
   return order === 0 ? `${a.responsible.name} ${a.title}` < `${b.responsible.name} ${b.title}` : order < 0
@@ -146,7 +146,7 @@ function toProblem(
   }
 }
 
-/** 0 if the count cannot be read. The watches then report the reason. */
+/** Returns 0 if the request fails. The Pod watch reports the same error. */
 async function countPods({ session }: ApiClient): Promise<number> {
   const pods = { group: '', version: 'v1', resource: 'pods' }
   const options = { limit: 1, metadataOnly: true, purpose: 'list pods' }

@@ -85,13 +85,13 @@ export class ClusterReader {
     return facts.length === 0 && availability === 'known'
   }
 
-  /** Whether the view always watches the object's neighbors. Otherwise they are loaded on demand. */
+  /** Whether the object is within `scope`. If not, its related objects are loaded on demand. */
   isInScope(fact: Fact): boolean {
     const { kinds, namespace } = this.scope
     return kinds.length > 0 && (namespace === '' || fact.namespace === namespace)
   }
 
-  /** One target of a link, if it stays loaded whether or not anything refers to it. */
+  /** Returns the link's first target if its kind and namespace are within `scope`. */
   targetInScope(link: Link): Fact | undefined {
     const { kinds, namespace } = this.scope
     if (!kinds.includes(link.kind) || (namespace !== '' && link.namespace !== namespace)) return undefined
@@ -118,7 +118,7 @@ export class ClusterReader {
 
   /**
    * Watches the kinds that an object owns.
-   * @param scansAll also scan kinds other than its usual children
+   * @param scanAllKinds also scan kinds other than its usual children
    */
   requireChildren(fact: Fact, scansAll = false): void {
     const { namespace, uid } = fact
@@ -151,7 +151,7 @@ export class ClusterReader {
     let count = 0
     for (const info of kinds) {
       const sample = scan?.sampleOf(info)
-      // A kind that was added after the scan is likely to get objects soon.
+      // Skip kinds that are empty or still being scanned, but watch kinds added after the scan.
       if (sample === undefined ? scan?.isComplete === false : sample.count === 0 && sample.error === null)
         continue
       const error =

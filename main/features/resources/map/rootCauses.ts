@@ -164,7 +164,7 @@ function createOutage({ failure, root, chain }: Path, others: readonly Path[]): 
     effect,
     chain: [...objects.values()],
     failures,
-    // The failure's advice is about unready Pods, which these causes do not have.
+    // Omit the remedy for these causes, because it applies only to unready Pods.
     remedy: /^(selector|scaledToZero|endpoints)$/.test(root.code) ? '' : remedy,
   }
 }

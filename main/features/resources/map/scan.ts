@@ -64,7 +64,7 @@ export class KindScan {
     void this.#scanAll()
   }
 
-  /** Joins or starts a scan. Call `leave` with the same listener when done. */
+  /** Returns a shared scan, starting it if needed. Call `release` with the same listener when done. */
   static join(
     api: ApiClient,
     namespace: string,
@@ -151,7 +151,7 @@ export class KindScan {
     } catch (error) {
       if (isCancelled(error)) return
       if (!isAppError(error)) throw error
-      // Keep an earlier result: a lost connection must not end the watch of this kind.
+      // Keep an earlier successful sample, so that a transient error does not stop this kind's watch.
       if (this.sampleOf(info)?.error !== null)
         this.#samples.set(resourceKey(info), { count: 0, ownerUids: new Set(), error: error.body })
     }

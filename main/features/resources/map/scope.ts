@@ -37,7 +37,7 @@ export function requireScope(reader: ClusterReader, requiredKinds: readonly Kind
   for (const kind of requiredKinds)
     if (namespace === '' || api.findKind(kind.group, kind.kind)?.namespaced !== false)
       loader.require(kind, namespace)
-  // Wait for Pods, which show whether the user can read the whole cluster.
+  // Wait for the Pod watch, whose result shows whether the user has cluster-wide access.
   const readableNamespaces = namespace === '' ? loader.fallbackNamespaces(podKind) : []
   if (namespace === '' && !loader.hasResponded(podKind)) return
   for (const scannedNamespace of readableNamespaces.length > 0
@@ -54,7 +54,7 @@ export function isOnMap(fact: Fact, namespace: string): boolean {
   if (namespace !== '' && fact.namespace !== namespace) return false
   if (!memberKinds.has(kind)) return !isBuiltInGroup(kind.group)
   if (kind.key === '/ServiceAccount') return name !== 'default'
-  // Helm's release records, and the CA that every namespace has.
+  // Hide Helm's release records and the root CA ConfigMap that every namespace has.
   return kind.key === '/ConfigMap' || kind.key === '/Secret'
     ? labels.owner !== 'helm' && name !== 'kube-root-ca.crt'
     : true

@@ -154,9 +154,7 @@ export class ScopeMap {
   }
 }
 
-/**
- * Returns all groups, or only the group with this ID. A component is shown without the rest of its namespace.
- */
+/** Returns all groups if `id` is empty, otherwise only the group or component with this ID. */
 function selectGroups({ sorted }: Grouping, id: string): Iterable<readonly [Group, readonly Group[]]> {
   if (id === '') return sorted
   for (const [group, parts] of sorted) if (group.id === id) return [[group, parts]]

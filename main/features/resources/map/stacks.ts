@@ -74,7 +74,7 @@ function hasSameKindAndHealth(a: Fact, b: Fact): boolean {
   return a.kind === b.kind && a.health.state === b.health.state && a.health.reason === b.health.reason
 }
 
-/** An object that several workloads use keeps its own node, so that each edge has the right target. */
+/** Whether several workloads use the object. Shared objects are not stacked, to keep edges exact. */
 function isShared(fact: Fact, graph: ResourceGraph): boolean {
   let users = 0
   for (const { kind, owners } of graph.referrersOf(fact))

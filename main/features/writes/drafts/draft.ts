@@ -13,7 +13,7 @@ export interface OpenDraft {
   savedVersion: number
   changedAt: number
   isOnDisk: boolean
-  /** Both files exist, so only the changed one needs to be written. */
+  /** Whether the text and metadata files both exist, so that only the changed one needs writing. */
   isStored: boolean
   /** The live object, while the draft is being observed. */
   watched: WatchedObject | null

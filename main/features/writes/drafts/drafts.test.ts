@@ -9,7 +9,7 @@ import { Drafts } from './drafts.ts'
 
 let folder: string
 const signal = new AbortController().signal
-/** Enough for drafts that do not refer to an object. */
+/** Minimal dependencies, sufficient for drafts that do not refer to an object. */
 const deps = {
   clock: systemClock,
   onBug: (error: unknown): void => {

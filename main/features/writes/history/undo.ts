@@ -110,8 +110,8 @@ export async function planUndo(
 }
 
 /**
- * Returns restored fields to the tool that applied them. Otherwise they would belong to Gatehouse, and the next
- * `helm upgrade` or server-side apply that changes one would fail with a conflict.
+ * Builds a request that returns ownership of the restored fields to their original manager. Otherwise the
+ * next `helm upgrade` or server-side apply that changes them would conflict with Gatehouse.
  */
 async function buildOwnershipUndo(
   { ref, kind, before: { object, managedFields = [] } }: Undoable,

@@ -21,7 +21,7 @@ export interface UndoData {
 
 export interface StoredEntry extends WriteHistoryEntry {
   readonly before?: UndoData
-  /** If set, `before` is kept only in memory (decision 12). */
+  /** If set, `before` is kept only in memory, so that Secret values never reach the disk. */
   readonly isSecret?: boolean
 }
 

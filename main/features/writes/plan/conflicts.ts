@@ -51,7 +51,7 @@ export function parseConflicts(
   return [...byField.values()]
 }
 
-/** Whether a conflict needs no decision: it is with the writer's own earlier writes, or about kubectl's annotation. */
+/** Whether a conflict involves only our own field manager or the last-applied annotation. */
 export function isOwnConflict({ query }: PlannedRequest, { path, managers }: ApplyConflict): boolean {
   const writer = query?.fieldManager
   return (

@@ -26,10 +26,10 @@ export function replacesLastApplied(
 }
 
 /**
- * Extends a write of a Secret so that replaced and removed values also leave the last-applied annotation. The
- * annotation itself stays, because `kubectl apply` needs it to remove keys. Returns the same request if the
- * annotation needs no change.
- * @param result the Secret as the request would leave it
+ * Extends a Secret write to also remove old values from the last-applied annotation. The annotation itself is
+ * kept, because `kubectl apply` needs it to remove keys. Returns the same request if the annotation needs no
+ * change.
+ * @param result the Secret after the request is applied
  */
 export function withoutOldSecretValues(
   request: PlannedRequest,
@@ -53,7 +53,7 @@ export function withoutOldSecretValues(
   }
   return {
     ...request,
-    // A predicted preview finds no conflicts, so the apply must force the annotation explicitly.
+    // A simulated preview reports no conflicts, so force ownership of the annotation explicitly.
     ...(request.preview && {
       forcedFields: [...(request.forcedFields ?? []), formatPath(lastAppliedPath)],
       query: { ...request.query, force: true },
@@ -84,7 +84,7 @@ function withCurrentValues(manifest: object, data: Readonly<Record<string, strin
   return { ...manifest, data: current('data', 'base64'), stringData: current('stringData', 'utf8') }
 }
 
-/** The annotation and data that a write would give a Secret, for when no dry run is available. */
+/** Predicts a Secret's data and annotation after a write, for use when a dry run is unavailable. */
 export function expectedSecret(
   { method, contentType }: PlannedRequest,
   live: KubeObject,

@@ -117,7 +117,7 @@ export async function planStep(
   }
 }
 
-/** The API server omits `spec.replicas` from a Scale when the value is 0. */
+/** Defaults a Scale's `spec.replicas` to 0, because the API server omits a zero value. */
 function withReplicas(object: KubeObject | null): KubeObject | null {
   if (object?.kind !== 'Scale' || object.apiVersion !== 'autoscaling/v1') return object
   return { ...object, spec: { replicas: valueAt(object, ['spec', 'replicas']) ?? 0 } }

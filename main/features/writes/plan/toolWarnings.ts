@@ -9,7 +9,7 @@ import type { PlannedStep } from './step.ts'
 const applyCommands = { helm: 'helm upgrade', [kubectlManager]: 'kubectl apply --server-side' }
 const maxFields = 3
 
-/** How a write affects the next run of kubectl, Helm, Argo CD or Flux on the object. */
+/** Returns warnings about how a write affects the next kubectl, Helm, Argo CD or Flux run. */
 export function toolWarnings(planned: PlannedStep): readonly string[] {
   const { request, live, result, parent } = planned
   const object = parseRequestPath(request)?.subresource === '' ? live : parent

@@ -4,8 +4,8 @@ import { type FieldPath, formatPath, type KubeObject, withoutManagedFields } fro
 import type { PlannedRequest } from '../types.ts'
 
 /**
- * Builds a PUT body. Controllers write constantly, so it is merged into the latest version before sending,
- * and fails only if the same field changed.
+ * Builds a PUT body that is rebased onto the latest version just before sending. It fails only if another
+ * client changed the same field.
  */
 export function buildUpdate(
   desired: KubeObject,

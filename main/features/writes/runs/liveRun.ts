@@ -35,7 +35,7 @@ export class LiveRun {
   #execution: Promise<void> = Promise.resolve()
   #publishTimer: Timer | null = null
 
-  /** @param only indices of the steps to send, or null for all */
+  /** @param selectedSteps indices of the steps to send, or null for all */
   constructor(plan: StoredPlan, only: readonly number[] | null, deps: RunDependencies) {
     this.plan = plan
     this.#deps = deps
@@ -196,7 +196,7 @@ export class LiveRun {
   }
 }
 
-/** A change of field ownership is sent if and only if the write that it belongs to is sent. */
+/** Creates the run's steps. An ownership-only step is sent only if its related write is sent. */
 function initialSteps(steps: readonly PlannedStep[], selected: ReadonlySet<number> | null): RunStep[] {
   const sentOrigins = new Set(
     steps

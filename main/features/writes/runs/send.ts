@@ -132,7 +132,7 @@ async function readCurrent(
 ): Promise<KubeObject | null> {
   if (!canVerifyOutcome(request)) return live
   return readLive(api, request, signal).catch((error: unknown) => {
-    // Send without a read only if planning had no object either. Otherwise a change could be missed.
+    // Ignore the error only if planning found no object, or a concurrent change could be missed.
     if (live === null && !signal.aborted) return null
     throw error
   })

@@ -27,7 +27,7 @@ import type { Document } from './types.ts'
 
 type Apply = Extract<WriteMethod, { type: 'apply' }>
 
-/** The server-side apply of one object, preceded by a change of field ownership where one is needed. */
+/** Builds the server-side apply request for an object, preceded by an ownership patch if needed. */
 export function buildApplyRequests(
   document: Document,
   method: Apply,
@@ -74,9 +74,9 @@ export function buildApplyRequests(
     ...(forcedFields.length === 0 ? {} : { forcedFields, query: { ...apply.query, force: true } }),
     after,
     warnings,
-    // The preview shows values only, but the apply also changes ownership and the annotation.
+    // Send even if no values change, because the apply also updates ownership and the annotation.
     isAlwaysSent: release.length > 0 || manager !== kubectlManager || !isLastApplied(applied, live),
-    // A dry run cannot see the first step, so preview the predicted result of both.
+    // A dry run would not reflect the ownership patch, so preview the predicted result instead.
     preview: current => ({
       ...apply,
       contentType: jsonPatchType,
@@ -89,11 +89,11 @@ export function buildApplyRequests(
   return applyStep.problem === undefined ? [...ownershipSteps, applyStep] : [{ ...applyStep, after: [] }]
 }
 
-/** Omits the fields to leave unchanged and the bookkeeping in `kubectl get -o yaml` output. */
+/** Builds the apply body, without preserved fields and metadata copied from `kubectl get -o yaml`. */
 function buildManifest({ object, live, preservedPaths }: Document, manager: string): KubeObject {
   const omitted = [...preservedPaths, ...(manager === kubectlManager ? [lastAppliedPath] : [])]
-  // A migration would make the version outdated, and the annotation must not record it. An already stale
-  // version is kept so that the server rejects it.
+  // Drop an up-to-date resourceVersion: the ownership patch would invalidate it, and it must not end up in
+  // the last-applied annotation. Keep a stale one, so that the server rejects the apply.
   if (
     live !== null &&
     isAppliedByKubectl(live) &&
@@ -103,7 +103,7 @@ function buildManifest({ object, live, preservedPaths }: Document, manager: stri
   return omitted.reduce<unknown>(withoutValue, object) as KubeObject
 }
 
-/** Names the fields that were dropped from the manifest but that the apply does not remove. */
+/** Warns about fields that were dropped from the manifest but that the apply will not remove. */
 function retentionWarnings(
   { object, shape }: Document,
   live: KubeObject,

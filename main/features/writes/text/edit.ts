@@ -17,7 +17,7 @@ export interface EditInput {
 export interface Edit {
   /** The live object with the edits merged in. Fields hidden from the editor are preserved. */
   readonly desired: KubeObject
-  /** The apply configuration, or null if an apply cannot express the edit (decision 13). */
+  /** The apply configuration, or null if server-side apply cannot express the edit. */
   readonly applied: KubeObject | null
   /** Fields of other managers that the edit changes or removes. */
   readonly conflicts: readonly ApplyConflict[]

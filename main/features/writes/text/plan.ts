@@ -71,7 +71,7 @@ export async function planText(services: Services, params: PlanParams, signal: A
   )
 }
 
-/** Plans a JSON patch of the object as it is now. List indexes could mean other items in a later version. */
+/** Plans a JSON patch pinned to the current resourceVersion, because list indexes can shift. */
 export async function planPatch(
   { deps, plans }: Pick<Services, 'deps' | 'plans'>,
   { context, ref, kind, patch }: Parameters<HandlersOf<'writes'>['writes.planPatch']>[0],
@@ -92,7 +92,7 @@ export async function planPatch(
 
 const originOf = ({ document, path }: LocatedObject): string => JSON.stringify([document, path])
 
-/** @param only origins of the objects to include, or null for all */
+/** @param originFilter origins of the objects to include, or null for all */
 async function buildPlanInput(
   services: Services,
   params: PlanParams,

@@ -102,7 +102,7 @@ export class SnapshotRegistry {
     return this.#completeOverrides.get(context) ?? this.#find(context)?.assumeComplete === true
   }
 
-  /** Changes that assumption, and closes the snapshot so that it is read again. */
+  /** Sets the value of `isComplete`, and closes the snapshot so that it is read again. */
   setComplete(context: ContextId, isComplete: boolean, { persist } = { persist: true }): void {
     if (!this.has(context) || this.isComplete(context) === isComplete) return
     const { saved, save, closeContext } = this.#options

@@ -1,6 +1,7 @@
 /**
- * Lists the files of an archive from its headers; tar-stream and yauzl are too slow for 500,000 files.
- * Headers are parsed in place and yielded in batches, because a promise or a slice for each doubles the cost.
+ * Lists an archive's files from its headers, because tar-stream and yauzl are too slow for 500,000 files.
+ * Headers are parsed in place and yielded in batches, since a promise or buffer slice per header doubles the
+ * cost.
  */
 
 interface Header {
@@ -11,7 +12,7 @@ interface Header {
 interface TarHeader extends Header {
   /** The offset of the entry's content. */
   readonly offset: number
-  /** Names are read only for files. */
+  /** If false, `name` may be empty, because names are parsed only for files. */
   readonly isFile: boolean
 }
 
@@ -51,7 +52,7 @@ export class ForwardReader {
   }
 }
 
-/** Ends at the first block that is not a header. An entry's content can be read until the next batch. */
+/** Yields tar headers until the first invalid block. Read entry content before the next batch. */
 export async function* tarHeaders(reader: ForwardReader): AsyncGenerator<readonly TarHeader[]> {
   const batch: TarHeader[] = []
   let extended: { readonly name?: string | undefined; readonly size?: string | undefined } | undefined
@@ -91,7 +92,7 @@ function tarName(bytes: Buffer, header: number): string {
   return (prefix && `${prefix}/`) + textAt(bytes, header, 100)
 }
 
-/** Sizes are octal text, padded with spaces or zero bytes. From 8 GB, they are binary. NaN if invalid. */
+/** Parses a size field: padded octal text, or binary for 8 GB and more. Returns NaN if invalid. */
 function tarSize(bytes: Buffer, start: number): number {
   if (bytes[start] === 0x80 && bytes.readUIntBE(start, 6) === 0x8000_0000_0000)
     return bytes.readUIntBE(start + 6, 6)
@@ -129,7 +130,7 @@ export async function* zipHeaders(reader: ForwardReader): AsyncGenerator<readonl
   yield batch
 }
 
-/** Sizes from 4 GB are in the extra field with ID 1. */
+/** Reads a size of 4 GB or more from the Zip64 extra field (ID 1). */
 function zip64Size(bytes: Buffer, start: number, end: number): number | undefined {
   for (let offset = start; offset + 12 <= end; offset += 4 + bytes.readUInt16LE(offset + 2))
     if (bytes.readUInt16LE(offset) === 1)

@@ -15,12 +15,12 @@ import type { Limits } from './limits.ts'
 import { minArchivedLogs, parseLogPath } from './logFiles.ts'
 
 const archiveName = /\.(?:tar|tgz|tar\.gz|zip)$/i
-/** A tar has no index. These bound the content that is read just to reach its next header. */
+/** A tar has no index, so these limit how much content is read just to find its headers. */
 const initialScanBytes = 256 * 2 ** 20
 const scanBytesPerFile = 16 * 1024
 /** yauzl is too slow to search a larger zip for nested archives. */
 const maxSearchedZipEntries = 5000
-/** From this size, a file with an unknown extension is opened to see whether it is an archive. */
+/** Files of at least this size with an unknown extension are checked for being archives. */
 const minInspectedBytes = 2 ** 20
 
 /** Checks the archives' headers against the limits, which is much faster than reading their files. */
@@ -43,7 +43,7 @@ interface Archive {
   readonly compression?: 'gzip' | 'zip'
 }
 
-/** `FileReader` enforces the limits on whatever this misses. */
+/** Sums file counts and sizes from archive headers. `FileReader` enforces the limits again later. */
 class ArchiveTotals {
   error: LimitExceededError | undefined
   readonly #limits: Limits
@@ -81,7 +81,7 @@ class ArchiveTotals {
     for await (const batch of tarHeaders(reader))
       for (const { name, size, offset, isFile } of batch) {
         if (isFile) {
-          // An uncompressed tar may hold any amount of logs, but this much YAML or JSON would not fit in memory.
+          // In an uncompressed tar, count only YAML and JSON bytes, because those are loaded into memory.
           this.#count(1, compression !== undefined || classifyFile(`/${name}`) === 'objects' ? size : 0)
           this.#scanBytes += scanBytesPerFile
           if (isPossibleArchive(name, size) && !isHiddenEntry(name))
@@ -120,7 +120,7 @@ class ArchiveTotals {
     }
   }
 
-  /** Other files of a zip are skipped without being decompressed. */
+  /** Whether a zip entry will be decompressed. Only manifests and some logs are. */
   #isExpanded(name: string): boolean {
     const category = classifyFile(`/${name}`)
     if (category === 'other' || isHiddenEntry(name)) return false

@@ -30,7 +30,7 @@ export async function peek(source: AsyncIterable<Uint8Array>, length: number): P
   }
   async function* bytes(): AsyncGenerator<Buffer> {
     try {
-      // Emptied, because zlib keeps this closure alive until the next full garbage collection.
+      // Empty `chunks` to free them, because zlib keeps this closure alive until a full GC.
       yield* chunks.splice(0)
       if (failure !== undefined) throw failure.error
       if (isDone) return

@@ -4,10 +4,10 @@ import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { notInSnapshot } from '#shared/errors/index.ts'
 import { type KubeObject, objectOf, textAt } from '#shared/kube/index.ts'
 
-/** Every API server creates these. */
+/** The PriorityClasses that every API server creates. */
 const systemPriorities = { 'system-cluster-critical': 2_000_000_000, 'system-node-critical': 2_000_001_000 }
 
-/** Adds what a control plane would add to the objects of a snapshot that is assumed to be the whole cluster. */
+/** Adds the defaults and built-in objects that a control plane would create in a real cluster. */
 export function completeStore(store: SnapshotStore): void {
   const list = (resource: string): readonly KubeObject[] => store.collection({ group: '', resource }).list()
   const put = (group: string, resource: string, object: KubeObject): void => {
@@ -46,7 +46,7 @@ export function completeStore(store: SnapshotStore): void {
     })
 }
 
-/** In these kinds only quantities can exceed 2^53, and a quantity may be a string. */
+/** Serializes bigints as strings. In these kinds they are always quantities, which allow strings. */
 function bigintReplacer(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? String(value) : value
 }

@@ -45,7 +45,7 @@ export class DocumentReader implements SplitSink {
     this.#options = options
   }
 
-  /** Reads a whole file exactly as `-f` does. If it has an error, reads nothing and returns false. */
+  /** Parses a whole file like the CLI's `-f` option. On any error, adds nothing and returns false. */
   tryWholeFile(text: string): boolean {
     const result = readObjects(text)
     if (!result.ok) return false
@@ -119,7 +119,7 @@ export class DocumentReader implements SplitSink {
     this.#untypedItems = []
     this.#slabs = new SlabAllocator()
     const [parsed] = this.#parse(text, line, gap)
-    // The error is reported, and without the list's kind these items cannot be read.
+    // `#parse` already reported the error. Drop the items, since their kind is unknown.
     if (parsed === undefined) return
     const head = fieldsOf(parsed)
     const kind = stringOf(head.kind)

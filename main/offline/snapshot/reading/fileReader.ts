@@ -229,7 +229,7 @@ export class FileReader {
 /** Smaller files are parsed whole. Larger or damaged ones are split into objects first, which takes less memory. */
 function maxWholeBytes(format: 'json' | 'yaml', name: string): number {
   if (format === 'yaml') return 64 * 1024
-  // Under another name, a file that starts like JSON may continue as YAML.
+  // Without a .json extension, a file that starts like JSON may be YAML, so try parsing it whole.
   return /\.json$/i.test(name) ? 0 : chunkBytes
 }
 

@@ -25,7 +25,7 @@ export interface LogFile extends LogId {
 /** Size limits for logs that are read from archives. */
 const maxLogBytes = 1024 * 1024
 const maxTotalLogBytes = 96 * 1024 * 1024
-/** At least this many logs are read from archives. */
+/** The minimum number of archived logs that fit within the total size limit. */
 export const minArchivedLogs = maxTotalLogBytes / maxLogBytes
 
 /** Indexes a snapshot's container logs. Files on disk are read on demand. */

@@ -227,7 +227,7 @@ function findTooLongField(fields: Readonly<Record<'group' | 'version' | 'name' |
   )
 }
 
-/** A copy, because in V8 a substring of 13 or more characters keeps the whole text in memory. */
+/** Copies a string, because V8 substrings of 13 or more characters retain their parent string. */
 function copyString(text: string): string {
   return text.length < 13 ? text.toWellFormed() : Buffer.from(text).toString('utf8')
 }

@@ -24,7 +24,7 @@ export interface ReadSnapshotResult extends LoadedSnapshot {
   /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
   readonly latestTimestamp: number
   readonly notes: readonly string[]
-  /** The notes that can change a verdict. */
+  /** The subset of `notes` about omissions that can affect admission results. */
   readonly warnings: readonly string[]
   readonly logs: LogFiles
 }

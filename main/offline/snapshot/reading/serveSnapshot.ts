@@ -85,7 +85,7 @@ function noObjectsError(name: string, problems: Problems): AppErrorBody {
   }
 }
 
-/** The unreadable part may be the policy that changes a verdict. */
+/** Unreadable files are fatal with `assumeComplete`, since they may contain an admission policy. */
 function incompleteError(name: string, problems: Problems): AppErrorBody {
   return {
     kind: 'badConfig',

@@ -10,11 +10,10 @@ const hash = 0x23
 const dot = 0x2e
 
 /**
- * Splits a YAML stream into its documents, and the `items` of a list into texts of their own, by
- * lines alone: a document begins with `---` in the first column, an item with a dash at the
- * column of the first item. Neither can occur inside a value. Logs that `kubectl cluster-info dump`
- * writes among its documents are skipped. A line is a range of a chunk, because a Buffer for each
- * line would take ten times as long.
+ * Splits a YAML stream into documents and List items without parsing it. A document starts with `---` in
+ * column 0, and an item with a dash in the first item's column; neither can occur inside a value. Skips the
+ * logs in `kubectl cluster-info dump` output. Lines are tracked as offsets, because a Buffer per line is ten
+ * times slower.
  */
 export class YamlSplitter implements Splitter {
   readonly #sink: SplitSink
@@ -116,7 +115,7 @@ export class YamlSplitter implements Splitter {
     this.#gap = { afterLine: this.#line, lines: 0 }
   }
 
-  /** Returns true for a line between two documents, or before a log. */
+  /** Handles a document separator or log start marker. Returns false for any other line. */
   #consumeMarker(chunk: Buffer, from: number, to: number): boolean {
     const first = chunk[from]
     const isTriple = chunk[from + 1] === first && chunk[from + 2] === first

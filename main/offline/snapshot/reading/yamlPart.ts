@@ -1,6 +1,6 @@
 const empty = Buffer.alloc(0)
 
-/** Collects the lines of one document or item. Adjacent lines of a chunk cost no allocation. */
+/** Collects the lines of one document or item, merging adjacent ranges to avoid allocations. */
 export class YamlPart {
   /** Number of the first line. */
   line = 0

@@ -4,7 +4,7 @@
  */
 import { fontFamily } from './svg.tsx'
 
-/** Large graphs get a lower resolution, to stay within the limits of a canvas and of a message. */
+/** Large graphs are scaled down to stay within the canvas and IPC message size limits. */
 const maxPixels = 24_000_000
 const maxSide = 30_000
 
@@ -32,7 +32,7 @@ function paint(
   context.save()
   if (element instanceof SVGGElement) context.translate(...offsetOf(element))
   if (element instanceof SVGSVGElement) {
-    // An icon.
+    // Nested SVG elements are icons.
     const scale = number('width') / element.viewBox.baseVal.width
     context.transform(scale, 0, 0, scale, number('x'), number('y'))
     Object.assign(context, { lineWidth: number('stroke-width'), lineCap: 'round', lineJoin: 'round' })

@@ -38,7 +38,7 @@ export function arrangeComponents(
     )
   }
   const rank = (component: Arrangement) => Number(important.some(id => component.nodes.has(id)))
-  // In a frame, expanding a node must not move it to the top.
+  // Framed groups are not sorted by size, because expanding a node would reorder them.
   return components.sort((a, b) => rank(b) - rank(a) || (hasHeader ? 0 : b.nodes.size - a.nodes.size))
 }
 
@@ -154,7 +154,7 @@ function newRow(placed: ReadonlyMap<string, Point>, pitch: Point): Point {
   return { x: 0, y: Math.max(0, ...[...placed.values()].map(({ y }) => y + pitch.y)) }
 }
 
-/** The rightmost free spot within the bounds, which is the least likely to be on an edge. Else a new row. */
+/** Returns the rightmost free position, which is least likely to overlap an edge, or a new row. */
 function findGap(placed: ReadonlyMap<string, Point>, { width, height, nodeSize }: Arrangement): Point {
   const pitch = pitchOf(nodeSize)
   const occupied = [...placed.values()]

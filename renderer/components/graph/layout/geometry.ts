@@ -25,11 +25,11 @@ export interface GroupShape {
   readonly edges: readonly (readonly [from: string, to: string])[]
 }
 
-/** The inside of a group. The top left node position is 0, 0. */
+/** The layout of a group's nodes, relative to the top left corner of its content. */
 export interface Arrangement extends Size {
   readonly nodeSize: Size
   readonly nodes: ReadonlyMap<string, Point>
-  /** By `edgeKey`: where a long edge enters each column that it crosses. */
+  /** The points at which a multi-column edge enters each column, keyed by `edgeKey`. */
   readonly lanes: ReadonlyMap<string, readonly Point[]>
 }
 
@@ -49,10 +49,10 @@ export interface Layout extends Size {
   readonly zoom: number
 }
 
-/** Nodes in a frame have a fourth line, and are widened so that whole columns fill the viewport. */
+/** Nodes in a framed group are taller to fit a summary, and are widened to fill the viewport. */
 export function nodeSizeOf({ hasHeader }: GroupShape, viewportWidth: number): Size {
   const compact = { width: 184, height: 62 }
-  // Four columns fit the smallest window.
+  // Use narrower nodes so that four columns fit at the minimum window width.
   if (!hasHeader) return viewportWidth < 820 ? { ...compact, width: 158 } : compact
   const availableWidth = viewportWidth - 4 * padding + gap.x
   const columns = Math.max(2, Math.floor(availableWidth / (compact.width + gap.x)))
@@ -85,7 +85,7 @@ export function routeEdge(
   if (source === undefined || target === undefined || from === to) return null
   const { width, height } = nodeSize
   const isForward = target.x > source.x
-  // Other edges attach lower, so that the two edges of a cycle do not cover each other.
+  // Backward edges attach lower, so that the two edges of a cycle do not overlap.
   const offset = height / 2 + (isForward ? 0 : 16)
   const start = { x: source.x + (target.x < source.x ? 0 : width), y: source.y + offset }
   const end = { x: target.x + (isForward ? 0 : width), y: target.y + offset }

@@ -3,7 +3,7 @@ import { moveTarget, selectableBoxes } from '../navigation.ts'
 import { type Box, type GroupShape, type Layout, routeEdge } from './geometry.ts'
 import { layoutGraph } from './layoutGraph.ts'
 
-/** A frame from text such as `a>b b>c lone`. */
+/** Builds an expanded group from text such as `a>b c`, where `a>b` is an edge and `c` is a node. */
 function frame(id: string, text: string, layoutKey = ''): GroupShape {
   const parts = text.split(' ').map(part => part.split('>'))
   const edges = parts.flatMap(([from = '', to]) => (to === undefined ? [] : [[from, to] as const]))

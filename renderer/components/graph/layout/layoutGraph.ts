@@ -1,4 +1,4 @@
-/** Positions groups: one or two frames on a row, and cards in a grid between the frames. */
+/** Lays out expanded groups (frames) one or two per row, and collapsed groups (cards) in a grid. */
 import { arrangeComponents, extend, pack } from './arrange.ts'
 import {
   type Arrangement,
@@ -69,7 +69,7 @@ function flow(
 ): Omit<Layout, 'zoom'> {
   const cardColumns = Math.floor((rowWidth + padding) / (minCardWidth + padding))
   const contents = groups.map(group => (group.isExpanded ? arrangeGroup(group) : null))
-  // A frame starts with a spare column, so that the next new node moves no other group.
+  // Reserve a spare column in each new frame, so that adding a node does not shift other groups.
   const isSmallFrame = (index: number): boolean => {
     const content = contents[index]
     if (!content) return false

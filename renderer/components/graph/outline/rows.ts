@@ -12,7 +12,7 @@ export interface OutlineRow {
   readonly siblings: number
   /** Undefined if the row cannot be expanded. */
   readonly isExpanded: boolean | undefined
-  /** Whether the outline hides the children itself. Otherwise the source of the data does. */
+  /** True if the outline collapses the row locally, false if the data source handles the toggle. */
   readonly isFoldable: boolean
 }
 

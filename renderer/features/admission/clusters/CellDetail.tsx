@@ -124,7 +124,7 @@ function describeMissingCell(
       }
 }
 
-/** The objects of one side by kind and name, so that the diff pairs them. Null until all are loaded. */
+/** Keys objects by kind and name so that the diff aligns them. Returns null until all are loaded. */
 function toDiffDocument(states: readonly StreamState<ObjectState>[]): object | null {
   const objects = states.flatMap(({ value, error }) => (error ? [] : (value?.object ?? [])))
   if (objects.length === 0 || objects.length < states.length) return null

@@ -26,7 +26,7 @@ interface CoverageViewProps extends ContextProps {
 
 const legend = coverageStates.map(state => ({ mark: stateMarks[state], label: stateLabels[state] }))
 
-/** Which policies and webhooks apply in which namespace. */
+/** Shows which policies and webhooks apply in each namespace. */
 export function CoverageView({ context, namespace }: CoverageViewProps): ReactNode {
   const { rows: allRows, namespaces, sources, error } = useCoverage(context)
   const [text, setText] = useState('')

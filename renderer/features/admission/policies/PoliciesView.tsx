@@ -58,7 +58,7 @@ export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNo
   )
 }
 
-/** Gatekeeper adds a kind for each template, and a user without access gets the same error for all of them. */
+/** Keeps the first four Forbidden errors. Gatekeeper would otherwise add one per template. */
 function limitForbiddenErrors(sources: PolicyCatalog['sources']): PolicyCatalog['sources'] {
   const repeated = sources.filter(({ error }) => error?.kind === 'denied').slice(4)
   return sources.filter(source => !repeated.includes(source))
@@ -71,7 +71,7 @@ function isLinked({ id, bindings, aliases }: CatalogPolicy, { policy, binding }:
 
 function findLinkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
   const linked = rows.filter(({ policy }) => isLinked(policy, selection))
-  // A violation knows only the template's name, which is the constraint's kind in lowercase.
+  // Compare case-insensitively: violation links use the template name, which is the lowercased kind.
   return (
     (linked.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase()) ?? linked[0])?.key ??
     null

@@ -46,7 +46,7 @@ export function PolicyDetail({
   } | null>(null)
   const binding = constraint?.id ?? selection?.binding
   const node = selectedNode?.viewKey === viewKey ? selectedNode.node : binding ? `binding ${binding}` : null
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each selection starts at the top or at its marked rule
+  // biome-ignore lint/correctness/useExhaustiveDependencies: reset the scroll position whenever the selection changes
   useLayoutEffect(() => {
     scroller.current?.scrollTo(0, 0)
     scroller.current?.querySelector('[data-marked-rule]')?.scrollIntoView({ block: 'nearest' })

@@ -24,7 +24,7 @@ const getAuditKey = (context: ContextId): string => `${context} view`
 export function usePolicyResults(context: ContextId): PolicyResults {
   const run = useAuditRun(getAuditKey(context))
   const summary = useStream('violations.summary', { context }).value
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the progress of a running audit changes no result
+  // biome-ignore lint/correctness/useExhaustiveDependencies: progress updates do not affect the results
   return useMemo(() => ({ run, summary }), [run?.request, run?.endedAt, run?.error, summary])
 }
 

@@ -1,4 +1,4 @@
-/** The graph of one policy. A node ID is a type, a space and the ID of the binding. */
+/** Builds the binding graph of a policy. Node IDs have the form `<type> <binding ID>`. */
 
 import { Folder, Layers, Link, ScrollText } from 'lucide-react'
 import type { GraphEdge, GraphGroup, GraphNode, GraphStatus } from '#renderer/components/graph/model.ts'

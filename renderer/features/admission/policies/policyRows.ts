@@ -141,7 +141,7 @@ export function filterRows(
   )
 }
 
-/** The resources that some policy names without a wildcard. */
+/** Returns the non-wildcard resources that appear in any policy's rules. */
 export function resourceChoices(policies: readonly CatalogPolicy[]): readonly string[] {
   const patterns = policies.flatMap(({ resourceRules }) =>
     resourceRules.flatMap(({ resources }) => resources),

@@ -14,7 +14,7 @@ export interface Manifest {
 interface ManifestInputProps {
   readonly manifest: Manifest
   readonly mark: FieldMark | undefined
-  /** Each new value above 0 moves the focus to the editor, and the cursor to the marked line. */
+  /** Increment to focus the editor and move the cursor to the highlighted line. */
   readonly focusCount: number
 }
 

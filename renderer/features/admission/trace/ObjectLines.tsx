@@ -12,7 +12,7 @@ import { isPolicyOrWebhook, stepTitle } from './steps.ts'
 
 interface ObjectLinesProps {
   readonly lines: readonly DiffLine[]
-  /** The object that the lines end with. */
+  /** The object after the changes. */
   readonly object: unknown
   readonly steps: readonly TraceStep[]
   readonly marks: readonly FieldMark[]

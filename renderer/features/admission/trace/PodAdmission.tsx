@@ -14,12 +14,12 @@ import { matchingSteps, stepIdentity } from './verdict.ts'
 const maxCollapsedItems = 5
 const request = { operation: 'UPDATE', subresource: '', user: null, assumeWebhooks: 'unknown' } as const
 
-/** The policies and webhooks that match a workload and a new Pod of it, according to their traces. */
+/** Lists the policies and webhooks that match a workload and the Pods it creates. */
 export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
   const query = { ...request, ...objectRef, object: { type: 'stored' } } as const
   const workload = useStream('admission.trace', { context, query })
   const workloadTrace = workload.value?.state === 'traced' ? workload.value.trace : null
-  // The trace of a denied workload stops before its Pods.
+  // If the workload is denied, its trace has no Pod trace, so request one separately.
   const needsPod = workloadTrace !== null && workloadTrace.pods === undefined
   const pod = useStream('admission.trace', needsPod ? { context, query, isPodOnly: true } : null)
   const { value, error } = needsPod ? pod : workload

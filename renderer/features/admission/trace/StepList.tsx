@@ -69,7 +69,7 @@ export function StepList({ groups, links, selected, onSelect, renderDetail, chil
 interface GroupProps {
   readonly group: StepGroup
   readonly list: Omit<StepListProps, 'groups' | 'children'>
-  /** The group lists the rules behind a webhook, and has no heading. */
+  /** True for the policy engine rules nested under a webhook, which have no heading. */
   readonly isNested?: boolean
 }
 

@@ -10,7 +10,7 @@ interface StepRowProps {
   readonly compared: ComparedStep
   readonly links: StepLinks
   readonly isExpanded: boolean
-  /** Tab stops at the first row of a list and at the expanded row. The row keys reach the others. */
+  /** Only the first row and the expanded row are tab stops. Arrow keys reach the others. */
   readonly isFirst: boolean
   /** Called with the step's index to expand it, and with null to collapse it. */
   readonly onSelect: (index: number | null) => void

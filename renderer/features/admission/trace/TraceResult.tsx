@@ -24,7 +24,7 @@ interface TraceResultProps extends RequestProps {
   readonly onText?: (text: string) => void
 }
 
-/** A trace: the verdict, the stages, and the steps beside the object. */
+/** Renders a trace's verdict and stages, with the step list next to the object. */
 export function TraceResult({ context, request, subject, text, onText }: TraceResultProps) {
   const { trace, discovery, resolved, state, dryRun, isKindOnly } = request
   const model = useTraceModel(request, subject)

@@ -31,7 +31,7 @@ export function TraceView({ context, question }: TraceViewProps) {
     const kind = next.object.type === 'stored' ? (next.resource ?? pods) : next.resource
     navigate(addressOf.trace(context, { ...next, resource: kind }), { replace })
   }
-  // Typing replaces the history entry.
+  // Edits replace the current history entry instead of adding one per keystroke.
   const onText = (next: string) =>
     updateQuery({ object: { type: 'text', text: next }, name: '' }, object.type === 'text')
   const isResolved = resolved.type === 'question'

@@ -9,7 +9,7 @@ export interface ComparedStep {
   readonly predicted: TraceStep | null
   /** The dry run contradicts the prediction. */
   readonly differs: boolean
-  /** The rules behind an engine's webhook. Their indexes follow those of the trace's steps. */
+  /** The engine rules evaluated by this webhook. They are indexed after all top-level steps. */
   readonly children?: readonly ComparedStep[]
 }
 
@@ -36,7 +36,7 @@ export function compareSteps(
   })
 }
 
-/** The steps and then their children, so that each is at its `index`. */
+/** Flattens steps and their children, so that each step's array position equals its `index`. */
 export function flattenSteps(steps: readonly ComparedStep[]): readonly ComparedStep[] {
   return [...steps, ...steps.flatMap(({ children = [] }) => children)]
 }
@@ -46,7 +46,7 @@ export function stepKey({ phase, kind, name, webhook, binding, param, round }: T
   return JSON.stringify([phase, kind, name, webhook ?? '', binding ?? '', param ?? '', round])
 }
 
-/** An unknown result is never contradicted. */
+/** Returns whether the observed result differs from a definite prediction. */
 function contradicts(predicted: TraceStep | null, observed: TraceStep): boolean {
   if (predicted === null) return true
   if (['called', 'unknown'].includes(predicted.outcome) || predicted.certainty === 'unknown') return false

@@ -10,7 +10,7 @@ export function offendingFields({
 }: Omit<ComparedStep, 'index' | 'differs'>): readonly ObjectPath[] {
   if (step.isNotReached === true || !['denied', 'warned', 'audited', 'error'].includes(step.outcome))
     return []
-  // A step that a dry run observed has no causes of its own.
+  // Dry-run steps do not include causes, so fall back to the predicted ones.
   const causes = step.status?.causes ?? predicted?.status?.causes ?? []
   return [
     ...(step.evidence ?? []).flatMap(({ paths }) => paths),

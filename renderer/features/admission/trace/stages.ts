@@ -57,7 +57,7 @@ export function buildStages({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>): rea
   })
 }
 
-/** The object is decoded before the mutating steps and validated after them. Both are schema steps. */
+/** Returns the index of the first validation step. Schema steps before mutation only decode. */
 function validationStart(steps: readonly TraceStep[]): number {
   const mutation = steps.findIndex(({ phase }) => phase === 'builtIn' || phase.startsWith('mutating'))
   if (mutation < 0) return 0

@@ -108,7 +108,7 @@ export function statusText({ code, reason }: Pick<TraceStatus, 'code' | 'reason'
   return `${code === 0 ? 'No response' : code} ${reason}`.trim()
 }
 
-/** A constraint's reason has one line for each violation. */
+/** Returns the reason on one line. Gatekeeper constraints report one line per violation. */
 export function oneLineReason({ reason, origin }: TraceStep): string {
   return origin === undefined ? reason : reason.replaceAll('\n', ' ')
 }

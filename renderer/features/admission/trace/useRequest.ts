@@ -27,7 +27,7 @@ export function useRequest(context: ContextId, query: AdmissionQuery): RequestSt
   const state = useTrace(context, request)
   const dryRun = useDryRun(context, request, state.traced)
   const isKindOnly = dryRun.result === null && state.traced?.request.object.type === 'unknown'
-  // The trace of a kind says nothing about an invalid manifest.
+  // Do not keep showing a kind-only trace after the user enters an invalid manifest.
   const isUnrelated = isKindOnly && state.view?.state === 'invalid'
   const trace = isUnrelated ? null : (dryRun.result?.trace ?? state.traced?.trace ?? null)
   return { discovery, resolved, state, dryRun, trace, isKindOnly }

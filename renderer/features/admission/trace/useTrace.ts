@@ -74,7 +74,7 @@ export function useTrace(context: ContextId, input: TraceQuery | null): TraceSta
         },
         end: error => {
           streamRef.current = null
-          // An outdated trace belongs to another request, and no new one will replace it.
+          // Discard a trace of an earlier request, because the closed stream will never update it.
           setState(previous => ({ ...(previous.isOutdated ? initialState : previous), error: error ?? null }))
         },
       },

@@ -14,7 +14,7 @@ interface Selection {
   readonly subject: string
   readonly isPod?: boolean
   readonly stage?: StageId | null
-  /** A `stepKey` and how many earlier steps share it, because indexes shift when the trace changes. */
+  /** The selected step's key from `uniqueKeys`. An index would shift when the trace changes. */
   readonly step?: string | null
 }
 

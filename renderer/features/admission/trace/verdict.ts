@@ -16,7 +16,7 @@ export interface Verdict {
   readonly cause: TraceStep | undefined
   /** The step that denies the Pods, if `cause` belongs to the workload. */
   readonly podCause?: TraceStep | undefined
-  /** Steps with an unknown result that affect the verdict. With a denial: those that could prevent it. */
+  /** Steps whose unknown result could change the verdict. */
   readonly dependencies: readonly TraceStep[]
 }
 
@@ -37,7 +37,7 @@ export function getVerdict(trace: Trace, subject: string): Verdict {
   const pod = getRequestVerdict(pods, 'Pod')
   if (pods.verdict === 'allowed')
     return { ...(base.tone === 'good' && pod.tone !== 'good' ? pod : base), headline }
-  // The Pod's template step stands for the workload's mutating steps.
+  // Replace the Pod's template step with the workload's mutating steps that it represents.
   const dependencies = pod.dependencies.flatMap(step =>
     step.kind === templateStepKind ? base.dependencies.filter(isMutating) : [step],
   )
@@ -132,7 +132,7 @@ export function stepIdentity(step: TraceStep): string {
   return JSON.stringify([step.origin?.kind ?? step.phase, (step.origin ?? step).name, stepTitle(step)])
 }
 
-/** One step for each policy, webhook or plugin. */
+/** Deduplicates steps by policy, webhook or plugin. */
 function distinct(steps: readonly TraceStep[]): readonly TraceStep[] {
   const groups = Map.groupBy(steps, stepIdentity)
   return [...groups.values()].flatMap(group => group.slice(0, 1))

@@ -31,7 +31,7 @@ export function Inspector({
   const inapplicable = inapplicableToRows([row], kind, columns)
   const streams = getRowStreamActions(row, refOf).filter(({ id }) => id === 'logs' || id === 'shell')
   const isSnapshot = useContextEntry(row.context)?.origin === 'snapshot'
-  // One review covers all rows of a namespace. A row needs its own only if that review is denied.
+  // Check access once per namespace, and check the individual object only if that is denied.
   const namespaceAccess = usePermissions(
     row.context,
     isSnapshot ? null : { ...refOf(row), name: '' },

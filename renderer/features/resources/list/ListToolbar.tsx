@@ -99,7 +99,7 @@ function ListOperations({ context, operations, targetRows, snapshot, refOf }: Li
   )
 }
 
-/** Checks the namespace that a new draft starts in, and the list's other namespaces only if that is denied. */
+/** Hidden if the user cannot create the kind in the default namespace or any listed namespace. */
 function CreateButton({ context, resource, kind, query }: ListModel) {
   const entry = useContextEntry(context)
   const { names, incomplete } = useNamespaces([context])

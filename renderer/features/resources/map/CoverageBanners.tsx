@@ -13,7 +13,7 @@ interface CoverageBannersProps {
 
 /** Banners for data that is stale or missing from the map. */
 export function CoverageBanners({ map, error, hasFrames }: CoverageBannersProps): ReactNode {
-  // A frame shows its own count of omitted objects.
+  // Framed groups show their own omitted count in their header.
   const omitted = hasFrames ? 0 : (map.groups[0]?.omitted ?? 0)
   return (
     <>
@@ -45,7 +45,7 @@ export function CoverageBanners({ map, error, hasFrames }: CoverageBannersProps)
   )
 }
 
-/** One line that expands to the error for each kind. */
+/** A collapsible banner that lists the load error of each unreadable kind. */
 export function UnreadableKinds({ unreadable }: Pick<ResourceMap, 'unreadable'>): ReactNode {
   if (unreadable.length === 0) return null
   return (

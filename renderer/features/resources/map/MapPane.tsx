@@ -41,7 +41,7 @@ export function MapPane({
 }: MapPaneProps): ReactNode {
   const { map, error, options, key, setExpanded } = useMap(context, scope, filter)
   const namespace = scope.type === 'object' ? null : scope.namespace
-  // A map that has stopped updating is drawn as stale, so that nothing stays green.
+  // After a stream error, mark the map as stale so that no node is shown as healthy.
   const displayMap = useMemo(
     () => (map !== null && error !== null ? { ...map, staleSince: 0 } : map),
     [map, error],

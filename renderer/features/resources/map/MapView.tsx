@@ -28,7 +28,7 @@ export function MapView({ context, namespace: requested, group }: MapViewProps):
   const namespace = requested ?? (entry?.origin === 'kubeconfig' ? entry.namespace : '')
   const pane = useRef<GraphViewHandle>(null)
   const [state, setState] = useState({ ...initialFilter, group })
-  // A link to a group shows all of it, whatever was filtered before.
+  // Reset the filters when the URL selects a different group.
   const filter = state.group === group ? state : { ...initialFilter, group }
   if (filter !== state) setState(filter)
   const change = (patch: Partial<MapFilter>) => setState({ ...filter, ...patch })
@@ -82,7 +82,7 @@ export function MapView({ context, namespace: requested, group }: MapViewProps):
   )
 }
 
-/** Not a valid namespace name. */
+/** The option ID for all namespaces. It cannot collide with a real namespace name. */
 const allNamespaces = '*'
 
 interface NamespacePickerProps extends ContextProps {

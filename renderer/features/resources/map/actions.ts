@@ -15,7 +15,7 @@ export interface MapActionContext {
   readonly setExpanded: (item: MapItem, id: string, isExpanded: boolean) => void
 }
 
-/** The actions of groups, cards and stacks. Objects also have `ObjectMenu`. */
+/** Returns the expand, collapse and navigation actions for a group or node. */
 export function itemActions(item: MapItem, actionContext: MapActionContext): readonly MenuEntry[] {
   const { group, node } = item
   const toggle = (id: string, expands: boolean, label = expands ? 'Expand' : 'Collapse') => [

@@ -10,7 +10,7 @@ const stateNames: Readonly<Record<HealthState, string>> = {
   unknown: 'Unknown',
 }
 
-/** Nothing is green while the map is loading or out of date. */
+/** Converts health to a status. Healthy is shown as neutral while the map is loading or stale. */
 export function stateStatus(state: HealthState | null, { complete, staleSince }: Coverage): GraphStatus {
   if (state === 'healthy' && !complete) return { text: 'Loading…', tone: null }
   const tone = state === 'healthy' && staleSince !== null ? null : healthTone(state)

@@ -66,10 +66,10 @@ export function toGraph(
     })
 }
 
-/** More routes than this to one Gateway, class or certificate would form a tall strip. */
+/** Edges to a Gateway, class or TLS Secret are hidden above this count to keep the graph compact. */
 const maxEdgesToHub = 3
 
-/** Omits the edges to a shared object that would tie unrelated cards together. The details list all edges. */
+/** Hides edges to shared objects, which would otherwise connect unrelated workloads. */
 function getVisibleEdges({ nodes, edges }: MapGroup): MapGroup['edges'] {
   if (!nodes.some(({ card }) => card)) return edges
   const byId = new Map(nodes.map(node => [node.id, node]))
@@ -119,7 +119,7 @@ function toNode(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
   }
 }
 
-/** The mark would add nothing if it repeated the node's own state. */
+/** Returns a status for downstream health or a root cause, if it differs from the node's own. */
 function getSecondaryStatus(
   { descendantHealth, cause, health }: MapNode,
   map: ResourceMap,

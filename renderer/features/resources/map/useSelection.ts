@@ -3,7 +3,7 @@ import type { MapItem } from './toGraph.ts'
 
 interface Selection {
   readonly selected: MapItem | null
-  /** False for an automatic selection that has no cause to show. */
+  /** False if the node was selected automatically and has no problem to show. */
   readonly showsDetails: boolean
   readonly select: (id: string | null) => void
   /** Moves the selection between a stack and its first member when the selected node disappears. */
@@ -19,7 +19,7 @@ interface State {
   readonly fallback?: { readonly group: string; readonly stack: string }
 }
 
-/** The selected item. When a map has loaded, its subject, first match or first failing node is selected. */
+/** Tracks the selection. On load, selects the first search match, the subject or a failing node. */
 export function useSelection(
   items: ReadonlyMap<string, MapItem>,
   key: string,

@@ -87,7 +87,7 @@ function Owner() {
 function ApplicationLink() {
   const { context, ref, object } = useSubject()
   const application = detectApplication(object)
-  // An owned object is in the group of its owner, which its own labels may not name.
+  // The map groups an owned object with its owner, so its own labels may point to the wrong group.
   if (application === null || mainOwner(object) !== null) return null
   // Argo CD and Flux deploy to any namespace.
   const isLocal = application.source === 'Labels' || application.source === 'Helm release'

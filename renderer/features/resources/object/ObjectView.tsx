@@ -140,7 +140,7 @@ function isTyping({ target }: KeyboardEvent): boolean {
   return target.isContentEditable && target.closest('[data-reads-only]') === null
 }
 
-/** The Pod Security checks from the error that led to this Namespace. */
+/** Lists the violated Pod Security checks when the Namespace is opened from an error message. */
 export function ViolationNotice({ violation }: { readonly violation: PodSecurityViolation }): ReactNode {
   return (
     <Banner tone="warning">

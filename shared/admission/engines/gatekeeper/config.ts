@@ -33,7 +33,7 @@ function readAll(
   return result.state === 'loading' || getListError(result) !== null ? null : itemsOf(result)
 }
 
-/** Undefined if there is no Config, and null if that is unknown. */
+/** Returns Gatekeeper's Config: undefined if there is none, or null if it could not be loaded. */
 export function readConfig(source: EngineObjects): KubeObject | null | undefined {
   const configs = readAll(source, configGroup, 'Config')
   return configs === null ? null : configs.find(item => identityOf(item).name === 'config')

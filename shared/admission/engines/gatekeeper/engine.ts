@@ -66,7 +66,7 @@ function getReadiness(object: KubeObject): Readiness {
     ...new Set(pods.flatMap(pod => listAt(pod, 'errors').map(error => textAt(error, 'message')))),
   ]
   const created = at(object, 'status', 'created')
-  // A constraint also reports an error if no native binding is generated for it, and is still enforced.
+  // An enforced constraint is ready even with errors, such as a failure to generate its binding.
   if (pods.length > 0 && pods.every(pod => at(pod, 'enforced') === true)) return { state: 'ready', errors }
   if (errors.length > 0 || created === false || pods.some(pod => at(pod, 'enforced') === false))
     return { state: 'notReady', errors }

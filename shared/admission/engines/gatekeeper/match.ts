@@ -132,7 +132,7 @@ export const toNamespaceConditions = (match: Fields): readonly NamespaceConditio
   ...namesCondition('spec.match.namespaces', stringsOf(match.namespaces)),
   ...namesCondition('spec.match.excludedNamespaces', stringsOf(match.excludedNamespaces), true),
   ...selectorCondition('spec.match.namespaceSelector', readSelector(match.namespaceSelector)),
-  // The name and labels of a Namespace object are those of the namespace.
+  // If only Namespace objects match, `name` and `labelSelector` also select namespaces.
   ...(toResourceRules(match.kinds, match).every(({ resources }) => resources.join() === 'namespaces')
     ? [
         ...namesCondition('spec.match.name', stringsOf([match.name || null])),

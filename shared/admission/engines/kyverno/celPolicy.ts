@@ -127,7 +127,7 @@ function matchConstraints(
   const match = matchPolicy(native, request, cluster)
   const field = match.field === '' ? 'spec.matchConstraints' : `spec.matchConstraints.${match.field}`
   if (match.type === 'notMatched') {
-    // Generated rules are not part of the policy's text.
+    // Autogen rules are not in the manifest, so report the original rule instead.
     const isGenerated =
       /^resourceRules\[[1-9]/.test(match.field) &&
       listAt(spec, 'matchConstraints', 'resourceRules').length === 1

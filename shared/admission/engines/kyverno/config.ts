@@ -103,7 +103,7 @@ const parseConfig = cachedByObject(({ object }: { readonly object: KubeObject })
   return { filter: cached, exemptions: namesCondition('Kyverno’s resourceFilters', names, true) }
 })
 
-/** An entry that starts with `!` includes the user again. */
+/** Checks the user exclusion lists. An entry that starts with `!` overrides any exclusion. */
 function checkUserExclusions(config: KubeObject, { request, roles }: Subject): Mismatch | null {
   const lists = {
     excludeUsernames: () => [request.user.username],

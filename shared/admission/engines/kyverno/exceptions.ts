@@ -34,7 +34,7 @@ const compileConditions = cachedByObject(({ object }: EngineResource) =>
   compileProgram({ matchConditions: listAt(object, 'spec', 'matchConditions') }, 'validate'),
 )
 
-/** Null if unknown. */
+/** Whether the exception exempts the request from the rule. Null if that cannot be determined. */
 function applies(exception: EngineException, ruleName: string, context: EngineContext): boolean | null {
   const { object, expiresAt, isEnabled } = exception
   if (isEnabled === false || (expiresAt !== null && expiresAt <= context.cluster.now)) return false

@@ -164,7 +164,7 @@ function toResourceRules(
   })
 }
 
-/** A rule as written, or as generated for one controller. */
+/** Evaluates either the original rule or its autogen copy for one Pod controller. */
 type Variant = (context: EngineContext) => Outcome
 
 function readVariant(policy: EngineResource, rawRule: Fields, rule: EngineRule): Variant {

@@ -214,7 +214,7 @@ function isSubject(subject: unknown, { username, groups }: TraceRequest['user'])
   )
 }
 
-/** Without a user, as in a background scan or a test, `match` ignores these criteria and `exclude` never meets them. */
+/** With no user (background scans, tests), user criteria pass in `match` and fail in `exclude`. */
 function userCriteria(filter: Fields, path: string, matchesWithoutUser: boolean): readonly Matcher[] {
   return (['subjects', 'roles', 'clusterRoles'] as const)
     .filter(key => listOf(filter[key]).length > 0)
@@ -259,7 +259,7 @@ function toNamespaceConditions(
   ]
 }
 
-/** Whether a filter selects every request of the rule in its namespaces. */
+/** Whether a filter restricts only by namespace, so it covers all the rule's requests there. */
 function isNamespaceWide(
   { resources, ...user }: Fields,
   matchedKinds: readonly string[],

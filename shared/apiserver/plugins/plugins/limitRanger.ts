@@ -43,7 +43,7 @@ export const limitBounds = writePlugin(plugin, run => {
   return run.result
 })
 
-/** The ranges to evaluate. Records an unknown step if they or the object are unknown. */
+/** Returns the LimitRanges to apply. Records an unknown step if required data is unavailable. */
 function findRanges(run: PluginRun): readonly KubeObject[] {
   const { request } = run
   const isHandled =

@@ -19,7 +19,7 @@ import { integerAt } from '../json.ts'
 const classKind = { group: 'node.k8s.io', version: 'v1', kind: 'RuntimeClass' }
 const overheadMismatchMessage = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"
 
-/** `admit` receives null if the Pod names no class. */
+/** Creates a plugin that looks up the Pod's RuntimeClass and passes it (or null) to `admit`. */
 const classPlugin = (admit: (run: PluginRun, podClass: KubeObject | null, name: string) => PluginResult) =>
   writePlugin('RuntimeClass', run => {
     if (!run.creates('pods')) return run.result

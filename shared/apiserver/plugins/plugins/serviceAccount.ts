@@ -104,7 +104,7 @@ const enforceAnnotation = 'kubernetes.io/enforce-mountable-secrets'
 const limitsSecrets = (account: JsonObject): boolean =>
   /^(1|t|T|TRUE|true|True)$/.test(textAt(account.metadata, 'annotations', enforceAnnotation))
 
-/** Returns the denial, or null. */
+/** Denies a Pod that uses a Secret its ServiceAccount does not list. Returns null if allowed. */
 function enforceSecrets(run: PluginRun, account: JsonObject, name: string): PluginResult | null {
   const message = checkMountableSecrets(run.object, account, name, run.request.operation === 'UPDATE')
   const field = `metadata.annotations["${enforceAnnotation}"]`

@@ -1,4 +1,4 @@
-/** Where each constraint or Kyverno rule applies. */
+/** Converts Gatekeeper constraints and Kyverno rules to catalog bindings. */
 
 import { namespaceConditions, policyEngines } from '#shared/admission/engines/engine.ts'
 import { engineObjectId, engineRuleId } from '#shared/admission/engines/engineIds.ts'

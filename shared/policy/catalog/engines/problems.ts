@@ -79,7 +79,7 @@ function canOverlap(rules: readonly Rule[], webhookRules: readonly Rule[], serve
   const overlaps = (values: readonly string[], other: readonly string[]): boolean =>
     values.some(item => item === '*' || other.includes('*') || other.includes(item))
   const namesOf = ({ resources }: Rule): readonly string[] => resources.map(item => item.split('/')[0] ?? '')
-  // A policy's resource names can be derived from kinds, so a name that is not served may be misspelled.
+  // Resource names may be guessed from kinds, so treat a name that is not served as a wildcard.
   const servedOrWildcard = (name: string): string =>
     served.resources.some(item => item.resource === name) ? name : '*'
   return rules.some(rule =>
@@ -167,7 +167,7 @@ function statusProblems(policy: EnginePolicy, cluster: EngineCluster): readonly 
   ]
 }
 
-/** Why a check has no effect during admission, if that is known. */
+/** Returns a problem if no working webhook sends requests to the check. Null if fine or unknown. */
 export function deliveryProblem(
   policy: EnginePolicy,
   check: EngineCheck,

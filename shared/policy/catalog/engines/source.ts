@@ -147,7 +147,7 @@ const getCatalogRules = cachedByObject((policy: EnginePolicy): readonly CatalogR
   policy.rules.flatMap(rule => {
     if (rule.expressions.length === 0 || rule.language === 'other') return [textRule(policy, rule)]
     const expressions = rule.expressions.map(expression => expressionRule(expression, rule))
-    // A denial names the rule, so a link needs a target for the rule as a whole.
+    // Add a heading entry so that denials, which report only the rule name, can link to it.
     const heading = { path: engineRuleId(rule.field), title: `Rule ${rule.name}`, code: null, message: '' }
     return rule.name === '' ? expressions : [heading, ...expressions]
   }),

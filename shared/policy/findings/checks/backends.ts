@@ -32,7 +32,7 @@ export function checkBackends(input: CheckInput): readonly FindingDraft[] {
   ].map(withBackendAdvice)
 }
 
-/** The usual advice is about failurePolicy and webhook configurations, which these objects do not have. */
+/** Replaces the default advice, which is about admission webhooks, with text for CRDs and APIServices. */
 function withBackendAdvice(draft: FindingDraft): FindingDraft {
   if (!/^(service-|webhook-)/.test(draft.id)) return draft
   return draft.objects[0]?.kind === 'APIService'
