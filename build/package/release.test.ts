@@ -7,14 +7,14 @@ it('configures no feed, homepage or maintainer by default', () => {
   expect(releaseConfiguration('linux', { GATEHOUSE_UPDATE_URL: '' }, vi.fn())).toEqual({ mac: {} })
 })
 
-it('gives a signed macOS build the feed and leaves its fuses alone', () => {
+it('sets the update feed and keeps the default fuses for a signed macOS build', () => {
   expect(releaseConfiguration('darwin', { ...feed, CSC_LINK: 'file' }, vi.fn())).toEqual({
     mac: { notarize: false, sign: './build/package/sign-mac.mjs' },
     publish: { provider: 'generic', url: feed.GATEHOUSE_UPDATE_URL },
   })
 })
 
-it('gives an ad hoc macOS build neither cookie encryption nor a feed', () => {
+it('disables cookie encryption and the update feed for an ad hoc macOS build', () => {
   const { electronFuses, publish } = releaseConfiguration('darwin', feed, vi.fn())
   expect([electronFuses, publish]).toEqual([{ enableCookieEncryption: false }, undefined])
 })

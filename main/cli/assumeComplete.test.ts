@@ -18,7 +18,7 @@ async function trace(path: string, flags: readonly string[], input?: string) {
   return { code, traces: json.traces ?? [json] }
 }
 
-it('gives definite verdicts only with the flag', async () => {
+it('reports definite verdicts only with --assume-complete', async () => {
   expect(await trace(file('offline/pods'), policy)).toMatchObject({
     code: 3,
     traces: [{ verdict: 'unknown' }, { verdict: 'unknown' }],
@@ -43,7 +43,7 @@ it('gives no verdict if a policy cannot be parsed', async () => {
   expect(stderr).toMatch(/Cannot assume that .* is complete.*broken\.yaml:4: /s)
 })
 
-it('assumes a namespace without a manifest, with only its default ServiceAccount', async () => {
+it('assumes that an undeclared namespace exists and has only the default ServiceAccount', async () => {
   const flags = [...policy, '--assume-complete']
   expect((await trace(file('workloads/by-policy'), flags)).traces).toMatchObject([
     { verdict: 'allowed', pods: { verdict: 'allowed' } },
@@ -61,7 +61,7 @@ it('enforces a quota manifest that has no status', async () => {
   })
 })
 
-it('keeps the usage of a quota that the input replaces, and charges later documents to it', async () => {
+it('carries over the usage of a replaced quota and counts later documents against it', async () => {
   const quota = (limit: number) =>
     `apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q, namespace: a}\nspec: {hard: {configmaps: '${limit}'}}\n`
   const configMap = (name: string) =>
@@ -73,7 +73,7 @@ it('keeps the usage of a quota that the input replaces, and charges later docume
   expect(traces).toMatchObject([{ verdict: 'allowed' }, { verdict: 'allowed' }, { verdict: 'denied' }])
 })
 
-it('exits with 3 under --fail-on-pods if a webhook leaves the Pods unknown', async () => {
+it('exits with 3 under --fail-on-pods if a webhook makes the Pod verdict unknown', async () => {
   const args = [
     file('workloads/by-policy'),
     ['--snapshot', file('offline/injector'), '--assume-complete'],

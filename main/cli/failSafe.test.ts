@@ -62,7 +62,7 @@ it('rejects a miscased kind in health -f', async () => {
 })
 
 it.each(['get pods', 'health pods', 'search web'])(
-  'names each unreadable snapshot file once in %s',
+  'reports each unreadable snapshot file once in %s',
   async command => {
     const names = ['a.yaml', 'b.yaml', 'c.yaml', 'd.yaml', 'e.yaml']
     mkdirSync(join(home, 'unreadable'), { recursive: true })
@@ -82,7 +82,7 @@ describe('piped text output', () => {
     expect(output).not.toMatch(/^0 findings/m)
   }
 
-  it('keeps the names in a report on one line in audit', async () => {
+  it('audit escapes newlines and control characters in PolicyReport names', async () => {
     const resources = [{ apiVersion: 'v1', kind: 'Pod', namespace: forged, name: forged }]
     const results = [{ policy: forged, rule: forged, result: 'fail', message: forged, resources }]
     const report = { ...configMap, apiVersion: 'wgpolicyk8s.io/v1alpha2', kind: 'PolicyReport', results }
@@ -91,7 +91,7 @@ describe('piped text output', () => {
     expectEscaped(stdout + stderr)
   })
 
-  it('keeps names on one line in trace', async () => {
+  it('trace escapes newlines and control characters in object names', async () => {
     const object = { ...configMap, metadata: { name: forged, namespace: 'shop' } }
     const { stdout, stderr } = await run('trace -f -', object)
     expectEscaped(stdout + stderr)
@@ -115,7 +115,7 @@ describe.skipIf(process.platform === 'win32')('output errors', () => {
     },
   )
 
-  it('fails if only a part of a write fits', async () => {
+  it('fails on a partial write', async () => {
     expect(await shell('ulimit -f 1; gatehouse get --help > help.txt')).toEqual(failure)
     expect(readFileSync(join(home, 'help.txt'), 'utf8')).toMatch(/^Usage: /)
   })

@@ -105,7 +105,7 @@ function computeActual(model: NetworkModel) {
 }
 
 test.skipIf(!existsSync(archive))(
-  'gives the expected connections, and reports additional networks',
+  'computes the expected connections and reports secondary networks as unevaluated',
   () => {
     const folder = mkdtempSync(join(tmpdir(), 'netpol-'))
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))

@@ -46,7 +46,7 @@ describe('get on pods/exec', () => {
     ['v1.34.1', 1],
     ['v1.35.0', 0],
     ['unknown', 1],
-  ])('as an escalation in version %s exits with %i', async (version, code) => {
+  ])('the escalation check on version %s exits with %i', async (version, code) => {
     expect((await run('findings --include access --fail-on medium', inVersion(version))).code).toBe(code)
   })
 

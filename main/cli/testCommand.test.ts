@@ -98,7 +98,7 @@ test('leaves a test undetermined if it depends on a webhook', async () => {
   expect(outcomes(await run({ 'any.yaml': suite }))).toEqual(['undetermined', 'passed'])
 })
 
-test('saves a test that passes, without Secret values', async () => {
+test('generates passing tests and omits Secret values', async () => {
   const secret = createObject('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })
   const denied = writePolicyTest({
     request: createRequest(pod()),
@@ -136,7 +136,7 @@ const kyvernoFiles = (...results: readonly object[]) => ({
   },
 })
 
-test('passes a Kyverno result only if the rule has that result', async () => {
+test('passes a Kyverno test only if the actual result matches the expected one', async () => {
   const unmatched = { kind: 'ConfigMap', resources: ['web'] }
   const files = kyvernoFiles(
     {},

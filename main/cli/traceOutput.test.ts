@@ -111,7 +111,7 @@ it('lists unmatched steps with --all', () => {
   )
 })
 
-it('names the mutation that could prevent a denial', () => {
+it('reports the mutating webhook that could prevent a denial', () => {
   const undecided = tracedRequest([
     step({ phase: 'mutatingWebhook', name: 'c', webhook: 'w.x', outcome: 'called', certainty: 'unknown' }),
     step({

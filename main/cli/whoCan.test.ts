@@ -46,14 +46,14 @@ it.each([
   ])
 })
 
-it('names the binding and the role, and is incomplete if the snapshot may lack bindings', async () => {
+it('prints the binding and role, and exits with 3 for a partial snapshot', async () => {
   const { code, stdout, stderr } = await whoCan('get secrets db -n shop')
   expect(stdout).toContain('User ada: get\n  RoleBinding shop/ada-get-secrets -> Role shop/ada-get-secrets')
   expect(stdout).toContain('1 other subject can read Secrets with list or watch.')
   expect({ code, stderr }).toEqual({ code: 3, stderr: expect.stringContaining('incomplete:') })
 })
 
-it('names a malformed rule', async () => {
+it('reports a malformed rule', async () => {
   const role = {
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind: 'ClusterRole',

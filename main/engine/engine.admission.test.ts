@@ -84,7 +84,7 @@ test('emits a trace once its dependencies have loaded, then releases its watches
 })
 
 test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
-  'traces a large object like a small one, but serializes its objects: %s',
+  'gives a large object the same trace as a small one, with objects sent as JSON text: %s',
   async operation => {
     const resource = { group: '', version: 'v1', resource: 'configmaps' }
     const text = (value: string) =>

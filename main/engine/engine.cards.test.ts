@@ -108,7 +108,7 @@ it('marks the Service of a failing workload as affected, but not its NetworkPoli
   ])
 })
 
-it('merges the instances of an application, names groups uniquely, and keeps links to the merged groups', async () => {
+it('merges application instances into uniquely titled groups and still resolves their old IDs', async () => {
   const instance = (name: string) => ({
     labels: { 'app.kubernetes.io/instance': name, 'app.kubernetes.io/part-of': 'metrics' },
   })

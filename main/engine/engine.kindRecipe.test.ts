@@ -60,7 +60,7 @@ it('counts the kind in Overview', async () => {
   )
 })
 
-it('watches its templates in Network', () => {
+it("watches the kind's Pod templates in the Network view", () => {
   const view = new LiveView({ api, watches, clock, notify: () => undefined })
   const watchKind = vi.spyOn(view, 'watchKind')
   new NetworkReader(view)
@@ -69,17 +69,17 @@ it('watches its templates in Network', () => {
   )
 })
 
-it('searches it for selectors and references in the map', () => {
+it('includes the kind in selector and reference lookups for the map', () => {
   expect(longRunningWorkloads).toContainEqual(workerKind)
   expect(kindInfo(kinds.configMap).usedBy).toContainEqual(workerKind)
 })
 
-it('reads its revision history', async () => {
+it("reads the kind's revision history", async () => {
   const revisions = await readRolloutRevisions(api, worker, new AbortController().signal)
   expect(revisions).toMatchObject([{ object: revision.data }])
 })
 
-it('restarts it at its own template path', async () => {
+it('restarts the workload using its custom Pod template path', async () => {
   const ref = { resource: info, namespace: 'shop', name: 'mail' }
   const { requests } = await planOperation({ api, info, clock } as never, [ref], { type: 'restart' })
   expect(JSON.parse(String(requests[0]?.body))).toHaveProperty('spec.pod.metadata.annotations')

@@ -39,7 +39,7 @@ describe('tabs of a context', () => {
     expect(visit(tabs, web)).toEqual({ addresses: [web, policies], active: 0, preview: 0 })
   })
 
-  it('does not reuse a tab that was kept, moved or edited from', () => {
+  it('does not reuse a preview tab after it becomes permanent', () => {
     const preview = visit(noTabs, pods)
     expect(visit(keepTab(preview, 0), web)).toEqual({ addresses: [pods, web], active: 1, preview: 1 })
     expect(visit(preview, web, true)).toEqual({ addresses: [pods, web], active: 1 })

@@ -5,13 +5,13 @@ import { layoutOf, layoutPatch } from './windowLayout.ts'
 const tabsWith = (route: string) => ({ prod: { addresses: [route], active: 0 } })
 const dock = { isOpen: true, height: 300, logs: [] }
 
-it('gives the layout of a single-window release to window 0 only', () => {
+it('restores a layout saved by a single-window version in window 0 only', () => {
   const released = { ...defaultSettings, tabs: tabsWith('#/c/prod/policies'), dock }
   expect(layoutOf(released, 0)).toEqual({ tabs: released.tabs, dock })
   expect(layoutOf(released, 1)).toEqual({ tabs: {}, dock: defaultSettings.dock })
 })
 
-it('keeps the tabs of each window on the same context', () => {
+it('stores tabs separately for windows that show the same context', () => {
   let settings = defaultSettings
   for (const window of [2, 0, 1])
     settings = { ...settings, ...layoutPatch(settings, window, { tabs: tabsWith(`#${window}`) }) }

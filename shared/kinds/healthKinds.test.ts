@@ -176,7 +176,7 @@ it.each<Case>([
   ['wgpolicyk8s.io/PolicyReport', undefined, 'degraded 2 failed', { summary: { pass: 5, fail: 2 } }],
 ])('%s with status %j is %s', check)
 
-describe('the explanation', () => {
+describe('health message', () => {
   const lastTransitionTime = '2026-01-01T00:00:00Z'
   const healthWithReady = (status: string) =>
     healthOf(

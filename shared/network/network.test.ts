@@ -134,7 +134,7 @@ describe('ClusterNetworkPolicy', () => {
   })
 })
 
-it('names the deciding egress and ingress rules', () => {
+it('reports the egress and ingress rules that determine the verdict', () => {
   const allow = policy('b/allow', { ingress: [{ ports: [{ port: 443 }] }, { ports: [{ port: 80 }] }] })
   expect(checkReachability([isolateDb, allow]).paths).toMatchObject([
     {
@@ -188,7 +188,7 @@ it.each([
     [cluster('x', 'Admin', 1, { egress: [{ action: 'Deny', to: [{ networks: ['10.0.0.0/8'] }] }] })],
     [pod('a/web'), pod('b/db')],
   ],
-])('gives no verdict for %s', (_, objects, workloads) => {
+])('returns an unknown verdict for %s', (_, objects, workloads) => {
   expect(checkReachability(objects, { workloads }).verdict).toBe('unknown')
 })
 
@@ -201,14 +201,14 @@ it.each([
   policy('b/p', { podSelector: { matchExpressions: [{ key: 'a', operator: 'Like' }] } }),
   cluster('p', 'Admin', 1, fromAll('Drop')),
   cluster('p', 'Admin', 1, { ingress: [{ action: 'Deny', from: [{ future: {} }] }] }),
-])('names a malformed policy and gives no verdict: %j', malformed => {
+])('reports a malformed policy and returns an unknown verdict: %j', malformed => {
   expect(checkReachability([malformed]).verdict).toBe('unknown')
   expect(networkProblems(createModel([malformed]), [])).toMatchObject([
     { check: 'malformed', message: expect.stringMatching(/^spec\./) },
   ])
 })
 
-it('counts connections by namespace, and lists those that a change gains and loses', () => {
+it('counts connections by namespace and lists added and removed connections', () => {
   const after = createModel([
     policy('b/p', { ingress: [{ from: [{ namespaceSelector: {} }], ports: [{ port: 80 }] }] }),
   ])
@@ -287,7 +287,7 @@ it.each([
     'either a selector or an ipBlock',
   ],
   [{ egress: [{ ports: [{ targetPort: 80 }] }] }, 'a port has no field "targetPort"'],
-])('gives no verdict for the malformed policy %j', (spec, field) => {
+])('returns an unknown verdict for the malformed policy %j', (spec, field) => {
   const objects = [policy('a/odd', spec)]
   expect(checkReachability(objects).verdict).toBe('unknown')
   expect(createModel(objects).policies[0]?.problems).toEqual([expect.stringContaining(field)])
@@ -305,7 +305,7 @@ it('resolves the second address of a dual-stack Service', () => {
   ).toBe('denied')
 })
 
-it('names the owner under which a Pod is listed', () => {
+it('suggests the owner when an owned Pod is queried', () => {
   expect(findTargets(createModel([], [pod('b/db-0', { owner: 'db' })]), 'b/pod/db-0')).toBe(
     'b/pod/db-0 is listed under its owner. Use b/StatefulSet/db.',
   )

@@ -27,7 +27,7 @@ const identity = identityOfSubject(ada)
 const aggregated = (name: string, rest = {}, labels = {}) =>
   role(name, { aggregationRule: { clusterRoleSelectors: [{ matchLabels: { to: name } }] }, ...rest }, labels)
 
-it('collects the rules of nested aggregated roles, and names their source', () => {
+it('collects the rules of nested aggregated roles and reports their source', () => {
   const model = new AccessModel([
     aggregated('edit', {}, { to: 'view' }),
     aggregated('view', {}, { to: 'edit' }),
@@ -55,7 +55,7 @@ it('includes the permissions of implicit groups', () => {
   expect(verbs('system:serviceaccount:other:runner')).toEqual([])
 })
 
-it('lists the permissions that a change gains and loses, also through aggregation', () => {
+it('lists added and removed permissions, including aggregated ones', () => {
   const common = [
     aggregated('view', rules(['get', 'list'], ['pods'])),
     binding('view', 'shop', ada),
@@ -122,7 +122,7 @@ it.each([
   ['rules[0]', { rules: [{ resources: ['pods'], verbs: ['get'] }] }],
   ['aggregationRule', { aggregationRule: { clusterRoleSelectors: ['to=r'] } }],
   ['aggregationRule', { aggregationRule: { clusterRoleSelectors: [{ matchExpressions: [null] }] } }],
-])('names a malformed %s, which grants nothing', (field, content) => {
+])('reports a malformed %s and grants no access', (field, content) => {
   const model = new AccessModel([
     role('r', content),
     role('part', rules(['get'], ['pods'])),

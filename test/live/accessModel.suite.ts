@@ -149,7 +149,7 @@ describe('who-can', () => {
           random.pick(['', 'a', 'c']),
         )
 
-  it('names exactly the subjects that the API server allows', {
+  it('lists exactly the subjects that the API server allows', {
     timeout: 300_000 + count * 200,
   }, async () => {
     const mismatches: string[] = []
@@ -261,7 +261,7 @@ describe('escalation', () => {
   const stepsOf = (name: string) => paths.find(({ subject }) => subject.name === name)?.steps
 
   it.each(escalationRules.map(({ id }) => id))(
-    '%s: access reviews confirm the path, and its absence',
+    '%s: access reviews confirm that the path exists only with all permissions',
     async id => {
       const [step, ...rest] = stepsOf(id) ?? []
       expect([step?.rule, step?.isAssumed, rest]).toEqual([id, false, []])
@@ -290,7 +290,7 @@ describe('escalation', () => {
     expect(await code(`no-${id}`)).toBe(403)
   })
 
-  it('follows several steps, and marks the paths of default bindings', () => {
+  it('finds multi-step paths and flags those that use default bindings', () => {
     expect(stepsOf('far')).toMatchObject([
       { rule: 'token-request', to: { name: 'hop' } },
       { rule: 'create-pod', to: admin },

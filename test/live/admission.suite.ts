@@ -250,7 +250,7 @@ webhooks:
   namespaceSelector: {matchLabels: {checked: "yes"}}
 `
 
-it('lists an aggregated APIService with its problems, and no local one', async () => {
+it('lists aggregated APIServices with their problems and omits local ones', async () => {
   const name = 'v1.missing.example.com'
   const stream = app.client.open('admission.backends', { context })
   await cluster.apply(

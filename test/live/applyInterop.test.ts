@@ -94,7 +94,7 @@ const undo = ({ steps }: Run) =>
 const deletion = { type: 'delete', propagation: null, grace: -1, preconditions: 'uid' } as const
 
 describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
-  it('changes and removes fields, and kubectl can roll that back', async () => {
+  it('changes and removes fields, and a later kubectl apply restores them', async () => {
     const ref = newRef()
     const original = configMap(ref, { a: '1', obsolete: '2' }, { annotations: { note: 'x' } })
     await kubectl(command, original)
@@ -214,7 +214,7 @@ it('migrates ownership only for the objects selected in the review', async () =>
   expect(await app.get(other)).toEqual(before)
 })
 
-it('names a dropped field that another manager keeps', async () => {
+it('warns if a dropped field is retained by another manager', async () => {
   const ref = newRef()
   await kubectl('apply --server-side', configMap(ref, { a: '1', b: '2' }))
   await kubectl('apply --server-side --field-manager=operator', configMap(ref, { b: '2' }))
@@ -223,7 +223,7 @@ it('names a dropped field that another manager keeps', async () => {
   ])
 })
 
-it('warns that a dropped stringData key stays', async () => {
+it('warns that a key dropped from stringData is not removed', async () => {
   const ref = newRef('secrets')
   await send(app.plan(manifest('Secret', ref, { stringData: { a: '1', b: '2' } })))
   const plan = await app.plan(manifest('Secret', ref, { stringData: { a: '1' } }))
@@ -285,7 +285,7 @@ describe.each(['data', 'stringData'])('a Secret that kubectl applied with %s', f
       'a key change',
       (ref: ObjectRef) => planOperation(ref, { type: 'keys', set: { password: Buffer.from(next) } }),
     ],
-  ])('keeps no replaced value after %s or its undo', async (_name, write) => {
+  ])('does not retain the previous password after %s or after undoing it', async (_name, write) => {
     const ref = newRef('secrets')
     const anyForm = (value: string) => new RegExp(`${value}|${base64(value)}`)
     await kubectl('apply', secret(ref, old, { user: encode('admin') }))
@@ -312,7 +312,7 @@ it.each([
     'Argo CD Application shop',
   ],
   [{ annotations: { 'argocd.argoproj.io/tracking-id': 'shop:/ConfigMap:default/other' } }, undefined],
-])('names the tool that manages an object with %j', async (metadata, owner) => {
+])('reports the tool that manages an object with %j', async (metadata, owner) => {
   const ref = newRef()
   await kubectl('create', configMap(ref, { a: 'one' }, metadata).replace('NAME', ref.name))
   for (const plan of [await edit(ref, 'a: one', 'a: two'), await planOperation(ref, deletion)])
@@ -329,7 +329,7 @@ describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
     await promisify(execFile)('helm', ['upgrade', '--install', name, chart], { env })
   }
 
-  it('warns that an edit makes the next upgrade fail, and an undo repairs that', async () => {
+  it('warns that an edit will break the next upgrade, which succeeds after an undo', async () => {
     const ref = newRef()
     await upgrade(ref, configMap(ref, { a: 'one' }))
     const plan = await edit(ref, 'a: one', 'a: two')
@@ -357,7 +357,7 @@ describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
   })
 })
 
-it('writes past a webhook that rejects dry runs only after confirmation', async ({ onTestFinished }) => {
+it('requires confirmation to write when a webhook rejects dry runs', async ({ onTestFinished }) => {
   const ca = new TestCa()
   const webhook = createServer(ca.issue('IP:127.0.0.1'), async (incoming, outgoing) => {
     const { apiVersion, kind, request } = JSON.parse(await text(incoming))

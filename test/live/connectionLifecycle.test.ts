@@ -183,7 +183,7 @@ it('reports server errors, keeps the rows and recovers', async () => {
   reportBudget('life.faults.back', await waitForRecovery('proxied', row, resumedAt), 'ms', 6000)
 })
 
-it('notices a revoked permission although the server keeps the watch', async () => {
+it('detects a revoked permission even though the server keeps the watch open', async () => {
   const start = performance.now()
   await cluster.kubectl(['delete', 'clusterrolebinding', 'life-viewer'])
   const { error, since: staleSince } = await waitForPhase('viewer', 'denied')

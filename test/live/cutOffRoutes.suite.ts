@@ -7,7 +7,9 @@ import { sharedCluster } from './sharedCluster.ts'
 const runCli = warmCli()
 const timeout = 60_000
 
-it('reports an Ingress in every view while a policy cuts off its backend', async ({ onTestFinished }) => {
+it('reports an Ingress in every view while a NetworkPolicy blocks its backend', async ({
+  onTestFinished,
+}) => {
   const cluster = sharedCluster()
   const kubectl = async (command: string, objects: readonly object[] = []) =>
     (

@@ -300,7 +300,7 @@ it('reports a Pod scheduled after the review, and the finalizer of a terminating
   ])
 })
 
-it('a late Pod fails the drain of an already cordoned node and is included in the retry', async () => {
+it('fails the drain if a Pod is scheduled after the review, and includes that Pod in the retry', async () => {
   const plan = await harness.plan(drainFinalizerPods, node('node-2'))
   await harness.cluster.apply(podWithFinalizer('third'))
   const run = await harness.send(plan)

@@ -43,14 +43,14 @@ describe('health on the realistic cluster', () => {
     expect(kinds.filter(kind => kind === 'Secret' || kind === 'ConfigMap')).toEqual([])
   })
 
-  it('checks the readable namespace and names the forbidden kinds', async () => {
+  it('checks the readable namespace and reports the forbidden kinds', async () => {
     const { code, items, skipped } = await health('-A', 'team')
     expect(new Set(items.map(({ object }) => object.namespace))).toEqual(new Set(['shop']))
     expect(skipped.map(({ resource }) => resource)).toEqual(expect.arrayContaining(['nodes', 'pods']))
     expect(code).toBe(3)
   })
 
-  it('gives list rows the same state as the objects, and updates them', async () => {
+  it('shows the same health in list rows as in the CLI, and updates it live', async () => {
     const app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
     try {
       const context = (await app.openContext()).id

@@ -138,7 +138,7 @@ const getLabelImpact = (name: string, key: string, value: string | null) =>
   getOperationImpact({ type: 'labels', changes: { [key]: value } }, ref('', 'namespaces', name))
 const headlines = ({ effects }: Impact) => effects.map(({ headline }) => headline)
 
-it('notes that a rule for Pods may affect workloads that have none', async () => {
+it('notes that a Pod rule may affect workloads that currently have no Pods', async () => {
   const matchConstraints = { resourceRules: [{ ...rule, apiGroups: [''], resources: ['pods'] }] }
   const { gaps } = await getApplyImpact(policy('pods', 'true', { matchConstraints }), binding('pods', 'Deny'))
   expect(gaps).toEqual([expect.stringContaining('Workloads that have no Pods now')])
@@ -175,7 +175,7 @@ it('reports no effect for a reworded message', async () => {
   expect(await getApplyImpact(reworded)).toMatchObject({ effects: [], gaps: [], checked: 4 })
 })
 
-it('names the policies of a parameter in the first step of its deletion', async () => {
+it('lists the policies that use a parameter in its deletion preview', async () => {
   const targets = [ref('', 'configmaps', 'limits', 'one')]
   const preview = await app.engine.handlers['operations.deletionPreview'](
     { context: app.context, targets, propagation: null },

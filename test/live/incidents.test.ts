@@ -78,7 +78,7 @@ function expectProblem(affected: RegExp, expected: object): Promise<ClusterProbl
 }
 
 describe.concurrent('incidents', { timeout: 180_000 }, () => {
-  it('names the webhooks that make Pod creation time out', async () => {
+  it('reports the webhooks that make Pod creation time out', async () => {
     await apply('incidents/slow-webhooks.yaml')
     await probePod('slowtest', 'imeout')
     await kubectl('create deploy web -n slowtest --image=app:1')
@@ -136,7 +136,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
   it.each([
     ['mutating-policy.yaml', 'maptest', names('add-proxy')],
     ['two-injectors.yaml', 'mesh', names('injector', 'injector-old')],
-  ])('names the mutations that make Pods invalid: %s', async (file, namespace, chain) => {
+  ])('reports the mutations that make Pods invalid: %s', async (file, namespace, chain) => {
     const patch = [{ op: 'add', path: '/spec/containers/-', value: { name: 'proxy', image: 'proxy:1' } }]
     await cluster.webhook.setResponse('/add', { allowed: true, patch })
     await apply(`incidents/${file}`)
@@ -149,7 +149,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
   })
 
   it.skipIf(!canInstallRealistic)(
-    'names the policy that failed a Helm upgrade, also on the map',
+    'reports the policy that failed a Helm upgrade in both the problem list and the map',
     async () => {
       const chart = join(cases, 'window/failed-release')
       await apply('window/policy-parameter.yaml')
@@ -210,7 +210,7 @@ it('filters `gatehouse problems` by namespace', async () => {
 })
 
 // Runs last, because a broken conversion also stalls garbage collection and namespace deletion.
-it('names the CRD and the Service of a missing conversion webhook', { timeout: 120_000 }, async () => {
+it('reports the CRD and the Service of a missing conversion webhook', { timeout: 120_000 }, async () => {
   for (const file of ['conversion-1', 'pool', 'conversion-2']) await apply(`incidents/${file}.yaml`)
   await apply('window/crd-conversion-missing.yaml')
   await expectProblem(/\/pools\./, { code: 'conversion', chain: names('pools.example.test', 'converter') })

@@ -3,7 +3,7 @@ import type { NetworkResult } from '#shared/ipc/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
 import { startWriteHarness } from './writesEngine.ts'
 
-it('adds a readable namespace to an open view when a restricted user names it', async ({
+it('updates an open view when a restricted user adds a readable namespace in settings', async ({
   onTestFinished,
 }) => {
   const cluster = sharedCluster()

@@ -237,7 +237,7 @@ it.each(['Background', 'Foreground', 'Orphan'] as const)(
   },
 )
 
-it('names forbidden kinds and marks the preview incomplete', async () => {
+it('reports forbidden kinds and marks the preview incomplete', async () => {
   await harness.cluster.apply(viewerObjects)
   const viewer = await connectEngine(harness.cluster, harness.cluster.userKubeconfig('viewer'))
   try {

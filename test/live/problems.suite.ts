@@ -112,13 +112,13 @@ describe('problems and maps on a realistic cluster', () => {
       reported = stream.value?.problems ?? []
     }, 300_000)
 
-    it.each(failureCases)('names the cause: $name', ({ code, title, responsible }) => {
+    it.each(failureCases)('reports the cause: $name', ({ code, title, responsible }) => {
       expect(reported.filter(item => responsibleOf(item) === responsible)).toMatchObject([
         { code, title: typeof title === 'string' ? title : expect.stringMatching(title) },
       ])
     })
 
-    it('lists nothing else, and ranks blocked requests above forty Pods with one cause', () => {
+    it('reports only the injected failures and ranks blocked requests first', () => {
       expect(reported.map(responsibleOf).sort()).toEqual(
         failureCases.map(({ responsible }) => responsible).sort(),
       )

@@ -26,7 +26,7 @@ afterAll(async () => {
   await app?.stop()
 })
 
-it('a user limited to two namespaces sees both, and a denial names the verb, resource and scope', async () => {
+it("shows a restricted user's two namespaces and reports the denied verb, resource and scope", async () => {
   const entry = await app.openContext()
   expect(entry.namespace).toBe('shop')
   const { client } = app

@@ -137,7 +137,7 @@ it('sees created and deleted objects in the next search', async () => {
   expect(formatHits(await search('fresh'))).toEqual([])
 })
 
-it('searches every open context, falls back to readable namespaces, and names what it skipped', async () => {
+it('searches all open contexts, falls back to readable namespaces and reports skipped resources', async () => {
   const team = await app.openContext('team')
   const results = await search('needle-', team.id)
   expect(formatHits(results)).toEqual([

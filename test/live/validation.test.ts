@@ -110,7 +110,7 @@ describe('gatehouse trace', () => {
     }
   })
 
-  it('allows an unknown field and says that kubectl apply rejects it', async () => {
+  it('allows an unknown field and warns that kubectl apply would reject it', async () => {
     const { code, output } = await trace('unknown-field')
     expect([code, output.verdict, output.warnings]).toEqual([0, 'allowed', ['unknown field "spec.replica"']])
     expect(output.steps).toContainEqual(
@@ -244,12 +244,12 @@ async function expectNoFalseDenial(id: string, entries: readonly { readonly obje
   return accepted
 }
 
-it('denies no valid object of the sample cluster', async () => {
+it('does not deny any valid object in the sample cluster', async () => {
   await expectNoFalseDenial('validation-sample-denied', sampleQueries())
 })
 
 it.skipIf(!hasCorpus)(
-  'denies no valid corpus manifest, and predicts the rejections of their mutations',
+  'does not deny valid corpus manifests, and predicts the rejections of their mutations',
   async () => {
     const accepted = await expectNoFalseDenial('validation-corpus-denied', corpusQueries())
     const kinds = new Set(manifests.map(({ kind }) => kind))

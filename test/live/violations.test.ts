@@ -159,7 +159,7 @@ afterAll(async () => {
   await cluster?.stop()
 })
 
-it('watches nothing without the CRDs, and picks up reports when they are installed', async () => {
+it('starts watching reports only after their CRDs are installed', async () => {
   const watches = app.engine.watches.openCount
   const view = openView(app)
   expect(await waitFor(view, isLoaded)).toMatchObject({ total: 0, hasReports: false, gaps: [] })
@@ -277,7 +277,7 @@ it('lists the rules that were not evaluated for one object, unless the engine re
   audit.close()
 })
 
-it('shows a user with one namespace its reports, and names what is forbidden', async () => {
+it('shows reports and forbidden kinds to a user limited to one namespace', async () => {
   const rbac = 'rbac.authorization.k8s.io'
   const binding = {
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'cluster-admin' },

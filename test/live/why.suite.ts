@@ -55,7 +55,7 @@ async function expectCauses(error: string, kind: string, ...names: readonly stri
   })
 }
 
-it('names the webhooks that made a valid Pod invalid', async () => {
+it('reports the webhooks that made a valid Pod invalid', async () => {
   const patch = [{ op: 'add', path: '/spec/containers/-', value: { name: 'proxy', image: 'proxy:1' } }]
   await sharedCluster().webhook.setResponse('/add', { allowed: true, patch })
   await apply(await readIncident('two-injectors.yaml'))
@@ -139,7 +139,7 @@ describe('a Helm release', () => {
     expect((await kubectl('replace -f -', JSON.stringify(secret))).stderr).toBe('')
   }
 
-  it('drifts only after its network policies are opened', async () => {
+  it('reports drift only after its NetworkPolicies are modified', async () => {
     expect(await upgrade()).toBe('')
     const stream = app.client.open('helm.resources', { context, storage: storage(1), reveal: false })
     const drifted = ({ resources }: HelmResources) =>

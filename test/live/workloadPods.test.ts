@@ -127,7 +127,7 @@ describe('a workload whose Pods will be denied', () => {
   it.each([
     ['by-policy', 'pods need a team label'],
     ['by-quota', 'must specify requests.cpu'],
-  ])('%s is allowed, and trace, diff and apply name the cause', async (name, cause) => {
+  ])('%s is allowed, but trace, diff and apply report why its Pods are denied', async (name, cause) => {
     const trace = await cli(['trace', '-f', file(name)])
     const failing = await cli(['trace', '-f', file(name), '--fail-on-pods', '--dry-run'])
     const diff = await cli(['diff', '-f', file(name)])
@@ -138,7 +138,7 @@ describe('a workload whose Pods will be denied', () => {
       expect(text).toContain(cause)
   })
 
-  it('by-webhook names the webhook, and a dry run shows that it cannot be reached', async () => {
+  it('by-webhook reports the webhook, and a dry run shows that it is unreachable', async () => {
     const { code, stdout } = await cli(['trace', '-f', file('by-webhook'), '--fail-on-pods'])
     expect([code, stdout]).toEqual([3, expect.stringContaining('Depends on pods.guard.example.com.')])
     const [checked] = await traces(['-f', file('by-webhook'), '--dry-run'])
@@ -194,7 +194,7 @@ describe('documents that depend on earlier ones', () => {
     core('Pod', name, { spec: { containers: [{ name: 'a', image: 'a:1' }], ...spec } })
   const app = workload('Deployment', { name: 'app', namespace: 'new', spec: { serviceAccountName: 'robot' } })
 
-  it('sees ServiceAccounts and the quota that earlier documents use', async () => {
+  it('accounts for ServiceAccounts and quota usage from earlier documents', async () => {
     const all = await traces(
       ['-f', '-'],
       [
@@ -211,7 +211,7 @@ describe('documents that depend on earlier ones', () => {
     expect(all.at(-1)?.status?.message).toContain('used: pods=2, limited: pods=2')
   })
 
-  it('does not see a denied document', async () => {
+  it('ignores earlier documents that were denied', async () => {
     const invalid = core('Namespace', 'new', {}, { labels: { 'not a key': 'x' } })
     const all = await traces(['-f', '-'], [invalid, core('ConfigMap', 'a')])
     expect(all.map(({ status }) => status?.code)).toEqual([422, 404])
@@ -267,7 +267,7 @@ describe('Pod verdicts and the real controllers', () => {
   const indexed = scenarios.map((item, index) => ({ ...item, index }))
 
   it.each(indexed.filter(({ cause }) => cause !== 'fine'))(
-    '$kind against $cause',
+    "predicts the controller's error for a $kind blocked by $cause",
     ({ cause, object, index }) => {
       const reported = withoutPodName(findFailure(object.metadata.name))
       // A webhook's response is known only from a dry run.

@@ -105,7 +105,7 @@ metadata: { name: g }
   expect(replanned.canSend).toBe(false)
 })
 
-it('reports field manager conflicts, and can take, leave or release a field', async () => {
+it('reports field manager conflicts and supports forcing, omitting or releasing a field', async () => {
   await cluster.apply(deployment('contested', 'nginx:1', 2))
   const text = deployment('contested', 'nginx:2', 3, '          ports: [{ containerPort: 80 }]\n')
   const [conflicted] = (await app.plan(text)).steps

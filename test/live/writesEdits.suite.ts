@@ -118,7 +118,7 @@ it('a conflict resolution applies to one field of one object, even if the key co
   expect((await app.get(ref('taken'))).data).toEqual({ 'app.example.com': 'mine' })
 })
 
-it('leaves, releases and removes different fields in one edit', async () => {
+it('omits, releases and removes different fields in one edit', async () => {
   await app.write(
     toYaml(coreObject('ConfigMap', 'three', { data: { a: '1', b: '1', c: '1' } })),
     asManager('other'),

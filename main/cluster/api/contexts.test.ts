@@ -96,7 +96,7 @@ test('connects only to the opened context, and runs no plugin while listing', as
   expect(hasPluginRun()).toBe(false)
 })
 
-test('records the open, reuses the client, and releases everything on close', async () => {
+test('records lastOpened, reuses the client, and releases resources on close', async () => {
   const [api, second] = await Promise.all([contexts.open(id('c0')), contexts.open(id('c0'))])
   expect(second).toBe(api)
   expect(contexts.get(id('c0'))).toBe(api)

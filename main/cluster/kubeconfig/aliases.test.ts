@@ -106,7 +106,7 @@ test('applies a newly stored ID immediately', async () => {
   expect(opened.readOnly()).toEqual(['live#eu'])
 })
 
-test('stays read-only after the link that was used to turn it on is removed', async () => {
+test('stays read-only after the symlink in the stored ID is removed', async () => {
   ;(await open(homePath('linked/config'))).setReadOnly(true)
   rmSync(homePath('linked'), { recursive: true })
   expect((await open(homePath(configPath))).readOnly()).toEqual(['live#eu'])
@@ -128,7 +128,7 @@ test('keeps the aliases and the name of a context whose file is deleted', async 
   ])
 })
 
-test('does not apply to a context of the same name in another file', async () => {
+test('does not mark a same-named context in another file read-only', async () => {
   copyFileSync(homePath(configPath), homePath('copy'))
   settings.change({
     protectedIds: [
@@ -140,7 +140,7 @@ test('does not apply to a context of the same name in another file', async () =>
   expect((await open(homePath('copy'))).readOnly()).toEqual([])
 })
 
-test('applies to a context that overrides it in KUBECONFIG and uses its cluster entry', async () => {
+test('shares the read-only setting with a KUBECONFIG override that uses the same cluster', async () => {
   const contexts = [{ name: 'eu', context: { cluster: 'c', namespace: 'shop' } }]
   writeFileSync(homePath('override'), JSON.stringify({ contexts }))
   settings.change({ protectedIds: [formatContextId(homePath(configPath), 'eu')] })
@@ -152,7 +152,7 @@ test('applies to a context that overrides it in KUBECONFIG and uses its cluster 
   expect((await open(homePath(configPath))).readOnly()).toEqual(['eu'])
 })
 
-test('does not apply to a context of the same name that has its own cluster entry', async () => {
+test('does not share the read-only setting with a context that has its own cluster entry', async () => {
   copyFileSync(homePath(configPath), homePath('copy'))
   settings.change({ protectedIds: [formatContextId(homePath(configPath), 'eu')] })
   expect((await open(homePath('copy'), homePath(configPath))).readOnly()).toEqual(['eu'])

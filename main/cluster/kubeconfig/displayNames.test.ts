@@ -107,7 +107,7 @@ test.each([
   expect(display(names).map(({ initials }) => initials)).toEqual(letters.split(' '))
 })
 
-test('choosing a color changes only the context that had it', () => {
+test('reassigns only the conflicting context when the user chooses a color', () => {
   const names = ['a', 'b', 'c', 'd']
   const [, b = 0, c, d] = display(names).map(({ color }) => color)
   const after = display(names, { colours: { 0: b } }).map(({ color }) => color)

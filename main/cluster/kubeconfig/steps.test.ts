@@ -16,7 +16,7 @@ function busyWait(): void {
   while (performance.now() < end);
 }
 
-test('yields to the event loop during long work and returns the same result as runSync', async () => {
+test('yields to the event loop during long work and returns the same result as runSteps', async () => {
   let ticks = 0
   const tick = (): void => {
     ticks++

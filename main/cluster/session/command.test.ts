@@ -40,7 +40,7 @@ test('only Windows batch files go through cmd.exe, which cannot pass line breaks
   expect(spawnArguments({ ...batch, command: 'a.exe' }, 'win32').args).toEqual(batch.args)
 })
 
-test('an error thrown by spawn becomes an outcome', async () => {
+test('returns a failed outcome if spawn throws', async () => {
   const { signal } = new AbortController()
   expect(await runProcess({ command: process.execPath, args: ['a\0'], env: {}, signal })).toEqual({
     type: 'failed',

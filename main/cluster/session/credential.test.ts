@@ -289,7 +289,7 @@ test('interactiveMode Never gets no input', async () => {
   expect(reason?.message).toContain('exited with code 7')
 })
 
-test('a canceled renewal does not restart, even if no request was waiting for it', async () => {
+test('does not rerun the plugin after a canceled sign-in, even if no request was waiting', async () => {
   const { signIns, session, prompt } = openWithPrompt(plugin(credential('{"token":"t"}')))
   await waitForState(session, ({ userName }) => userName !== undefined)
   plugin(`console.error('Code:'); ${onInput('')}`)

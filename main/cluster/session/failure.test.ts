@@ -13,7 +13,7 @@ it.each([
   ['darwin', 'EHOSTUNREACH', true],
   ['darwin', 'ECONNREFUSED', false],
   ['linux', 'EHOSTUNREACH', false],
-] as const)('on %s, %s names the Local Network permission: %s', (platform, code, isNamed) => {
+] as const)('on %s, %s mentions the Local Network permission: %s', (platform, code, isNamed) => {
   const { message } = networkFailure(
     Object.assign(new Error(code), { code }),
     destination,

@@ -53,10 +53,10 @@ async function setUp(
 test.each([
   ['a throttled read', 11, getRequest(path), 429, retryAfter],
   ['a read with 503 and Retry-After', 11, getRequest(path), 503, retryAfter],
-  ['a read with only 503', 1, getRequest(path), 503, {}],
+  ['a read with 503 and no Retry-After', 1, getRequest(path), 503, {}],
   ['a throttled dry run', 11, dryRun, 429, retryAfter],
   ['a throttled write', 11, confirmed(), 429, retryAfter],
-  ['a write with only 429', 1, confirmed(), 429, {}],
+  ['a write with 429 and no Retry-After', 1, confirmed(), 429, {}],
   ['a write with 504', 1, confirmed(), 504, retryAfter],
   ['a stopped write', 1, { ...confirmed(), retrySignal: AbortSignal.abort() }, 429, retryAfter],
   ['an eviction', 1, confirmed({ ...patch, method: 'POST', path: `${path}/eviction` }), 429, retryAfter],
@@ -76,13 +76,16 @@ const resends = [
   [308, { location: `/moved${path}` }],
 ] as const
 
-test.each(resends)('resends a write after %i without freeing its consent', async (status, headers) => {
-  const { session, requests } = await setUp(status, headers)
-  const request = confirmed()
-  expect((await session.request(request)).status).toBe(200)
-  await expect(session.request({ ...request })).rejects.toMatchObject({ body: { reason: 'ReadOnly' } })
-  expect(requests.map(({ body }) => body)).toEqual(['{}', '{}'])
-})
+test.each(resends)(
+  'resends a write after %i but does not let another request reuse its consent',
+  async (status, headers) => {
+    const { session, requests } = await setUp(status, headers)
+    const request = confirmed()
+    expect((await session.request(request)).status).toBe(200)
+    await expect(session.request({ ...request })).rejects.toMatchObject({ body: { reason: 'ReadOnly' } })
+    expect(requests.map(({ body }) => body)).toEqual(['{}', '{}'])
+  },
+)
 
 test.each(resends)('does not resend after %i once the context is read-only', async (status, headers) => {
   const { session, settings, requests } = await setUp(

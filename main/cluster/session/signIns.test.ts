@@ -14,7 +14,7 @@ test.each([
   "process.kill(process.pid, 'SIGINT'); setInterval(() => {}, 1000)",
   'process.exit(130)',
   'process.exit(1)',
-])("waits for the command's own Ctrl+C before reporting a plugin that ended with %s", async script => {
+])('waits for a pending SIGINT before reporting a plugin that exited with %s', async script => {
   const interrupted = new AbortController()
   const { signIns, clock, outcome } = runInTerminal(script, interrupted.signal)
   await expect.poll(() => clock.activeTimers).toBe(1)

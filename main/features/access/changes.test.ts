@@ -42,7 +42,7 @@ const bindingTo = (name: string, users: readonly string[]) =>
   })
 const names = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`)
 
-it('lists the permissions lost with the last source of an aggregated role', () => {
+it("reports lost permissions when an aggregated role's last source role is deleted", () => {
   const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]
   const source = rbac('ClusterRole', 'source', { rules }, { team: 'a' })
   const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { team: 'a' } }] }
@@ -52,7 +52,7 @@ it('lists the permissions lost with the last source of an aggregated role', () =
   ])
 })
 
-it('compares a binding with 5,000 subjects, of which one has the permissions already', () => {
+it('handles a binding with 5,000 subjects and skips one that already has the permissions', () => {
   const rules = names('r', 80).map(resource => ({
     apiGroups: [''],
     resources: [resource],
@@ -155,7 +155,7 @@ describe('escalation paths', () => {
     ])
   })
 
-  it('reports the subjects that reach a new administrator', () => {
+  it('reports subjects that can escalate through a newly added administrator', () => {
     const added = minimalGrant(account('ci:runner'), accessRequest('*', '*.*'))
     const { effects } = addObjects(added, minimalGrant(ada, accessRequest('create', 'pods', 'ci')))
     expect(effects[0]?.causes.map(({ source }) => source)).toEqual(['ServiceAccount ci/runner', 'User ada'])

@@ -68,7 +68,7 @@ describe('access reviews', () => {
     expect(listPermissions(input, 'shop')).toMatchObject({ isComplete: false })
   })
 
-  it('names the subjects that the API server denies', () => {
+  it('reports the subjects that the API server denies', () => {
     expect(queryWhoCan({ states: { b: 'denied' } }).disagreements).toEqual([
       'Another authorizer disagrees with RBAC: the API server denies User b.',
     ])

@@ -54,7 +54,7 @@ it('assumes a Pod exists if the snapshot may be missing Pods', async () => {
   ).toMatchObject([{ rule: 'enter-pod', isAssumed: true }])
 })
 
-it('searches again only when a Pod of an account with a path changes', async () => {
+it('reruns the search only if a changed Pod uses a ServiceAccount with an escalation path', async () => {
   const reader = new RiskReader(setup, false)
   const stepsWith = (...accounts: readonly string[]) => {
     watched.pods = accounts.map(name => ({ namespace: 'ops', name, serviceAccount: name }))

@@ -25,7 +25,7 @@ it.each([
   [doubleBase64('hunter2'), 'not valid JSON'],
   [doubleBase64('null'), 'not a Helm release'],
   [doubleBase64('{"name":"web","info":[]}'), 'not a Helm release'],
-])('names the Secret and the cause without quoting the content: %#', (data, cause) => {
+])('reports the Secret name and the cause without quoting the content: %#', (data, cause) => {
   expect(() => decode(data)).toThrow(new RegExp(`^Cannot read Secret web.v1: (?!.*hunter2).*${cause}`))
 })
 

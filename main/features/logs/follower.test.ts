@@ -218,8 +218,8 @@ describe('after a disconnect', () => {
   })
 })
 
-describe('when a run ends', () => {
-  it('reads it to the end, then reads the next run from the start', async () => {
+describe('when a container exits', () => {
+  it('reads the old log to the end, then reads the new log from the start', async () => {
     log.write('run 0')
     const activeFollower = follow()
     await waitForLines('run 0')

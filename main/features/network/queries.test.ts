@@ -68,7 +68,7 @@ it('shows a host network DaemonSet as partly allowed in both matrices', () => {
   expect(cell?.cells[0]?.map(index => cell.outcomes[index]?.reach)).toEqual(['all', 'some'])
 })
 
-it('gives no verdict while a kind of policy is unreadable', () => {
+it('reports unknown if a policy kind cannot be read', () => {
   const store = workload('StatefulSet', 'data', '{}')
   const query = { matrix: true, cell: { from: 'shop', to: 'data' }, peersOf: 'set' }
   expect(load([store, read('reliability/admin-policy')])(query).matrix?.cells[1]?.[0]?.none).toBe(2)

@@ -32,7 +32,7 @@ describe('control plane failures', () => {
     [1, 365, ['degraded: API server certificate is not valid yet']],
     [-365, 60, []],
     [-0.1, 0.4, []],
-  ])('rates a certificate that is valid from day %d to day %d', (from, to, expected) => {
+  ])('classifies a certificate that is valid from day %d to day %d', (from, to, expected) => {
     const dates = { notBefore: now + from * day, notAfter: now + to * day }
     const items = [
       { location: 'server', ref: null, name: '', subject: 'CN=a', issuer: 'CN=b', ...dates } as const,

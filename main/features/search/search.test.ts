@@ -108,7 +108,7 @@ describe('matching', () => {
 })
 
 describe('the index', () => {
-  it('requests nothing without a valid query, and nothing more for later queries', async () => {
+  it('sends no requests until the query is valid, then reuses the index', async () => {
     const { open, requests } = setup(shop)
     const { stream, until, values } = open(' ')
     await until(0)
@@ -178,7 +178,7 @@ describe('the index', () => {
     expect(await open('web').until(1)).toMatchObject({ total: cached, isBestFinal: false })
   })
 
-  it('names the kinds that failed or exceed the size limit', async () => {
+  it('reports the kinds that failed or exceed the size limit', async () => {
     const { open } = setup({
       deployments: new AppError({ kind: 'serverFault', message: 'conversion failed' }),
       replicasets: [object('web-1')],

@@ -14,7 +14,7 @@ describe.skipIf(process.platform === 'win32')('shell launcher', () => {
     { there: ['bash'], best: 'bash' },
     { there: ['ash'], best: 'ash' },
     { there: [], best: 'sh' },
-  ])('picks $best when sh and $there are installed', ({ there, best }) => {
+  ])('picks $best when sh and $installed are installed', ({ there, best }) => {
     const path = mkdtempSync(join(folder, 'path-'))
     // The fake shells print their names. The real sh runs the launcher.
     for (const name of there)

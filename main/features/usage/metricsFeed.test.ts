@@ -107,7 +107,7 @@ test('keeps the history for later subscribers', async () => {
   expect(feed.timeline.recent().times.length).toBeGreaterThanOrEqual(2)
 })
 
-test('sort values that were read during a poll are replaced when it ends', async () => {
+test('refreshes cached sort values when a poll completes', async () => {
   const pods = { group: '', version: 'v1', resource: 'pods' }
   const watch = watchUsageColumn(
     () => feed,

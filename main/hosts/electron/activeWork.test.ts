@@ -17,7 +17,7 @@ const describeWork = (work: Partial<Record<keyof Work, readonly object[]>>) =>
   describeActiveWork({ runs: [], transfers: [], terminals: [], forwards: [], ...work } as Work, () => 'prod')
 const inPhases = (item: object, ...phases: readonly string[]) => phases.map(phase => ({ ...item, phase }))
 
-it('names each active item and its context', () => {
+it('lists each active item with its context', () => {
   expect(
     describeWork({
       forwards: inPhases(forward, 'waiting'),

@@ -18,11 +18,11 @@ it.each([
   ['linux', ['--no-sandbox', './get', 'gatehouse://c/get']],
   ['darwin', ['get']],
   ['win32', ['get']],
-] as const)('on %s leaves %j to the desktop app', (platform, args) => {
+] as const)('on %s, does not forward %j to the CLI', (platform, args) => {
   expect(forwardToCli(args, { platform, resourcesPath: '/missing', env: {} })).toBeNull()
 })
 
-it('adds to the unexpanded Windows PATH, and only once', () => {
+it('appends to the Windows PATH without expanding variables or adding duplicates', () => {
   const command = cliSetupCommand({ platform: 'win32', resourcesPath: 'C:\\app', env: {} })
   expect(command).toMatch(
     /DoNotExpandEnvironmentNames.*-notcontains \$dir\) \{ Set-ItemProperty .* -Type ExpandString \}/,

@@ -20,7 +20,7 @@ it('routes commands and files to the front window, if there is one', () => {
   expect(findTargetWindow({ type: 'link', route: '#/c/prod' }, [])).toBeUndefined()
 })
 
-it('shows a sign-in where it started and where its context is shown', () => {
+it('shows a sign-in prompt in the window that started it and in windows that show its context', () => {
   const router = new SignInRouter<RoutedWindow>()
   const signIn = { id: 1, context: prod.context.id, command: 'login', isInteractive: true, output: [] }
   const prompted = (windows: readonly RoutedWindow[]) =>

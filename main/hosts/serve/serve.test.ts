@@ -259,7 +259,7 @@ describe('socket resets', () => {
   })
 })
 
-it('names the port in the error if it is in use', async () => {
+it('includes the port in the error if the port is in use', async () => {
   await expect(
     serve({ handlers: {} as Handlers, rendererDir, port: host.port, log: { error: () => undefined } }),
   ).rejects.toThrow(String(host.port))

@@ -43,7 +43,7 @@ withOpa('evaluates each input of a batch, with libraries and the inventory', asy
   ])
 })
 
-withOpa('names a missing temporary folder', async () => {
+withOpa('reports a missing temporary folder', async () => {
   const folder = join(tmpdir(), crypto.randomUUID())
   onTestFinished(() => void vi.unstubAllEnvs())
   vi.stubEnv('TMPDIR', folder).stubEnv('TEMP', folder)

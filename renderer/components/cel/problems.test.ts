@@ -101,7 +101,7 @@ it.each(["object.metadata.namespace != ''", "authorizer.requestResource.check('g
   },
 )
 
-it('names the kinds that lack a field', () => {
+it('reports which kinds are missing a field', () => {
   expect(validate(validation('object.spec.replicas > 1', 'deployments, daemonsets'))).toMatchObject([
     { message: "DaemonSet: undefined field 'replicas'" },
   ])

@@ -52,7 +52,7 @@ it('formats progress with the total if it is known', () => {
 })
 
 describe('getNotices', () => {
-  it('names the kind and scope of a denial and lists readable namespaces', () => {
+  it('reports the forbidden kind and scope, and lists readable namespaces', () => {
     const [notice] = getNotices([source({ phase: 'denied', error, readableNamespaces: ['shop'] })], 'pods')
     expect(notice).toMatchObject({
       tone: 'unknown',

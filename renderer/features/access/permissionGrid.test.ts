@@ -16,7 +16,7 @@ const createResult = (...grants: readonly (readonly [string, string, string])[])
   note: '',
 })
 
-it('compares two subjects on the rows of both, counting wildcards and cluster-wide rules', () => {
+it('includes the rows of both subjects and applies wildcard and cluster-wide rules', () => {
   const results = [
     createResult(['shop', 'get', 'pods'], ['shop', 'get', 'secrets']),
     createResult(['', '*', 'pods']),

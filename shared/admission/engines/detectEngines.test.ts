@@ -103,7 +103,7 @@ it('reports a null count for an unreadable kind', () => {
   expect(engine?.sources).toMatchObject([{ kind: 'K8sRequiredLabels', count: null, objects: [] }])
 })
 
-it('no product is described with the name of another product', () => {
+it("does not mention another product in a product's description", () => {
   const mixedUp = signatures.flatMap(({ name, purpose }) =>
     signatures
       .filter(other => other.name !== name && purpose.includes(other.name))

@@ -68,7 +68,7 @@ it.each([
   expect(traceEvidence(expression)?.paths.map(path => path.join('.'))).toEqual(fields)
 })
 
-it('gives the operands of a failed validation, and nothing for one that passes', () => {
+it('records operands only for a failed validation', () => {
   expect(traceEvidence("object.metadata.name == 'b'")?.operands).toEqual([
     { start: 0, end: 20, value: '"a"' },
   ])

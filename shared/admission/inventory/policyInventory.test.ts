@@ -30,8 +30,8 @@ const problemIds = (problems: readonly { id: string }[] | undefined) => problems
 const team = (...values: string[]) => ({ matchExpressions: [{ key: 'team', operator: 'In', values }] })
 const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' }
 
-describe('bindings of a policy', () => {
-  it('are joined by exact name', () => {
+describe('policy bindings', () => {
+  it('links bindings to policies by exact name', () => {
     const { policies, bindings } = inventory({
       policyObjects: [policy('p'), policy('p2')],
       bindingObjects: [binding('a', 'p'), binding('b', 'p')],
@@ -41,7 +41,7 @@ describe('bindings of a policy', () => {
     expect(problemIds(policies[1]?.problems)).toEqual(['policy-not-bound'])
   })
 
-  it('do not narrow a policy whose parameter kind is not served', () => {
+  it("ignores the binding's selector if the parameter kind is not served", () => {
     const { bindings } = inventory({
       policyObjects: [policy('p', { paramKind: { apiVersion: 'gone.example.com/v1', kind: 'Gone' } })],
       bindingObjects: [
@@ -51,7 +51,7 @@ describe('bindings of a policy', () => {
     expect(bindings[0]?.reach?.everyNamespace).toBe(true)
   })
 
-  it('do not mark the policy as unbound if they are unreadable', () => {
+  it('does not report a policy as unbound if bindings are unreadable', () => {
     const { policies, sources } = inventory({
       policyObjects: [policy('p')],
       bindings: { validating: denied, mutating: known() },
@@ -62,7 +62,7 @@ describe('bindings of a policy', () => {
     })
   })
 
-  it('report no problems while loading', () => {
+  it('reports no problems while bindings are loading', () => {
     const { policies } = inventory({
       policyObjects: [policy('p')],
       bindings: { validating: { state: 'loading' }, mutating: known() },
@@ -70,7 +70,7 @@ describe('bindings of a policy', () => {
     expect(policies[0]?.problems).toEqual([])
   })
 
-  it('report a missing policy, unless policies are unreadable', () => {
+  it('reports a missing policy, unless policies are unreadable', () => {
     expect(problemIds(inventory({ bindingObjects: [binding('a', 'gone')] }).bindings[0]?.problems)).toEqual([
       'binding-without-policy',
     ])
@@ -81,7 +81,7 @@ describe('bindings of a policy', () => {
     expect(problemIds(unreadable.bindings[0]?.problems)).toEqual(['unchecked'])
   })
 
-  it('do not match a mutating policy from a validating binding', () => {
+  it('does not link a validating binding to a mutating policy', () => {
     const mutating = { ...policy('p'), kind: 'MutatingAdmissionPolicy' }
     const { bindings } = inventory({
       bindingObjects: [binding('a', 'p')],

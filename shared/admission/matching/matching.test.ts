@@ -126,7 +126,7 @@ describe('rules', () => {
       'notMatched rules[0].scope (Cluster) does not include configmaps in namespace shop.',
     ],
     [{ rules: [] }, {}, 'notMatched No rules are defined.'],
-  ] as const)('names the mismatched field of %j', (hook, request, reason) => {
+  ] as const)('reports the mismatched field of %j', (hook, request, reason) => {
     expect(describeMatch(hook, request)).toBe(reason)
   })
 

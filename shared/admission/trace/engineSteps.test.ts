@@ -26,7 +26,7 @@ const trace = (
 
 const webhookStep = ({ steps }: Trace) => steps.find(step => step.webhook !== undefined)
 
-test('names the policy and the field behind a denial', () => {
+test('reports the policy and field that caused a denial', () => {
   const result = trace([
     webhook('/vpol/a/b'),
     validatingPolicy('a', "object.data.a == '2'"),
@@ -102,7 +102,7 @@ test('reads no engine objects unless an engine is involved in the request', () =
   expect(kinds).not.toContain('ValidatingPolicy')
 })
 
-test('names the rules of a snapshot that lacks webhook paths and templates', () => {
+test('lists matching rules for a snapshot without webhook paths or templates', () => {
   const hook = (configuration: string, name: string): KubeObject =>
     webhooks('Validating', configuration, { name, clientConfig: { url: 'https://engine.example.com' } })
   const result = trace([

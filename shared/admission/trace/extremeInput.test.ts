@@ -136,7 +136,7 @@ describe('very large input', () => {
       'variables.v39.size() > 0',
     ],
     [
-      'texts that double',
+      'strings that double',
       times(40, index => ({
         name: `v${index}`,
         expression: index === 0 ? "'abc'" : `variables.v${index - 1} + variables.v${index - 1}`,
@@ -183,8 +183,8 @@ describe('deeply nested input', () => {
   it.each([
     ['brackets', `${'('.repeat(depth)}true${')'.repeat(depth)}`],
     ['lists', `${'['.repeat(depth)}1${']'.repeat(depth)} == []`],
-    ['nots', `${'!'.repeat(depth)}true`],
-    ['choices', `${'true ? '.repeat(depth)}true${' : true'.repeat(depth)}`],
+    ['negations', `${'!'.repeat(depth)}true`],
+    ['conditionals', `${'true ? '.repeat(depth)}true${' : true'.repeat(depth)}`],
     ['calls', `${'size(['.repeat(depth)}${'])'.repeat(depth)} == 1`],
     ['fields', `object${'.a'.repeat(depth)} == 1`],
   ])('handles an expression with nested %s', (name, expression) => {
@@ -215,18 +215,18 @@ describe('deeply nested input', () => {
       times(50_000, index => ({ op: 'add', path: `/data/k${index % 100}`, value: `${index}` })),
     ],
     [
-      'places far away',
+      'a huge array index',
       [
         { op: 'add', path: '/metadata/finalizers', value: [] },
         { op: 'add', path: '/metadata/finalizers/4294967295', value: 'x' },
       ],
     ],
     [
-      'operations of no kind',
+      'malformed operations',
       times(1000, index => [null, 1, 'x', [], {}, { op: '__proto__', path: '/__proto__/x' }][index % 6]),
     ],
     [
-      'our own names',
+      'prototype property names',
       [
         { op: 'add', path: '/__proto__/polluted', value: 'x' },
         { op: 'add', path: '/constructor/prototype/polluted', value: 'x' },
@@ -300,7 +300,7 @@ describe('special names and characters', () => {
   const withSpecialKeys = (value: unknown): object =>
     JSON.parse(`{${names.map(name => `${JSON.stringify(name)}:${JSON.stringify(value)}`).join()}}`) as object
 
-  it.each(names)('%s as label, field, parameter, variable and key', name => {
+  it.each(names)('handles %s as a label, field, parameter, variable and key', name => {
     const labels = withSpecialKeys('x')
     // `__proto__` is not a valid label key, so a selector with it makes the request fail.
     const matchLabels = Object.fromEntries(Object.entries(labels).filter(([key]) => key !== '__proto__'))

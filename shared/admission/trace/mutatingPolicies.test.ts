@@ -106,7 +106,7 @@ describe('mutations', () => {
       'that could not marshal to JSON: proto: invalid type: []string',
     ],
     ['[Object.data{}]', 0, 'The API server panics'],
-  ])('a patch with %s ends with %d', (value, code, message) => {
+  ])('fails a patch of %s with status %d', (value, code, message) => {
     const { status } = trace([mutatingPolicy('p', patch('add', '/data', value), { failurePolicy: 'Fail' })])
     expect([status?.code, status?.message]).toEqual([code, expect.stringContaining(message)])
   })
@@ -189,7 +189,7 @@ describe('multiple policies', () => {
 describe('configuration errors', () => {
   const paramKind = { paramKind: { apiVersion: 'nope.example.com/v1', kind: 'Nope' } }
 
-  it('are Forbidden and name no binding', () => {
+  it('are reported as Forbidden, without a binding name', () => {
     expect(trace([mutatingPolicy('p', addLabel('x'), paramKind)]).status).toMatchObject({
       code: 403,
       reason: 'Forbidden',

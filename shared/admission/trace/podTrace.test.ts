@@ -75,7 +75,7 @@ it('has no definite Pod verdict while a webhook may change a new template', () =
   expect(update.pods?.verdict).toBe('denied')
 })
 
-it('traces no Pod for a denied workload, a deletion or a subresource', () => {
+it('does not trace a Pod for a denied workload, a deletion or a subresource', () => {
   const denyingPolicy = policy('no', {
     matchConstraints: { resourceRules: onDeployments },
     validations: [{ expression: 'false' }],
@@ -87,7 +87,7 @@ it('traces no Pod for a denied workload, a deletion or a subresource', () => {
   ).toBeUndefined()
 })
 
-it('names a kind with unmodeled validation until a dry run has checked it', () => {
+it('reports a kind as unmodeled until a dry run has validated it', () => {
   const step = {
     phase: 'schema',
     kind: 'Lease',

@@ -184,7 +184,7 @@ describe('match conditions', () => {
     ])
   })
 
-  it('names the false condition', () => {
+  it('reports which condition is false', () => {
     const matchConditions = [{ name: 'only-web', expression: 'object.metadata.labels.app == "web"' }]
     const [step] = trace([
       policy('p', validationSpec('false', { matchConditions })),

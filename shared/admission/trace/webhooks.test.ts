@@ -188,9 +188,14 @@ describe('patches', () => {
   })
 
   it.each([
-    ['that cannot be decoded, Fail', { text: 'x' }, 'Fail', 500],
-    ['that cannot be decoded, Ignore', { text: 'x' }, 'Ignore', 0],
-    ['that do not apply, Ignore', [{ op: 'remove', path: '/metadata/labels/none' }], 'Ignore', 500],
+    ['fail the request if undecodable under Fail', { text: 'x' }, 'Fail', 500],
+    ['are ignored if undecodable under Ignore', { text: 'x' }, 'Ignore', 0],
+    [
+      'fail the request if they cannot be applied, even under Ignore',
+      [{ op: 'remove', path: '/metadata/labels/none' }],
+      'Ignore',
+      500,
+    ],
   ])('%s', (_name, patch, failurePolicy, code) => {
     const result = trace([webhooks('Mutating', 'w', hookNamed('a', { failurePolicy }))], {
       a: { type: 'answered', allowed: true, patch },
@@ -226,7 +231,7 @@ describe('reinvocation', () => {
       ['a 0'],
     ],
     [
-      'Never is called once',
+      'calls a webhook once with reinvocationPolicy Never',
       [hookNamed('a'), hookNamed('b')],
       { a: allow, b: patchResponse(label('x')) },
       ['a 0', 'b 0'],

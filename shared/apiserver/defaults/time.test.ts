@@ -10,7 +10,7 @@ it.each([
   expect(canonicalTime(text, micro)).toBe(expected)
 })
 
-it('the zero time is null', () => {
+it("returns null for Go's zero time", () => {
   expect(canonicalTime('0001-01-01T00:00:00Z', false)).toBeNull()
 })
 

@@ -46,7 +46,7 @@ describe('decoding a custom resource', () => {
     expect(custom.pruneAndDefault(createThing(spec)).object.spec).toEqual(expected)
   })
 
-  it('drops unknown fields and names them in order', () => {
+  it('drops unknown fields and reports them in order', () => {
     const { object, problems } = custom.pruneAndDefault(
       createThing(
         {

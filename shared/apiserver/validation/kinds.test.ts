@@ -141,7 +141,7 @@ it.each([
 })
 
 describe('updates', () => {
-  it('cannot change a selector', () => {
+  it('rejects a selector change', () => {
     const old = deployment({ selector: { matchLabels: { a: 'b', c: 'd' } } })
     for (const isPatch of [false, true])
       expect(problems('Deployment', deployment({}), old, { isPatch })).toEqual([
@@ -149,14 +149,14 @@ describe('updates', () => {
       ])
   })
 
-  it('tolerate a problem that the stored object has', () => {
+  it('ignores errors that the stored object already has', () => {
     const pod = { ...podSpec, hostname: 'Not_valid' }
     expect(fields('Deployment', deployment({ replicas: -1 }, pod), deployment({}, pod))).toEqual([
       'spec.replicas',
     ])
   })
 
-  it('compare quantities by value', () => {
+  it('compares quantities by value', () => {
     const claim = (storage: string) => ({
       spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
     })
@@ -167,7 +167,7 @@ describe('updates', () => {
     expect(fields('PersistentVolumeClaim', claim('1Mi'), bound)).toEqual(['spec.resources.requests.storage'])
   })
 
-  it('compare other strings exactly, even if they look like quantities', () => {
+  it('compares non-quantity fields exactly, even if they look like quantities', () => {
     const pod = (value: string, cpu: string) => ({
       spec: { containers: [{ ...container, env: [{ name: 'V', value }], resources: { limits: { cpu } } }] },
     })
@@ -181,7 +181,7 @@ describe('updates', () => {
     expect(fields('Deployment', versioned('1.10'), versioned('1.1'))).toEqual(['spec.selector'])
   })
 
-  it('keep what the cluster added to a Pod if they are patches', () => {
+  it('allows a Pod patch to omit fields that the cluster added', () => {
     const stored = {
       spec: {
         ...{ nodeName: 'node-1', tolerations: [{ operator: 'Exists' }], volumes: [{ name: 'token' }] },
@@ -198,7 +198,7 @@ describe('updates', () => {
   })
 })
 
-it('checks only the written part of a subresource, and reports it as not modeled', () => {
+it("validates only a subresource's writable fields and marks the result as not modeled", () => {
   const pod = { spec: { containers: [{ name: 'a' }], ephemeralContainers: [{ name: 'debug' }] } }
   const old = { spec: podSpec }
   expect(run('Pod', pod, old, { subresource: 'status' })).toMatchObject({ isModeled: false, problems: [] })

@@ -74,7 +74,7 @@ describe('PolicyCompiler', () => {
     expect(createCompiler().compile(role, expression).message).toContain(part)
   })
 
-  it('allows params in match conditions, and variables only in stored ones', () => {
+  it('allows params in all policy match conditions, and variables in stored policies', () => {
     const policy = createCompiler()
     policy.addVariable('x', '1')
     expect(policy.compile('newPolicyMatchCondition', 'params == null').message).toBe('')

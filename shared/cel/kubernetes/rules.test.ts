@@ -37,7 +37,7 @@ function evaluate(rules: RuleCompiler, expression: string, input: { self: unknow
 const integerObjectSchema = { type: 'object', properties: { i: { type: 'integer' } } }
 
 describe('rules', () => {
-  it('must be bools, and their messages strings', () => {
+  it('require a bool result and a string message', () => {
     const rules = createCompiler(integerObjectSchema)
     expect(rules.rule('self.i')?.error).toBe('cel expression must evaluate to a bool')
     expect(rules.message('self.i')?.error).toBe('messageExpression must evaluate to a string')

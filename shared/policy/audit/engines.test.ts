@@ -49,7 +49,7 @@ it.each([
   ])
 })
 
-it('never passes a rule that it cannot evaluate', () => {
+it('reports a rule that cannot be evaluated as unknown', () => {
   expect(audit([pattern(['Pod'])])).toMatchObject({
     evaluations: 0,
     findings: [{ rule: 'team', effect: 'unknown', message: expect.stringContaining('dry run') }],
@@ -72,11 +72,11 @@ it.each([
   ['stops matching', [pattern(['Pod'])], [pattern(['Service'])], ['uncovered']],
   ['starts matching', [], [pattern(['Pod'])], ['unknown']],
   ['stops enforcing', [pattern(['Pod'])], [pattern(['Pod'], 'Audit')], ['unknown', 'unenforced']],
-])('reviews a pattern rule that %s', (_, before, after, types) => {
+])('reports the impact of a pattern rule that %s', (_, before, after, types) => {
   expect(compareResults(audit(before, true), audit(after, true)).map(({ type }) => type)).toEqual(types)
 })
 
-it('keeps engine results out of the released JSON fields and SARIF levels', () => {
+it('exports engine results in a separate JSON field and as SARIF notes by default', () => {
   const { totals } = new AuditTally()
   const engines = {
     policies: 1,

@@ -154,7 +154,7 @@ it.each([
   [true, 'Fail', 'called'],
   [false, 'Fail', 'failing'],
   [false, 'Ignore', 'failing'],
-])('covers a webhook with ready=%s and failurePolicy %s', (isReady, failurePolicy, state) => {
+])('computes coverage for a webhook with ready=%s and failurePolicy %s', (isReady, failurePolicy, state) => {
   const clientConfig = { service: { namespace: 'acme', name: 'hook', port: 443 }, caBundle: 'good' }
   const hook = { name: 'a.example.com', failurePolicy, clientConfig, ...tier('prod').matchResources }
   const inventory = buildWebhookInventory({

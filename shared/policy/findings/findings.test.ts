@@ -31,7 +31,7 @@ describe('checks', () => {
     expect(getFindings(passing, passingState).map(item => item.id)).not.toContain(id)
   })
 
-  it('names the kind of a type-check warning and does not claim that the expression fails', () => {
+  it('includes the kind in a type-check warning and describes the failure as only possible', () => {
     const findings = [cases['type-warnings']].flat().flatMap(({ failing }) => getFindings(failing))
     expect(findings.find(({ id }) => id === 'type-warnings')?.evidence).toEqual([
       expect.stringContaining('may fail at run time unless a guard'),
@@ -67,7 +67,7 @@ describe('a healthy configuration', () => {
   })
 })
 
-it('gives an APIService no advice about webhooks', () => {
+it('does not mention webhooks in the fix for an APIService', () => {
   const apiService =
     '{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.acme.io}, spec: {service: {namespace: acme, name: hook}}}'
   const finding = getFindings(apiService, { endpoints: [false] }).find(({ id }) => id === 'service-not-ready')
@@ -75,7 +75,7 @@ it('gives an APIService no advice about webhooks', () => {
   expect(`${finding?.why} ${finding?.fix.words}`).not.toMatch(/webhook|failurePolicy/)
 })
 
-it('states a note once when two API groups have a kind of the same name', () => {
+it('deduplicates notes for same-named kinds in two API groups', () => {
   const gap = { engine: 'kyverno', kind: 'PolicyException', reason: 'Loading.' } as const
   const sources = createSources('')
   const engines = {

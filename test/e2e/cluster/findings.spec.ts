@@ -139,7 +139,7 @@ test('shows whether a webhook works and how slow it is', async ({ page, open }) 
   await expect(row).toContainText(/Slow.*1–2\.5 s/)
 })
 
-test('asks before testing a webhook in a read-only context', async ({ page, open }) => {
+test('requires confirmation to test a webhook in a read-only context', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await page.getByRole('row', { name: /127\.0\.0\.1/ }).click({ button: 'right' })
   await page.getByRole('menuitem', { name: 'Make read-only' }).press('Enter')

@@ -50,7 +50,7 @@ test('opens the rule behind a kubectl error with a shortcut, a paste and Enter',
   await expect(markedRule(page)).toBeInViewport()
 })
 
-test('names the policy for a user who cannot list policies', async ({ page, cluster, openOverview }) => {
+test('shows the policy name to a user who cannot list policies', async ({ page, cluster, openOverview }) => {
   const error = await realError(cluster)
   await openOverview('team')
   await pasteError(page, error)

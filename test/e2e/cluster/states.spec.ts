@@ -193,7 +193,7 @@ test('shows data and the polling status behind nginx', async ({ page, open }) =>
   }
 })
 
-test('menus omit what the user has no permission for', async ({ page, open }) => {
+test('hides menu items that the user has no permission to use', async ({ page, open }) => {
   await cluster.kubectl(['create', 'role', 'reader', '--verb=get,list,watch', '--resource=configmaps'])
   await cluster.kubectl(['create', 'rolebinding', 'reader', '--role=reader', '--user=team'])
   await open({ kubeconfig: cluster.userKubeconfig('team') })

@@ -28,7 +28,7 @@ test('finds the denying policy among 300, and the API server confirms it', async
   await expect(view.getByRole('row', { name: /denied.*replicas: -1/ })).toBeInViewport()
 })
 
-test('names the missing permissions of a user with one namespace', async ({ page, openOverview }) => {
+test('reports missing permissions for a user limited to one namespace', async ({ page, openOverview }) => {
   await openOverview('team')
   const view = page.locator('[data-view-active]')
   const verdict = view.getByRole('status', { name: 'Verdict' })

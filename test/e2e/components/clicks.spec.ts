@@ -1,7 +1,7 @@
 import { isSoak } from '../../support/soak.ts'
 import { expect, test } from '../fixtures.ts'
 
-test('a click reaches a button that moves while it is pressed, except in the soak', async ({ page }) => {
+test('clicks a button that moves on mousedown, except in soak mode', async ({ page }) => {
   const handlers = `onmousedown="this.style.marginTop = '200px'" onclick="this.textContent = 'Clicked'"`
   await page.goto(`data:text/html,<button ${handlers}>Missed</button>`)
   await page.getByRole('button').click()

@@ -18,7 +18,7 @@ test.beforeEach(({ render }) =>
   }),
 )
 
-test('n and p move between the changes', async ({ page }) => {
+test('the N and P keys move to the next and previous change', async ({ page }) => {
   await differences(page).focus()
   for (const [key, line] of [
     ['n', 'replicas: 3'],

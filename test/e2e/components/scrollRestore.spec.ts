@@ -2,7 +2,7 @@ import { expect } from '../fixtures.ts'
 import { test } from './harness.ts'
 
 for (const [title, counts, scrollTop] of [
-  ['restores the scroll position if the first rows end just after the saved row', [53, 70, 90], 500],
+  ['restores the scroll position when rows load in batches', [53, 70, 90], 500],
   ['scrolls to the end of a list that has become too short', [20, 53], 430],
 ] as const)
   test(title, async ({ page, render }) => {

@@ -28,7 +28,7 @@ const objects = [
   ]).flat(),
 ]
 
-test('folds 200 webhooks and 50 policies, and moves through them by keyboard', async ({ page, render }) => {
+test('collapses 200 webhooks and 50 policies and supports keyboard navigation', async ({ page, render }) => {
   const { steps } = traceRequest(createRequest(), {
     ...createClusterState({ objects }),
     webhookResponse: () => ({ type: 'answered', allowed: true }),

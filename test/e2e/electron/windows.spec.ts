@@ -174,7 +174,7 @@ async function testWindowRestore(desktop: Desktop): Promise<void> {
   }
   expect(titles.sort()).toEqual(['Policies', 'Webhooks'])
 
-  await test.step('closing all windows at once asks before the last one closes', async () => {
+  await test.step('prompts for confirmation before the last window closes', async () => {
     await openShell(desktop.page)
     await stubMessageBoxes(desktop, 0)
     await desktop.evaluate(({ BrowserWindow }) => {

@@ -67,7 +67,7 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
     await expect(page).toHaveTitle(`${labels[1]} — Gatehouse`)
   })
 
-  await test.step('names the context in the review of a write', async () => {
+  await test.step('shows the context name in the review dialog', async () => {
     for (const [index, name] of cloudContexts.entries()) {
       await page.keyboard.press(`ControlOrMeta+${index + 1}`)
       await expect(topBar.getByTitle(name)).toBeVisible()

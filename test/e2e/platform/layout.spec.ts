@@ -168,7 +168,7 @@ test.describe('on a cluster with problems', () => {
       for (const name of [/^Name\b/, /^Message/])
         await expect(page.getByRole('columnheader', { name })).toBeInViewport({ ratio: 0.95 })
     })
-    await test.step('the keys move through problems after choosing Overview in the palette', async () => {
+    await test.step('navigates problems by keyboard after opening Overview from the palette', async () => {
       await sidebar(page).getByRole('link', { name: 'Overview' }).click()
       await waitForLoad(page)
       await runCommand(page, 'Overview')

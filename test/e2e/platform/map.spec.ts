@@ -56,7 +56,7 @@ test('shows all Online Boutique resources within three actions from Overview', a
     await expectAccessible(page)
   })
 
-  await test.step('action 3: the cards show everything that they contain', async () => {
+  await test.step('action 3: expanding the workloads shows their related resources', async () => {
     await details(page).getByRole('button', { name: 'Expand workloads' }).click()
     for (const kind of ['Service', 'ServiceAccount', 'NetworkPolicy', 'ReplicaSet', 'Pod'])
       await expect(item(page, new RegExp(`^${kind}\\b.* adservice`))).toBeInViewport()
@@ -78,7 +78,7 @@ test('shows all Online Boutique resources within three actions from Overview', a
   })
 })
 
-test('a card and the review of a restart show that new Pods are denied', async ({
+test('reports denied Pods in the workload details and the restart dialog', async ({
   page,
   platform: { api },
   openOverview,

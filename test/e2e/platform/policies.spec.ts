@@ -63,7 +63,7 @@ test('policy tasks and views', async ({ page, openOverview }) => {
     await expect(page.getByRole('row', { name: /denied.*no-frontend/ })).toContainText('boutique')
   })
 
-  await test.step('a Deployment links only to what matches it or its Pods', async () => {
+  await test.step('links a Deployment only to policies and webhooks that match it or its Pods', async () => {
     await goTo(page, 'o/apps/v1/deployments/tenant/api/summary')
     const section = page.getByRole('region', { name: 'Admission' })
     await expect(section.getByRole('link', { name: 'validation.gatekeeper.sh' })).toBeVisible()
@@ -94,7 +94,7 @@ test('policy tasks and views', async ({ page, openOverview }) => {
     expect(await findClippedText(webhooks.locator('td, td > span'))).toEqual([])
   })
 
-  await test.step('a read-only context offers no changes', async () => {
+  await test.step('hides Edit and Create in a read-only context', async () => {
     await openInSidebar(page, 'Policies')
     const changes = button('Edit').or(button('Create policy'))
     await expect(changes).toHaveCount(2)
@@ -107,7 +107,7 @@ test('policy tasks and views', async ({ page, openOverview }) => {
   })
 })
 
-test('a user who can only read policies is offered no changes', async ({
+test('hides Edit and Create from a user with read-only access to policies', async ({
   page,
   open,
   platform: { cluster },

@@ -53,7 +53,7 @@ test('unreachable contexts', async ({ page, open }) => {
   const grid = page.getByRole('grid', { name: 'Contexts' })
   const filter = page.getByRole('textbox', { name: 'Filter contexts' })
 
-  await test.step('lists every context, and contacts none before it is opened', async () => {
+  await test.step('lists all contexts without connecting to them', async () => {
     await expect(grid.getByRole('row', { name: /^cluster-0 / })).toBeVisible()
     await expect(page.getByText(/only when you open a context/)).toBeVisible()
     await filter.fill('cluster-59')
@@ -203,7 +203,7 @@ test('a backend session', async ({ page, open, context }) => {
   const app = await open({ dataFolder })
   await openPods(page)
 
-  await test.step('the link works once, and a second window explains what to do', async () => {
+  await test.step('rejects a reused link in a second window and shows instructions', async () => {
     const second = await context.newPage()
     await second.goto(app.url)
     await expect(second.getByText(/used|gatehouse serve/i).first()).toBeVisible()

@@ -72,7 +72,7 @@ test('the dock', async ({ page, open }) => {
     await expect(dock(page)).toContainText('The dock is empty')
   })
 
-  await test.step('a view that the palette opens takes the focus from the dock', async () => {
+  await test.step('moves focus out of the dock when the palette opens a view', async () => {
     await openPods(page)
     await expect(pods(page).getByRole('row').nth(2)).toBeVisible()
     await pods(page).focus()

@@ -20,7 +20,7 @@ spec:
       containers: [{name: app, image: 'images.vendor.example/trial:1.0'}]
 `
 
-test('traces and saves a denial by an engine, and opens the rules of pasted denials', async ({
+test('traces a Gatekeeper denial, saves it as a test, and opens rules from pasted errors', async ({
   page,
   open,
 }) => {

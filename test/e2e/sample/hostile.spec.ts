@@ -176,7 +176,7 @@ test('renders every tab of a hostile object as plain text', async ({ page, open 
   await reportLongestTask(page, 'objects')
 })
 
-test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', { tag: '@soak' }, async ({
+test('stays responsive with 1 MB values, 5,500 keys and 2,000 nesting levels', { tag: '@soak' }, async ({
   page,
   open,
 }) => {

@@ -1,7 +1,7 @@
 import { expect, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
 
-test('macOS leaves Option and Control to text fields, and shortcuts work in Cyrillic', async ({
+test('does not capture Option or Control in macOS text fields, and supports Cyrillic layouts', async ({
   page,
   open,
 }) => {

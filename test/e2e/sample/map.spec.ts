@@ -105,7 +105,7 @@ test('the cluster map', async ({ page, open }) => {
     await expect(healthy.first()).toBeAttached()
   })
 
-  await test.step('leads from a blocked rollout to the policy that blocks it', async () => {
+  await test.step('links a blocked rollout to the policy that blocks it', async () => {
     await openMap(page, 'map?namespace=shop')
     await item(page, /^Deployment.* catalog,/).click()
     await expect(details(page)).toContainText('Worst downstream')

@@ -59,7 +59,7 @@ test('dialogs that edit or delete objects', async ({ page, open }) => {
     await closeReview(page)
   })
 
-  await test.step('Delete matching asks for the number of matching objects', async () => {
+  await test.step('"Delete matching" requires typing the object count to confirm', async () => {
     await openInSidebar(page, 'Deployments')
     const rows = page.getByRole('grid', { name: 'Deployments' })
     await expect(rows.getByRole('row').nth(1)).toBeVisible()

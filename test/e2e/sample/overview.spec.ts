@@ -125,10 +125,7 @@ test('problems and certificates on Overview', async ({ page, open }) => {
   })
 })
 
-test('shows ten of many problems until the user asks for all, and counts those beyond the limit', async ({
-  page,
-  open,
-}) => {
+test('shows ten problems until Show all is clicked, and reports the total count', async ({ page, open }) => {
   const items = Array.from({ length: 110 }, (_, index) => ({
     apiVersion: 'v1',
     kind: 'Pod',

@@ -4,7 +4,7 @@ import { closeDialogs, goTo } from '../navigation.ts'
 test('object search', async ({ page, open }) => {
   await open()
 
-  await test.step('typing a name and pressing Enter opens the object, although no list was opened', async () => {
+  await test.step('opens an object by name without opening its list first', async () => {
     await expect(page).toHaveURL(/\/overview$/)
     await page.keyboard.press('ControlOrMeta+k')
     // The name is unique, because Enter waits only a few seconds for a better match.

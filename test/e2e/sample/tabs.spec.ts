@@ -210,7 +210,7 @@ test('opening, reordering and closing contexts', async ({ page, open }) => {
     await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
   })
 
-  await test.step('contexts can be reordered, and Ctrl with a number follows their order', async () => {
+  await test.step('reorders contexts and updates their Ctrl+number shortcuts', async () => {
     for (const name of ['east', 'west']) await openByName(page, name)
     const order = () =>
       rail(page)

@@ -42,7 +42,7 @@ async function selectOption(page: Page, menu: RegExp, text: string): Promise<voi
 test('traces of a kind and of a stored object', async ({ page, open }) => {
   await open()
 
-  await test.step('shows what matches a kind and why the rest does not, by keyboard', async () => {
+  await test.step('lists matching and non-matching steps for a kind, with keyboard navigation', async () => {
     await goTo(page, 'pipeline?kind=%2Fv1%2Fservices')
     await expect(verdict(page)).toContainText('can match this Service request')
     await expect(sidebar(page).locator('[aria-current]')).toHaveAttribute('title', 'Trace')
@@ -104,7 +104,7 @@ test('traces of a kind and of a stored object', async ({ page, open }) => {
   })
 })
 
-test('traces a pasted manifest, marks the offending field and follows edits', async ({
+test('traces a pasted manifest, marks the offending field and updates on edits', async ({
   page,
   open,
   context,
@@ -169,7 +169,7 @@ async function openHostileContext(page: Page): Promise<void> {
   await expect(page.getByText(/connected · v1/).first()).toBeVisible()
 }
 
-test('a read-only context asks before each dry run', async ({ page, open }) => {
+test('requires confirmation for each dry run in a read-only context', async ({ page, open }) => {
   const cluster = await startHostileCluster(generateAdmissionObjects(10, 10))
   try {
     await open({ kubeconfig: cluster.kubeconfig })

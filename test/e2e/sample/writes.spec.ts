@@ -119,7 +119,7 @@ test('tokens and failed requests', async ({ page, open }) => {
   })
 })
 
-test('e opens the editor from the YAML tab, and the draft survives a reload', async ({ page, open }) => {
+test('opens the editor with the E key and keeps the draft across a reload', async ({ page, open }) => {
   await open()
   await goTo(page, 'o/apps/v1/deployments/shop/web/yaml')
   await expect(activeView(page).getByRole('button', { name: /^Edit/ })).toBeVisible()

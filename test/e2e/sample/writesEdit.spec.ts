@@ -73,12 +73,12 @@ async function editShared(page: Page): Promise<void> {
   await expect(savedIndicator(page)).toBeVisible()
 }
 
-test('two writers of one object', async ({ page, open }) => {
+test('concurrent edits to the same object', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
   const { other, apply, remove } = await openSecondWriter(page)
 
-  await test.step('asks about conflicting changes, also after a reload, and loses no typed text', async () => {
+  await test.step('prompts to resolve conflicts and preserves the draft across a reload', async () => {
     await apply(configMapYaml('  colour: green\n  size: small\n'))
     await editShared(page)
     await apply(configMapYaml('  colour: blue\n  size: large\n'))
@@ -146,7 +146,7 @@ test('editing a Deployment', async ({ page, open, context }) => {
     await expect(manifest(page)).toHaveCount(0)
   })
 
-  await test.step('the preview marks the change, n moves to it, and it can be copied as a patch', async () => {
+  await test.step('highlights changes in the preview and copies them as a patch', async () => {
     await goTo(page, deploymentPath)
     await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
     await page.keyboard.press('e')
@@ -173,7 +173,7 @@ test('editing a Deployment', async ({ page, open, context }) => {
       .toMatch(/^--- a\/Deployment-shop-cart\.yaml\n\+\+\+ b\/Deployment-shop-cart\.yaml\n@@ /)
   })
 
-  await test.step('names a changed immutable field, and deletes nothing if the draft cannot be created', async () => {
+  await test.step('reports a changed immutable field and blocks recreation if the draft is invalid', async () => {
     const text = (labels: string): string =>
       `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: cart\n  namespace: shop\nspec:\n  selector:\n    matchLabels:\n      app: ${labels}\n`
     await setManifest(page, text('other'))
@@ -197,7 +197,7 @@ test('editing a Deployment', async ({ page, open, context }) => {
 test('errors in the editor', async ({ page, open }) => {
   await open()
 
-  await test.step('shows an API server error without a line number if it names no field', async () => {
+  await test.step('omits the line number for an API server error that has no field', async () => {
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
     await setManifest(page, configMapYaml('  colour: green\nnothing: 1\n'))
@@ -245,7 +245,7 @@ spec:
     await expect(page.getByRole('dialog')).toHaveCount(0)
   })
 
-  await test.step('explains that status is a subresource and writes it there', async () => {
+  await test.step('explains and uses the status subresource when status is edited', async () => {
     await goTo(page, 'o/core/v1/namespaces/_/shop/yaml')
     await activeView(page).getByRole('button', { name: 'Edit', exact: true }).click()
     await manifest(page).press('ControlOrMeta+End')

@@ -146,7 +146,8 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
       })
       afterAll(repair)
 
-      it('is reported as one problem that names the broken object', () => waitForDiagnosis(run, 'detect'))
+      it('is reported as one problem that identifies the broken object', () =>
+        waitForDiagnosis(run, 'detect'))
       it('has the same status everywhere', () => waitForAgreement(run))
       it('clears after the repair', () => repair().then(() => waitForDiagnosis(run, 'clear')))
     })

@@ -92,7 +92,7 @@ afterAll(async () => {
 })
 
 describe('manifest input', () => {
-  it('gives trace, diff and snapshots the objects that kubectl creates', async () => {
+  it('parses the same objects as kubectl in trace, diff and snapshots', async () => {
     const files = [
       'merge-last.yaml',
       'empty-value.yaml',
@@ -215,7 +215,7 @@ describe('manifest input', () => {
     expect(await traceObjects('-f -', { input })).toEqual(await createdByKubectl(['-f', '-'], input))
   })
 
-  it('names the same cause in trace, diff and snapshots', async () => {
+  it('reports the same parse error in trace, diff and snapshots', async () => {
     await write('fence.yaml', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`)
     await write('space.yaml', configMap('a').replace(' ', '\u00a0'))
     const causes = {

@@ -9,7 +9,7 @@ const sources = { readKind: () => ({ state: 'known', items, staleSince: null }) 
 it.each([
   ['x509: certificate signed by unknown authority', 'caBundle'],
   ['context deadline exceeded', 'timeoutSeconds'],
-])('names the relevant field for "%s"', (error, field) => {
+])('mentions the relevant field for "%s"', (error, field) => {
   const [denial] = findDenials(`failed calling webhook "a.acme.io": Post "https://a": ${error}`)
   expect(webhookCause(denial!, sources).targets[0]?.detail).toContain(field)
 })

@@ -85,7 +85,7 @@ async function waitForFrame(
 const phaseOf = (frame: TableFrame, context: string) =>
   frame.sources.find(source => source.context === context)?.status.phase
 
-test('shows live contexts while a closed context waits', async () => {
+test('shows rows from open contexts while another context is closed', async () => {
   const frame = await waitForFrame(
     ['blue', 'closed'],
     candidate => phaseOf(candidate, 'blue') === 'live' && candidate.total > 0,

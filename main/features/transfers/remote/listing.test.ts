@@ -48,7 +48,7 @@ describe.skipIf(process.platform !== 'linux')('listingScript', () => {
     { form: 'stat', programs: ['stat', 'readlink'] },
     { form: 'test', programs: ['readlink'] },
   ]
-  it.each(variants)('handles unusual file names with $form', ({ form, programs }) => {
+  it.each(variants)('handles unusual file names with $format', ({ form, programs }) => {
     for (const name of unusualNames) {
       writeFileSync(path.join(folder, name), 'x'.repeat(7), { mode: 0o640 })
       utimesSync(path.join(folder, name), 1_700_000_000, 1_700_000_000)
@@ -73,7 +73,7 @@ describe.skipIf(process.platform !== 'linux')('listingScript', () => {
     expect(byName.get('nowhere')?.isFolderLink).toBeUndefined()
   })
 
-  it.each(variants)('lists an empty folder with $form', ({ form, programs }) => {
+  it.each(variants)('lists an empty folder with $format', ({ form, programs }) => {
     expect(runScript(programs)).toEqual({ form, files: [], isComplete: true })
   })
 

@@ -45,7 +45,7 @@ async function* toChunks(bytes: Uint8Array, size: number): AsyncGenerator<Uint8A
 }
 
 it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
-  'reads what the system’s tar writes in the format %s',
+  'reads %s archives created by the system tar',
   async format => {
     const supportedNames = names.filter(
       name => format !== 'ustar' || Buffer.byteLength(path.basename(name)) < 100,
@@ -96,7 +96,7 @@ it('skips unread and partially read entries', async () => {
 })
 
 it.skipIf(process.platform === 'win32')(
-  'writes archives that the system’s tar unpacks, with any names',
+  'writes archives with unusual file names that the system tar can extract',
   () => {
     const content = Buffer.from('content')
     const parts: Uint8Array[] = []

@@ -40,7 +40,7 @@ test('parses each file the same regardless of its neighbors', async () => {
   expect(values).toEqual(files.map(() => object))
 })
 
-test('reports an unclosed quote in its own file, but opens that file alone', async () => {
+test('reports an unclosed quote when joining files, but allows it in a single file', async () => {
   const unclosed = `${plain}a: "b`
   expect(await openFiles(unclosed)).toBe(unclosed)
   await expect(openFiles(plain, unclosed, `${plain}c: d"`)).rejects.toThrow(/1\.yaml:5:\d+: .*quote/)

@@ -33,7 +33,7 @@ describe('watches', () => {
     await watch.ended
   })
 
-  it('send packed objects unchanged, and apply selectors and tables to them', async () => {
+  it('send packed objects unchanged, filtered by a selector, or as a Table', async () => {
     const objects = ['first', 'second'].map(name => pod(name, 'packed', { status: { message: '"é"\n' } }))
     for (const object of objects) {
       const bytes = Buffer.from(JSON.stringify(object))

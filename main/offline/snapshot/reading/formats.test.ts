@@ -407,7 +407,7 @@ it('rejects a folder with too many files', async () => {
   await expect(folder.read([folder.path], smallLimits)).rejects.toThrow('more than 5 files')
 })
 
-it('counts files across subfolders and named paths, each file once', async () => {
+it('counts each file once toward the file limit when paths overlap', async () => {
   const files = await Promise.all(
     [...'abcde'].map(name => folder.write(`in/${name}/a.yaml`, configMapYaml(name))),
   )

@@ -64,7 +64,7 @@ describe('a new layout', () => {
     expect(layout.width * layout.zoom).toBeGreaterThan(600)
   })
 
-  it('keeps text of 12 px at 11 px or more when it fits a tall graph', () => {
+  it('does not shrink 12 px text below 11 px when fitting a tall graph', () => {
     const groups = [frame('g', Array.from({ length: 200 }, (_, index) => `n${index}`).join(' '))]
     const { zoom } = layoutGraph({ groups, width: 1200, fitHeight: 600, previous: null })
     expect(zoom).toBeLessThan(1)
@@ -86,7 +86,7 @@ describe('a new layout', () => {
     expect([layout.width, overlaps(layout)]).toEqual([1200, []])
   })
 
-  it('accepts cycles, loops and the names of object properties', () => {
+  it('handles cycles, self-loops and node IDs such as __proto__', () => {
     const layout = runLayout([frame('g', '__proto__>constructor constructor>__proto__ x>x toString>x')])
     expect(selectableBoxes(layout).size).toBe(5)
     expect(overlaps(layout)).toEqual([])
@@ -133,7 +133,7 @@ describe('an update', () => {
     for (const id of ['a', 'b', 'c']) expect(boxOf(after, id)).toEqual(boxOf(before, id))
   })
 
-  it('uses the free space of a frame before it grows', () => {
+  it('fills the free space in a frame before enlarging the frame', () => {
     const before = runLayout([frame('g', 'a b'), card('next')])
     expect(boxOf(runLayout([frame('g', 'a b c d'), card('next')], before), 'next')).toEqual(
       boxOf(before, 'next'),
@@ -162,7 +162,7 @@ describe('keyboard movement', () => {
     ['c', 'nextRow', 'one'],
     ['b', 'End', 'two'],
     ['b', 'Enter', null],
-  ])('goes from %s with %s to %s', (from, command, to) => {
+  ])('from %s, %s selects %s', (from, command, to) => {
     expect(moveTarget(boxes, from, command)).toBe(to)
   })
 })

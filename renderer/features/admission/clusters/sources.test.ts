@@ -29,7 +29,7 @@ describe('cluster source status', () => {
     expect(isClusterLoading(member([{}, {}, {}, { state: 'loading' }]))).toBe(false)
   })
 
-  it('names the kinds that could not be listed', () => {
+  it('reports the kinds that could not be listed', () => {
     expect(describeMissingKinds(member([{}, denied, denied]))).toBe(
       'could not list ValidatingAdmissionPolicyBinding and ValidatingWebhookConfiguration objects. The missing objects are shown as unknown.',
     )

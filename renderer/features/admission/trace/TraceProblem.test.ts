@@ -16,7 +16,7 @@ it('reports a syntax error before an unknown kind', () => {
   )
 })
 
-it('names a kind that is not served', () => {
+it('reports a kind that is not served', () => {
   const view = { ...invalid('The object is x.io/v1 Nope, but the request is for v1 Pod.', 1), field: 'kind' }
   expect(invalidMessage(resolved, view)).toBe('The API server does not serve Nope in x.io/v1.')
 })

@@ -12,7 +12,7 @@ const mutated = { ...submitted, spec: { containers: [sidecar, web], initContaine
 const pods = trace({ objects: [submitted, mutated] })
 const denial = step({ outcome: 'denied' })
 
-it('reads fields from validation errors, also after a dry run', () => {
+it('extracts field paths from validation errors, before and after a dry run', () => {
   const status = { code: 422, reason: 'Invalid', message: '' }
   const causes = [
     { message: '', field: 'spec.containers[0].resources.limits[nvidia.com/gpu]' },

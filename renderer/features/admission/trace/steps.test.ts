@@ -16,7 +16,7 @@ it.each<[Partial<TraceStep>, string | null, string]>([
   expect([stateTones[stepState(step(overrides))], outcomeLabel(step(overrides))]).toEqual([tone, label])
 })
 
-it('names the source of an authorization result', () => {
+it('reports the source of an authorization result', () => {
   const source = (overrides: Partial<TraceStep>) =>
     accessSource(step({ access: { user: 'jane' }, ...overrides }))
   expect(source({ kind: 'SubjectAccessReview' })).toBe('access review')

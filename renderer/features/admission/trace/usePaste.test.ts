@@ -7,6 +7,6 @@ it.each([
   ['spec: {}', false, false],
   ['apiVersion: v1\nkind: Pod\n', false, true],
   ['{\n  "apiVersion": "v1",\n  "kind": "Pod"\n}', false, true],
-])('accepts pasted %j (editor empty: %s): %s', (text, isEmpty, expected) => {
+])('for pasted text %j and isEmpty=%s, returns %s', (text, isEmpty, expected) => {
   expect(shouldAcceptPaste(text, isEmpty)).toBe(expected)
 })

@@ -70,7 +70,7 @@ it.each<[string, Partial<Trace>]>([
   expect(print(getVerdict(trace(overrides), 'Job'))).toBe(expected)
 })
 
-it('never reports a kind as allowed, and counts a policy with several bindings once', () => {
+it('reports a kind-only trace as unknown and counts each policy once', () => {
   const steps = [step({ binding: 'a' }), step({ binding: 'b' }), webhook('w', { outcome: 'notMatched' })]
   expect(print(getKindVerdict(trace({ steps }), 'Pod'))).toBe(
     'unknown | 1 policy and 0 webhooks can match this Pod request',
@@ -79,7 +79,7 @@ it('never reports a kind as allowed, and counts a policy with several bindings o
   expect(getKindVerdict(trace({ verdict: 'incomplete', gaps }), 'Pod').headline).toMatch(/^Incomplete/)
 })
 
-it('counts engine rules, and a rule with a generated policy once', () => {
+it('does not count an engine rule and its generated policy twice', () => {
   const rule = (name: string, outcome: 'unknown' | 'notMatched' = 'unknown') =>
     webhook('w', {
       outcome,

@@ -84,7 +84,7 @@ it('describes a context that was removed from the kubeconfig', () => {
   expect(getStatus(null, [], null)).toMatchObject({ state: 'context not found', action: null, name: 'eu' })
 })
 
-it('names the version if the context serves a different one', () => {
+it('reports the API version if the context serves a different one', () => {
   const resource = { group: 'autoscaling', version: 'v1', resource: 'horizontalpodautoscalers' }
   expect(
     getContextListStatus({

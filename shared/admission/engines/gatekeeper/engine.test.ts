@@ -53,7 +53,7 @@ test.each<[string, unknown, unknown]>([
   ['labelSelector', {}, { matchLabels: { app: 'db' } }],
   ['name', '*e*', 'db'],
   ['source', 'Original', 'Generated'],
-])('tests spec.match.%s', (key, matching, other) => {
+])('matches on spec.match.%s', (key, matching, other) => {
   expect(evaluate([template(), constraint({ match: { [key]: matching } })])).toMatchObject([
     { outcome: 'fail' },
   ])
@@ -62,7 +62,7 @@ test.each<[string, unknown, unknown]>([
   ])
 })
 
-test('lets cluster-scoped objects pass namespace criteria, and tests a Namespace by its name', () => {
+test('ignores namespace criteria for cluster-scoped objects, but matches a Namespace by name', () => {
   const objects = [template(), constraint({ match: { namespaces: ['shop'] } })]
   expect(evaluate(objects, createRequest(createObject('v1', 'Node', 'a')))).toMatchObject([
     { outcome: 'fail' },

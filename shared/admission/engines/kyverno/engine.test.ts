@@ -83,7 +83,7 @@ describe('legacy matching', () => {
       { matchExpressions: [{ key: 'app', operator: 'DoesNotExist' }] },
     ],
     ['namespaceSelector', { matchLabels: { env: 'prod' } }, { matchLabels: { env: 'dev' } }],
-  ])('tests %s in match and exclude', (key, matching, other) => {
+  ])('supports %s in match and exclude', (key, matching, other) => {
     const block = (value: unknown) => ({ any: [{ resources: { kinds: ['Pod'], [key]: value } }] })
     expect(evaluate([legacy({ match: block(matching), exclude: block(other) })], labeled)).toMatchObject([
       { outcome: 'fail' },
@@ -152,7 +152,7 @@ describe('legacy matching', () => {
     expect(respond([policy], {}, createRequest(pod({ namespace: 'lab' }))).verdict).toBe('denied')
   })
 
-  test('does not allow a request if an override enforces a rule whose match is unknown', () => {
+  test('returns an unknown verdict if an enforced override may match', () => {
     const policy = legacy(
       { match: { any: [{ resources: { kinds: ['Pod'], names: ['web'] } }] } },
       {
@@ -324,7 +324,7 @@ describe('the engine', () => {
     ['/vpol/teams', []],
     ['/validate/fail', ['ClusterPolicy']],
     ['/validate/ignore', []],
-  ])('finds the policies behind %s', (path, kinds) => {
+  ])('selects the policies served at webhook path %s', (path, kinds) => {
     const clientConfig = { service: { namespace: 'kyverno', name: 'kyverno-svc', path } }
     const hooks = readWebhooks(
       webhooks('Validating', 'kyverno-resource-validating-webhook-cfg', { clientConfig }),

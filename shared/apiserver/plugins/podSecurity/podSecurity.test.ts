@@ -139,7 +139,7 @@ describe('restricted', () => {
       'restricted volume types (volumes "v", "w" use restricted volume types "nfs", "unknown")',
     ],
     [
-      'hostPath once',
+      'reports a hostPath volume only once',
       { ...singleContainerSpec(restrictedContext), volumes: [{ name: 'v', hostPath: {} }] },
       'restricted volume types (volume "v" uses restricted volume type "hostPath")',
     ],
@@ -267,10 +267,15 @@ describe('PodSecurity', () => {
     ['', 'podtemplates', { template: { spec: privilegedSpec } }, true],
     ['', 'replicationcontrollers', { spec: {} }, false],
     ['example.com', 'deployments', { spec: { template: { spec: privilegedSpec } } }, false],
-  ])('%s %s', (group, resource, object, warned) => {
-    const result = run(createRequest(object as JsonObject, { resource: { group, version: 'v1', resource } }))
-    expect((result.warnings?.length ?? 0) > 0).toBe(warned)
-  })
+  ])(
+    'warns only for built-in workloads with a violating template: %s %s',
+    (group, resource, object, warned) => {
+      const result = run(
+        createRequest(object as JsonObject, { resource: { group, version: 'v1', resource } }),
+      )
+      expect((result.warnings?.length ?? 0) > 0).toBe(warned)
+    },
+  )
 
   it.each<[string, Partial<TraceRequest>, boolean]>([
     ['no change', { oldObject: { spec: privilegedSpec } }, false],
@@ -299,7 +304,7 @@ describe('PodSecurity', () => {
     )
   })
 
-  it('is unknown without the namespace or the pod', () => {
+  it('reports an unknown outcome if the namespace or the pod is unavailable', () => {
     expect(
       run(pod(privilegedSpec), createClusterState(['Namespace', unreadable('namespaces')])).gaps,
     ).toHaveLength(1)

@@ -92,7 +92,7 @@ it.each([
   ['Config', [...gatekeeper, config]],
   ['Labels', gatekeeper],
   ['ConfigMap', [validatingPolicy(), kyvernoWebhook(), filters]],
-])('is unknown if %s objects are unreadable', (kind, objects) => {
+])('reports unknown coverage if %s objects are unreadable', (kind, objects) => {
   const rows = buildRows(objects, { [kind]: forbidden })
   expect(coverage(rows, 'shop')).toMatch(/^unknown/)
   expect(rows.map(row => getPolicyStatus(row).label)).toEqual(['Unknown'])
@@ -122,7 +122,7 @@ it.each([
   ['enforced exempt', kyvernoOnNamespaces('selector: {matchLabels: {team: shop}}')],
   ['enforced exempt', kyvernoOnNamespaces('', '{any: [{resources: {names: [lab]}}]}')],
   ['exempt exempt', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
-])('covers Namespace objects, case %#: %s', (expected, objects) => {
+])('computes coverage for Namespace objects, case %#: %s', (expected, objects) => {
   const rows = buildRows(objects.map(manifest => manifest.replaceAll('configmaps', 'namespaces')))
   expect(['shop', 'lab'].map(team => coverage(rows, team, { team }).split(':')[0]).join(' ')).toBe(expected)
 })
@@ -170,14 +170,14 @@ it('counts a generated policy once, and lists exceptions', () => {
   expect(buildRows([validatingPolicy(), native('')])).toHaveLength(2)
 })
 
-it('has a rule for the address of each expression', () => {
+it('links an expression to its rule', () => {
   const [row] = buildRows([validatingPolicy()])
   const address =
     row?.ref && enginePolicyParams({ kind: row.kind, ref: row.ref }, null, 'spec.validations[0].expression')
   expect(address).toEqual({ policy: row?.id, rule: row?.rules[0]?.path })
 })
 
-it('does not compare exceptions that a snapshot may lack', () => {
+it('leaves the exceptions digest empty for a partial snapshot', () => {
   expect(buildRows([validatingPolicy()])[0]?.digests?.exceptions).toBe('none')
   expect(buildRows([validatingPolicy()], {}, true)[0]?.digests?.exceptions).toBe('')
 })

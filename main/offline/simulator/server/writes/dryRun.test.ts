@@ -422,7 +422,7 @@ describe('simulated webhooks', () => {
 })
 
 describe('examples from the guide', () => {
-  it('allows a request that a policy with a Deny binding fails to evaluate', async () => {
+  it('allows the request if a policy with failurePolicy Ignore fails to evaluate', async () => {
     const body = {
       metadata: { name: 'link-checker', labels: { team: 'platform' } },
       spec: {

@@ -93,7 +93,7 @@ it('shows the matches, backends and failing condition of a route', () => {
 it.each([
   ['https://kubernetes.default.svc', '<Deployment shop/web>'],
   ['https://other.example.com', 'web'],
-])('links the resources of an Application only in its own cluster: %s', (server, name) => {
+])("links an Application's resources only if the destination is the local cluster: %s", (server, name) => {
   const resources = [
     { group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'web', status: 'OutOfSync' },
   ]
