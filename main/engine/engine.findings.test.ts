@@ -252,7 +252,7 @@ describe('requests made for findings', () => {
       .toEqual(expect.arrayContaining(['/metrics', '/api/v1/configmaps?limit=50']))
     expect((await requestedPaths(context)).filter(path => /secrets|\/pods/.test(path))).toEqual([])
     const serving = () => state.take()?.webhooks.map(item => item.serving.state)
-    expect(serving()).toEqual(['notAsked'])
+    expect(serving()).toEqual(['notChecked'])
     state.update({ readsSecrets: true })
     await expect.poll(serving).toEqual(['known'])
     expect((await requestedPaths(context)).filter(path => path.includes('/secrets'))).toHaveLength(1)

@@ -62,10 +62,10 @@ it('confirms subjects with access reviews and picks up new bindings', async () =
   const confirmed = (name: string) =>
     including({ name, review: expect.objectContaining({ state: 'allowed' }) })
   await view.waitFor({
-    answer: { subjects: confirmed('team'), disagreements: [], warnings: [], isReviewing: false },
+    result: { subjects: confirmed('team'), disagreements: [], warnings: [], isReviewing: false },
   })
   await kubectl('create rolebinding late --role=team --group=late')
-  await view.waitFor({ answer: { subjects: confirmed('late') } })
+  await view.waitFor({ result: { subjects: confirmed('late') } })
   view.close()
 })
 
@@ -74,7 +74,7 @@ it('lists a subject that can read only its own Namespace', async () => {
   await kubectl('create rolebinding own --role=own --user=tenant')
   const view = queryAccess(admin, { verb: 'list,get', resource: 'namespaces', namespace: '' })
   await view.waitFor({
-    answer: {
+    result: {
       subjects: including({
         name: 'tenant',
         verbs: ['get'],
@@ -96,17 +96,17 @@ it('works for a user who cannot read ClusterRoles or create reviews', async () =
   ] as const
   const rule = expect.objectContaining({ resources: expect.arrayContaining(['secrets']) })
   await views[0].waitFor({
-    answer: { isFromReview: true, isComplete: true, rules: including({ namespace: 'default', rule }) },
+    result: { isFromReview: true, isComplete: true, rules: including({ namespace: 'default', rule }) },
   })
   await views[1].waitFor({
     sources: including({ kind: 'ClusterRoleBinding', state: 'unreadable' }),
-    answer: {
+    result: {
       subjects: including({ name: 'team' }),
       warnings: [expect.stringContaining('Could not confirm')],
     },
   })
   await views[2].waitFor({
-    answer: { review: { state: 'denied' }, draft: expect.stringContaining('name: team-get-pods') },
+    result: { review: { state: 'denied' }, draft: expect.stringContaining('name: team-get-pods') },
   })
   for (const view of views) view.close()
 })

@@ -362,7 +362,7 @@ describe('a webhook’s serving certificate', () => {
       readonly webhooks: readonly { readonly serving: { readonly state: string } }[]
     }) => webhooks.map(item => item.serving.state)
     await findings.until(
-      view => serving(view).length === 2 && serving(view).every(state => state === 'notAsked'),
+      view => serving(view).length === 2 && serving(view).every(state => state === 'notChecked'),
     )
     findings.update({ probesServers: true })
     const view = await findings.until(next => serving(next).every(state => state === 'known'), 60_000)

@@ -75,7 +75,7 @@ it('finds its worker and schemas when bundled', async () => {
   await writeFile(
     entry,
     `import { startSample } from ${JSON.stringify(join(here, 'start.ts'))}
-     const sample = await startSample({ folder: ${JSON.stringify(folder)}, still: true })
+     const sample = await startSample({ folder: ${JSON.stringify(folder)}, isStatic: true })
      console.log(sample.socketPath)
      if (process.argv[2] === 'stop') await sample.stop()`,
   )

@@ -161,7 +161,7 @@ describe('webhook status', () => {
     evidence: Partial<CallEvidence>,
     subject = entry,
     all = [subject],
-    serving: object = { state: 'notAsked' },
+    serving: object = { state: 'notChecked' },
   ): string => {
     const health = webhookHealth(subject, all, {
       now,

@@ -16,7 +16,7 @@ export type ServingCertificate =
     }
   | { readonly state: 'unknown'; readonly reason: string }
   /** Secrets are read and servers are contacted only on demand. */
-  | { readonly state: 'notAsked' }
+  | { readonly state: 'notChecked' }
 
 export interface ServingCertificateError {
   /** Not signed by a CA in the bundle, or not valid for the webhook's hostname. */

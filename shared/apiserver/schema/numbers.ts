@@ -20,7 +20,7 @@ export function checkNumber(
   const checkBound = (
     name: string,
     prefix: string,
-    compare: (checkBound: number, isInteger: boolean) => Failure | null,
+    compare: (limit: number, isInteger: boolean) => Failure | null,
   ): void => {
     const limit = ownValue(schema, name)
     if (typeof limit !== 'number') return

@@ -63,7 +63,7 @@ export class BackgroundSources {
     if (presented?.state === 'known') return presented
     // Fall back to the certificate in the Secret.
     const stored = this.#stored?.get(entry)
-    return stored?.state === 'known' ? stored : (presented ?? stored ?? { state: 'notAsked' })
+    return stored?.state === 'known' ? stored : (presented ?? stored ?? { state: 'notChecked' })
   }
 
   /** The number of pending reads. */

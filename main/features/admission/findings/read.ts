@@ -61,7 +61,7 @@ export function* findingSteps(
     ...(isFullCheck && { engines: engineSnapshot(sources).state }),
     expressions: setup.expressions,
     trials: background?.trials.results ?? [],
-    serving: entry => background?.getServingCertificate(entry) ?? { state: 'notAsked' },
+    serving: entry => background?.getServingCertificate(entry) ?? { state: 'notChecked' },
     calls: background?.calls,
   }
   yield

@@ -19,7 +19,7 @@ export interface TarEntry {
 }
 
 /** A `damage` item reports an invalid header. Reading resumes at the next valid one. */
-export type TarItem = TarEntry | { readonly type: 'damage' }
+export type TarItem = TarEntry | { readonly type: 'corrupt' }
 
 /** Longer than any OS allows. A PAX header contains little more than two paths. */
 const maxNameBytes = 64 * 1024
@@ -71,7 +71,7 @@ export class TarReader {
         }
         const header = readHeader(block)
         if (header === null) {
-          if (!isResyncing) yield { type: 'damage' }
+          if (!isResyncing) yield { type: 'corrupt' }
           isResyncing = true
           continue
         }

@@ -62,7 +62,7 @@ it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
       const reader = new TarReader(toChunks(bytes, size))
       const contents = new Map<string, string>()
       for await (const item of reader.items()) {
-        if (item.type === 'damage') throw new Error('damage')
+        if (item.type === 'corrupt') throw new Error('corrupt')
         expect(item.problem).toBe('')
         const chunks: Uint8Array[] = []
         for await (const chunk of item.content) chunks.push(chunk)
@@ -88,7 +88,7 @@ it('skips unread and partially read entries', async () => {
   const bytes = Buffer.concat([file('a', 5000), file('b', 0), file('c', 1024), file('d', 1), tarEnd])
   const seen: string[] = []
   for await (const item of new TarReader(toChunks(bytes, 700)).items()) {
-    if (item.type === 'damage') throw new Error('damage')
+    if (item.type === 'corrupt') throw new Error('corrupt')
     seen.push(`${item.path} ${item.size}`)
     if (item.path === 'a') for await (const _ of item.content) break
   }

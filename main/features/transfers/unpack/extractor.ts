@@ -45,7 +45,7 @@ export class Extractor {
   async add(item: TarItem): Promise<void> {
     const last = this.#last
     this.#last = null
-    if (item.type === 'damage') return await this.#discardLastEntry(last)
+    if (item.type === 'corrupt') return await this.#discardLastEntry(last)
     const reason = item.problem || (await this.#extract(item))
     if (reason !== '') this.#options.onSkipped(item.path, reason)
   }
