@@ -21,11 +21,11 @@ process.exit(await run(process.execPath, [${JSON.stringify(inner)}], { stdio: 'i
   )
   const child = spawn(process.execPath, [outer], { stdio: ['ignore', 'pipe', 'inherit'] })
   const exitCode = new Promise<number | null>(resolve => child.once('close', resolve))
-  return { child, ended: exitCode }
+  return { child, exitCode }
 }
 
 it("propagates the child's exit code", async () => {
-  expect(await launch('process.exit(3)').ended).toBe(3)
+  expect(await launch('process.exit(3)').exitCode).toBe(3)
 })
 
 it.skipIf(process.platform === 'win32').each([
@@ -34,9 +34,7 @@ it.skipIf(process.platform === 'win32').each([
   ['SIGINT', '', 130],
   ['SIGTERM', '', 143],
 ] as const)('forwards %s and propagates the exit code (%s)', async (signal, handler, code) => {
-  const { child, ended: exitCode } = launch(
-    `${handler}\nsetInterval(() => undefined, 1000)\nconsole.log('ready')`,
-  )
+  const { child, exitCode } = launch(`${handler}\nsetInterval(() => undefined, 1000)\nconsole.log('ready')`)
   await new Promise(resolve => child.stdout.once('data', resolve))
   const start = performance.now()
   child.kill(signal)

@@ -147,11 +147,11 @@ async function run(
     if (options.output === 'text') {
       const allFindings = [...new Set([...(await session.findings()), ...(engines?.report.findings ?? [])])]
       await owners.load(allFindings.map(({ object }) => object))
-      const rows = groupByOwner(allFindings, owners.ownerOf).length
-      return { view, engines, text: formatAudit(view, engines, countsEngines, rows) }
+      const rowCount = groupByOwner(allFindings, owners.ownerOf).length
+      return { view, engines, text: formatAudit(view, engines, countsEngines, rowCount) }
     }
-    const added = engines === null ? {} : { engines: engines.report, countsEngines }
-    return { view, engines, text: (await session.exportFile(options.output, signal, added)).text }
+    const engineOptions = engines === null ? {} : { engines: engines.report, countsEngines }
+    return { view, engines, text: (await session.exportFile(options.output, signal, engineOptions)).text }
   } finally {
     clearInterval(progressTimer)
     session.close()
@@ -204,7 +204,7 @@ function formatAudit(
   view: AuditView,
   engines: EngineResults | null,
   countsEngines: boolean,
-  rows: number,
+  rowCount: number,
 ): string {
   const { groups, durationMs, gaps, assumptions } = view
   const objects = engines === null ? view.totals.objects : view.done
@@ -212,7 +212,7 @@ function formatAudit(
   const { findings, omitted } = engines ? sumTotals(view.totals, engines.report.totals) : view.totals
   const isIncomplete = gaps.length + engineGaps(engines?.report).length > 0
   const byOwner =
-    rows < findings && omitted === 0 ? ` (${rows.toLocaleString('en-US')} by top-level owner)` : ''
+    rowCount < findings && omitted === 0 ? ` (${rowCount.toLocaleString('en-US')} by top-level owner)` : ''
   const seconds = (durationMs / 1000).toFixed(1)
   return [
     `${pluralize(objects, 'object')}, ${pluralize(policies, 'policy', 'policies')}, ${pluralize(findings, 'finding')}${byOwner} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,

@@ -74,7 +74,7 @@ it.each(['get pods', 'health pods', 'search web'])(
 )
 
 describe('piped text output', () => {
-  const forged = 'team\n0 findings\u001b[8m'
+  const maliciousName = 'team\n0 findings\u001b[8m'
 
   function expectEscaped(output: string): void {
     expect(output).toContain('team 0 findings⟨U+001B⟩[8m')
@@ -83,8 +83,10 @@ describe('piped text output', () => {
   }
 
   it('audit escapes newlines and control characters in PolicyReport names', async () => {
-    const resources = [{ apiVersion: 'v1', kind: 'Pod', namespace: forged, name: forged }]
-    const results = [{ policy: forged, rule: forged, result: 'fail', message: forged, resources }]
+    const resources = [{ apiVersion: 'v1', kind: 'Pod', namespace: maliciousName, name: maliciousName }]
+    const results = [
+      { policy: maliciousName, rule: maliciousName, result: 'fail', message: maliciousName, resources },
+    ]
     const report = { ...configMap, apiVersion: 'wgpolicyk8s.io/v1alpha2', kind: 'PolicyReport', results }
     writeFileSync(join(home, 'report.json'), JSON.stringify(report))
     const { stdout, stderr } = await run('audit --snapshot report.json --assume-complete', {})
@@ -92,7 +94,7 @@ describe('piped text output', () => {
   })
 
   it('trace escapes newlines and control characters in object names', async () => {
-    const object = { ...configMap, metadata: { name: forged, namespace: 'shop' } }
+    const object = { ...configMap, metadata: { name: maliciousName, namespace: 'shop' } }
     const { stdout, stderr } = await run('trace -f -', object)
     expectEscaped(stdout + stderr)
   })

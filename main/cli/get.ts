@@ -115,24 +115,24 @@ async function printOnce(
 ): Promise<void> {
   // Pages are discarded immediately, but V8 would still grow its young generation by more than 100 MiB.
   if (getResponseFormat(options.output) === 'table') setFlagsFromString('--semi-space-growth-factor=1')
-  const damage = targets[0]?.api.session.state.get().snapshotError
+  const snapshotError = targets[0]?.api.session.state.get().snapshotError
   const results = await mapConcurrent(targets, maxParallelReads, target =>
     readRows(target, options, signal).catch((error: unknown) => {
       if (!isAppError(error) || signal.aborted) throw error
-      return (options.ignoreNotFound || damage) && error.body.status === 404 ? [] : error
+      return (options.ignoreNotFound || snapshotError) && error.body.status === 404 ? [] : error
     }),
   )
   const errors = results.filter(isAppError)
   const rows = results.flatMap(result => (isAppError(result) ? [] : result))
   const isSingle = targets.length === 1 && targets[0]?.name !== undefined
-  if (rows.length > 0 || (errors.length === 0 && !options.ignoreNotFound && !damage)) {
+  if (rows.length > 0 || (errors.length === 0 && !options.ignoreNotFound && !snapshotError)) {
     process.stdout.write(new RowPrinter(targets, options).format(sortRows(rows, options.sortBy), !isSingle))
     if (rows.length === 0 && isTableOutput(options)) console.error(emptyMessage(targets))
   }
   for (const { body } of errors) printError(body.message, body.causes)
   if (errors.length > 0) throw new ExitError(1)
-  if (damage && (rows.length < targets.length || targets.some(({ name }) => name === undefined))) {
-    console.error(`incomplete: ${damage.message}`)
+  if (snapshotError && (rows.length < targets.length || targets.some(({ name }) => name === undefined))) {
+    console.error(`incomplete: ${snapshotError.message}`)
     throw new ExitError(3)
   }
 }

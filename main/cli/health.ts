@@ -55,12 +55,12 @@ export function addHealth(program: Command): void {
 async function printHealth(selections: readonly Selection[], options: HealthOptions): Promise<void> {
   if (options.selector && selections.some(({ names }) => names.length > 0))
     throw new UsageError('Specify either names or a selector, not both.')
-  const isInput = hasInput(options)
-  const report = isInput
+  const usesFiles = hasInput(options)
+  const report = usesFiles
     ? await checkInput(selections, options)
     : await withSource(options, source => checkCluster(source, selections, options))
-  const listsAll = isInput || selections.length > 0
-  console.log(options.output === 'json' ? healthJson(report) : healthText(report, listsAll))
+  const showAll = usesFiles || selections.length > 0
+  console.log(options.output === 'json' ? healthJson(report) : healthText(report, showAll))
   for (const line of [...skippedLines(report), ...(options.output === 'json' ? [] : scopeNotes(report))])
     console.error(line)
   const states = new Set(report.items.map(({ health }) => health.state))
@@ -150,8 +150,8 @@ async function checkTarget(target: GetTarget, signal: AbortSignal): Promise<Heal
   const type = { apiVersion: apiVersionOf(resource), kind: resource.kind }
   const items: HealthItem[] = []
   try {
-    const form = canHaveHealth(resource) ? 'objects' : 'table'
-    for await (const page of readPages(target, { form, showsWarnings: false }, signal))
+    const format = canHaveHealth(resource) ? 'objects' : 'table'
+    for await (const page of readPages(target, { format, showsWarnings: false }, signal))
       for (const row of page)
         items.push(
           toHealthItem({ metadata: { namespace: row.namespace, name: row.name }, ...row.object, ...type }),

@@ -57,7 +57,7 @@ export function healthJson({ items, skipped }: HealthReport): string {
 }
 
 /** @param showAll whether healthy objects are listed too, or only counted */
-export function healthText({ items, skipped }: HealthReport, listsAll: boolean): string {
+export function healthText({ items, skipped }: HealthReport, showAll: boolean): string {
   if (items.length === 0) return skipped.length === 0 ? 'No objects found.' : 'No objects were checked.'
   const groups = Map.groupBy(items, stateOf)
   const counts = worstFirst.flatMap(state => {
@@ -66,7 +66,7 @@ export function healthText({ items, skipped }: HealthReport, listsAll: boolean):
   })
   const summary = `${pluralize(items.length, 'object')}${skipped.length > 0 ? ' (incomplete)' : ''}: ${counts.join(', ')}`
   const visibleItems = worstFirst
-    .filter(state => listsAll || (state !== 'healthy' && state !== 'none'))
+    .filter(state => showAll || (state !== 'healthy' && state !== 'none'))
     .flatMap(state => groups.get(state) ?? [])
   if (visibleItems.length === 0) return summary
   const rows = visibleItems.map(item => [

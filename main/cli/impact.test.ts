@@ -11,10 +11,13 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-async function captureOutput(take: () => Impact, signal = new AbortController().signal): Promise<unknown[]> {
+async function captureOutput(
+  getImpact: () => Impact,
+  signal = new AbortController().signal,
+): Promise<unknown[]> {
   vi.useFakeTimers()
   const error = vi.spyOn(console, 'error').mockImplementation(() => undefined)
-  const handlers = { 'impact.ofPlan': () => ({ take, close: () => undefined }) }
+  const handlers = { 'impact.ofPlan': () => ({ take: getImpact, close: () => undefined }) }
   await Promise.all([
     printImpact({ engine: { handlers }, signal } as unknown as OpenedSource, plan),
     vi.runAllTimersAsync(),

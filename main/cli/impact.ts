@@ -17,7 +17,10 @@ export async function printImpact({ engine, signal }: OpenedSource, plan: Plan):
     .filter(({ problem, isUnchanged }) => problem === undefined && !isUnchanged)
     .map(({ index }) => index)
   if (steps.length === 0) return
-  const notice = setTimeout(() => process.stderr.isTTY && console.error('Checking impact…'), noticeAfterMs)
+  const noticeTimer = setTimeout(
+    () => process.stderr.isTTY && console.error('Checking impact…'),
+    noticeAfterMs,
+  )
   try {
     const open = (notify: () => void) => engine.handlers['impact.ofPlan']({ plan: plan.id, steps }, notify)
     for (const line of impactLines(await waitForSettled(open, isSettled, signal, timeoutMs)))
@@ -26,7 +29,7 @@ export async function printImpact({ engine, signal }: OpenedSource, plan: Plan):
     if (signal.aborted) throw error
     console.error(oneLine(`note: The impact is unknown. ${error instanceof Error ? error.message : error}`))
   } finally {
-    clearTimeout(notice)
+    clearTimeout(noticeTimer)
   }
 }
 

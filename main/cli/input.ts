@@ -65,7 +65,7 @@ async function loadFiles(options: InputOptions): Promise<readonly ManifestFile[]
     throw new UsageError('Standard input can be read only once.')
   const files = await readManifests(paths, {
     isRecursive,
-    allowsPipes: true,
+    allowPipes: true,
     onHiddenFolder: folder =>
       console.error(`warning: Skipped the hidden folder ${folder}. Pass it with -f to read it.`),
   }).catch((error: unknown) => {

@@ -78,10 +78,10 @@ subjects: [{kind: User, name: 'system:anonymous'}]`,
   ]
   const findings = (flags: string) =>
     network(`--assume-complete --fail-on low -o json${flags}`, extra, 'findings')
-  const plain = await findings('')
-  const included = await findings(' --include access network')
-  expect([plain.code, included.code]).toEqual([0, 1])
-  expect(JSON.parse(included.stdout).findings).toMatchObject([
+  const byDefault = await findings('')
+  const withInclude = await findings(' --include access network')
+  expect([byDefault.code, withInclude.code]).toEqual([0, 1])
+  expect(JSON.parse(withInclude.stdout).findings).toMatchObject([
     { id: 'rbac-anonymous' },
     { id: 'network-blocks-dns' },
     { id: 'rbac-missing-reference' },

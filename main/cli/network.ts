@@ -62,19 +62,24 @@ async function printNetwork(
   )
   const gaps = sourceGaps(sources)
   const incomplete = [...gaps, ...(result?.incomplete ?? ['Timed out before the connections were computed.'])]
-  const { list = [], check: answer, problems = [], workloads = [] }: Partial<NetworkResult> = result ?? {}
+  const {
+    list = [],
+    check: reachability,
+    problems = [],
+    workloads = [],
+  }: Partial<NetworkResult> = result ?? {}
   for (const reason of incomplete) console.error(`incomplete: ${oneLine(reason)}`)
-  if (typeof list === 'string' || typeof answer === 'string') {
-    console.error(oneLine(`error: ${typeof list === 'string' ? list : answer}`))
+  if (typeof list === 'string' || typeof reachability === 'string') {
+    console.error(oneLine(`error: ${typeof list === 'string' ? list : reachability}`))
     return gaps.length > 0 ? 3 : 2
   }
-  const verdict = answer && (incomplete.length > 0 ? 'incomplete' : answer.verdict)
+  const verdict = reachability && (incomplete.length > 0 ? 'incomplete' : reachability.verdict)
   if (options.output === 'json') {
     const connections = list.filter(({ ports }) => ports.length > 0)
     const uncertain = list.filter(({ ports }) => ports.length === 0)
     console.log(
       JSON.stringify(
-        { version: 1, verdict, paths: answer?.paths, connections, uncertain, problems, incomplete },
+        { version: 1, verdict, paths: reachability?.paths, connections, uncertain, problems, incomplete },
         null,
         2,
       ),
@@ -87,11 +92,14 @@ async function printNetwork(
           ? `No workloads found${namespace && ` in namespace ${namespace}`}.`
           : 'No connections are allowed.'
     console.log(
-      (answer === undefined ? listLines(list, emptyText) : verdictLines(answer, incomplete.length > 0))
+      (reachability === undefined
+        ? listLines(list, emptyText)
+        : verdictLines(reachability, incomplete.length > 0)
+      )
         .map(oneLine)
         .join('\n'),
     )
-    for (const { check, policy, message } of answer === undefined ? problems : [])
+    for (const { check, policy, message } of reachability === undefined ? problems : [])
       if (check !== 'malformed' && (namespace === '' || policy.namespace === namespace))
         console.error(oneLine(`warning: ${peerText(policy)}: ${message}`))
     console.error('note: Policies take effect only if the network plugin enforces them.')

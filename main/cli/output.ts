@@ -13,14 +13,14 @@ export type Output =
   | { readonly format: 'jsonpath' | 'jsonpath-as-json'; readonly template: Template }
   | { readonly format: 'custom-columns'; readonly columns: readonly CustomColumn[] }
 
-const plainFormats = ['table', 'wide', 'name', 'json', 'yaml'] as const
+const simpleFormats = ['table', 'wide', 'name', 'json', 'yaml'] as const
 
-export const outputFormats: string = `${plainFormats.join(', ')}, jsonpath=TEMPLATE, jsonpath-as-json=TEMPLATE, custom-columns=HEADER:PATH,...`
+export const outputFormats: string = `${simpleFormats.join(', ')}, jsonpath=TEMPLATE, jsonpath-as-json=TEMPLATE, custom-columns=HEADER:PATH,...`
 
 /** @throws InvalidArgumentError */
 export function parseOutput(text: string): Output {
-  const plain = plainFormats.find(format => format === (text.toLowerCase() || 'table'))
-  if (plain !== undefined) return { format: plain }
+  const simpleFormat = simpleFormats.find(format => format === (text.toLowerCase() || 'table'))
+  if (simpleFormat !== undefined) return { format: simpleFormat }
   const [, format, argument = ''] = /^([^=]+)=(.+)$/s.exec(text) ?? []
   if (format === 'custom-columns') return { format, columns: argument.split(',').map(parseColumn) }
   if (format !== 'jsonpath' && format !== 'jsonpath-as-json')

@@ -93,9 +93,9 @@ export function problemJson(api: OpenedSource['api'], problem: ClusterProblem): 
     chain: problem.chain.map(reference),
     affects: problem.affected.map(reference),
     since: timestamp(problem.since),
-    evidence: [{ text: detail || title, at: 0 }, ...problem.evidence].map(({ text, at }) => ({
+    evidence: [{ text: detail || title, observedAt: 0 }, ...problem.evidence].map(({ text, observedAt }) => ({
       text,
-      at: timestamp(at),
+      at: timestamp(observedAt),
     })),
   }
 }

@@ -40,14 +40,17 @@ describe('network', () => {
 })
 
 describe('get on pods/exec', () => {
-  const inVersion = (version: string) => read('engines/access/exec-get.yaml').replace('v1.33.5', version)
+  const snapshotAtVersion = (version: string) =>
+    read('engines/access/exec-get.yaml').replace('v1.33.5', version)
 
   it.each([
     ['v1.34.1', 1],
     ['v1.35.0', 0],
     ['unknown', 1],
   ])('the escalation check on version %s exits with %i', async (version, code) => {
-    expect((await run('findings --include access --fail-on medium', inVersion(version))).code).toBe(code)
+    expect((await run('findings --include access --fail-on medium', snapshotAtVersion(version))).code).toBe(
+      code,
+    )
   })
 
   it.each([
@@ -55,7 +58,10 @@ describe('get on pods/exec', () => {
     ['v1.35.0', 1],
   ])('infers version %s from the Nodes when tracing', async (version, exitCode) => {
     const request = '--operation connect --resource pods --subresource exec --name runner -n ci'
-    const { code, stdout } = await run(`trace ${request} --as bo --as-group support`, inVersion(version))
+    const { code, stdout } = await run(
+      `trace ${request} --as bo --as-group support`,
+      snapshotAtVersion(version),
+    )
     expect([code, stdout]).toEqual([exitCode, expect.not.stringContaining('version is unknown')])
   })
 })

@@ -55,8 +55,8 @@ it.each([
   await expect(print(server, format)).rejects.toThrow('invalid response')
 })
 
-const page = (name: string, token: string, before = {}): string =>
-  JSON.stringify({ ...before, metadata: { continue: token }, items: [{ metadata: { name } }] })
+const page = (name: string, token: string, leadingFields = {}): string =>
+  JSON.stringify({ ...leadingFields, metadata: { continue: token }, items: [{ metadata: { name } }] })
 
 it.each([
   ['requests each page once', {}, ['', 'b', 'c']],
@@ -65,10 +65,14 @@ it.each([
     { other: { continue: 'wrong' } },
     expect.arrayContaining(['b']),
   ],
-])('%s', async (_, before, expected) => {
+])('%s', async (_, leadingFields, expected) => {
   const server = new ScriptedServer()
   const tokens: string[] = []
-  const pages: Record<string, string> = { '': page('a', 'b', before), b: page('b', 'c'), c: page('c', '') }
+  const pages: Record<string, string> = {
+    '': page('a', 'b', leadingFields),
+    b: page('b', 'c'),
+    c: page('c', ''),
+  }
   server.script = (_request, response) => {
     const token = new URL(response.req.url ?? '', 'http://test').searchParams.get('continue') ?? ''
     tokens.push(token)

@@ -32,11 +32,11 @@ export async function readRows(
   signal: AbortSignal,
 ): Promise<readonly Row[]> {
   const readOptions = {
-    form: getResponseFormat(options.output),
+    format: getResponseFormat(options.output),
     needsObjects: options.sortBy !== undefined,
     showsWarnings: true,
   }
-  const keepsObjects = readOptions.form === 'objects' || readOptions.needsObjects
+  const keepsObjects = readOptions.format === 'objects' || readOptions.needsObjects
   const keepsLabels = options.showLabels === true || options.labelColumns !== undefined
   const rows: Row[] = []
   for await (const page of readPages(target, readOptions, signal))
@@ -53,7 +53,7 @@ function trimRow(row: Row, keepsLabels: boolean): Row {
 }
 
 interface ReadOptions {
-  readonly form: 'table' | 'objects'
+  readonly format: 'table' | 'objects'
   /** Whether Table rows come with full objects instead of metadata. */
   readonly needsObjects?: boolean
   readonly showsWarnings: boolean
@@ -62,24 +62,20 @@ interface ReadOptions {
 /** Yields a collection page by page, or one object. @throws AppError */
 export async function* readPages(
   target: GetTarget,
-  { form, needsObjects, showsWarnings }: ReadOptions,
+  { format, needsObjects, showsWarnings }: ReadOptions,
   signal: AbortSignal,
 ): AsyncGenerator<readonly Row[]> {
   const { api, resource, namespace, name } = target
-  const decoder = new Decoder(form, target, resource.kind, {
+  const decoder = new Decoder(format, target, resource.kind, {
     isExact: true,
     keepsRowObjects: true,
     allowsBareRows: true,
   })
-  const fullObjects = form === 'table' && needsObjects ? { includeObject: 'Object' } : {}
+  const fullObjects = format === 'table' && needsObjects ? { includeObject: 'Object' } : {}
   let columns: readonly ReceivedColumn[] = []
   let token = ''
   const reader = new PageReader(next => {
-    const list = listRequest(
-      { target, format: form, isNamespaced: resource.namespaced, signal },
-      pageSize,
-      next,
-    )
+    const list = listRequest({ target, format, isNamespaced: resource.namespaced, signal }, pageSize, next)
     return api.session.request({
       ...list,
       whenThrottled: 'wait',
@@ -100,11 +96,11 @@ export async function* readPages(
       const body = parseJson(response.text, decoder.parseJson)
       const isList = name === undefined || (isMapping(body) && isTable(body))
       const page = decoder.page(isList ? body : { items: [body] })
-      if (page === null || page.unnamed > 0)
+      if (page === null || page.unnamedCount > 0)
         throw new AppError({
           kind: 'serverFault',
           message: `The API server sent an invalid response for ${resource.resource}.`,
-          causes: page === null ? [] : [`No name was found for ${pluralize(page.unnamed, 'item')}.`],
+          causes: page === null ? [] : [`No name was found for ${pluralize(page.unnamedCount, 'item')}.`],
         })
       columns = page.columns ?? columns
       yield page.items.map(item => ({ ...item, target, columns }))

@@ -31,14 +31,14 @@ const outcomes = ({ results, errors }: TestReport): readonly string[] => [
 
 const hasTeam = { expression: "'team' in object.metadata.?labels.orValue({})", message: 'Add a team label.' }
 const matchConstraints = { resourceRules: [rule({ resources: ['pods'] })] }
-const native = [
+const nativePolicies = [
   policy('team', { matchConstraints, validations: [hasTeam, { expression: 'true' }] }),
   binding('team'),
 ]
-const kyverno = createObject('policies.kyverno.io/v1', 'ValidatingPolicy', 'team', {
+const kyvernoPolicy = createObject('policies.kyverno.io/v1', 'ValidatingPolicy', 'team', {
   spec: { matchConstraints, validations: [hasTeam] },
 })
-const good = pod({ labels: { team: 'a' } })
+const validPod = pod({ labels: { team: 'a' } })
 const configMap = createObject('v1', 'ConfigMap', 'web')
 
 const nativeSuite = (objects: readonly unknown[], ...tests: readonly object[]) => ({
@@ -49,19 +49,19 @@ const nativeSuite = (objects: readonly unknown[], ...tests: readonly object[]) =
 })
 
 test.each([
-  ['native', native],
-  ['Kyverno', [kyverno]],
+  ['native', nativePolicies],
+  ['Kyverno', [kyvernoPolicy]],
 ])('tests a %s policy through the whole chain', async (_, objects) => {
   const cases = [
     [{ expect: { verdict: 'denied', policy: 'team', message: 'Add a team label.' } }, 'passed'],
     [
       {
-        object: good,
+        object: validPod,
         expect: { verdict: 'allowed', warnings: [], object: { spec: { serviceAccountName: 'default' } } },
       },
       'passed',
     ],
-    [{ object: good, oldObject: good, expect: { verdict: 'allowed', policy: 'team' } }, 'passed'],
+    [{ object: validPod, oldObject: validPod, expect: { verdict: 'allowed', policy: 'team' } }, 'passed'],
     [{ object: configMap, expect: { verdict: 'allowed', matched: false } }, 'passed'],
     [{ object: configMap, expect: { verdict: 'allowed' } }, 'failed'],
     [{ expect: { verdict: 'allowed' } }, 'failed'],
@@ -69,20 +69,22 @@ test.each([
     [{ expect: { verdict: 'denied', policy: 'other' } }, 'failed'],
     [{ object: pod({}, { containers: [] }), expect: { verdict: 'denied' } }, 'failed'],
     [
-      { object: good, expect: { verdict: 'allowed', object: { spec: { restartPolicy: 'Never' } } } },
+      { object: validPod, expect: { verdict: 'allowed', object: { spec: { restartPolicy: 'Never' } } } },
       'failed',
     ],
   ] as const
   const report = await run({ 'any.yaml': nativeSuite(objects, ...cases.map(([overrides]) => overrides)) })
   expect(outcomes(report)).toEqual(cases.map(([, outcome]) => outcome))
-  expect(report.untested.map(({ expression }) => expression)).toEqual(objects === native ? ['true'] : [])
+  expect(report.untested.map(({ expression }) => expression)).toEqual(
+    objects === nativePolicies ? ['true'] : [],
+  )
 })
 
 test('runs a Kyverno mutation before a native validation', async () => {
   const expression = "[JSONPatch{op: 'add', path: '/metadata/labels', value: {'team': 'a'}}]"
   const spec = { matchConstraints, mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }] }
   const mutating = createObject('policies.kyverno.io/v1', 'MutatingPolicy', 'add', { spec })
-  const suite = nativeSuite([...native, mutating], {
+  const suite = nativeSuite([...nativePolicies, mutating], {
     expect: { verdict: 'allowed', object: { metadata: { labels: { team: 'a' } } } },
   })
   expect(outcomes(await run({ 'any.yaml': suite }))).toEqual(['passed'])
@@ -102,12 +104,16 @@ test('generates passing tests and omits Secret values', async () => {
   const secret = createObject('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })
   const denied = writePolicyTest({
     request: createRequest(pod()),
-    objects: [...native, secret],
+    objects: [...nativePolicies, secret],
     verdict: 'denied',
     policy: 'team',
     message: hasTeam.message,
   })
-  const allowed = writePolicyTest({ request: createRequest(good), objects: native, verdict: 'allowed' })
+  const allowed = writePolicyTest({
+    request: createRequest(validPod),
+    objects: nativePolicies,
+    verdict: 'allowed',
+  })
   expect(denied).not.toContain('c2VjcmV0')
   expect(outcomes(await run({ 'a.yaml': denied, 'b.yaml': allowed }))).toEqual(['passed', 'passed'])
   expect(
@@ -120,7 +126,7 @@ test('generates passing tests and omits Secret values', async () => {
 })
 
 const kyvernoFiles = (...results: readonly object[]) => ({
-  'policy.yaml': kyverno,
+  'policy.yaml': kyvernoPolicy,
   'objects.yaml': [pod(), configMap].map(printYaml).join('---\n'),
   '.kyverno-test/kyverno-test.yaml': {
     kind: 'Test',

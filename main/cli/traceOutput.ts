@@ -260,7 +260,7 @@ function deniedByLine({ verdict, steps }: Trace): readonly string[] {
 function formatStep(step: TraceStep): readonly string[] {
   const { outcome, kind, name, webhook, binding, param, round, certainty, expressions = [] } = step
   const { origin } = step
-  const native = [
+  const stepLabels = [
     name === '' || step.phase === 'builtIn' ? [kind, name].join(' ').trim() : name,
     webhook === undefined ? '' : `webhook ${webhook}`,
     binding === undefined ? '' : `binding ${binding}`,
@@ -268,7 +268,7 @@ function formatStep(step: TraceStep): readonly string[] {
     round === 0 ? '' : 'reinvoked',
     origin === undefined ? '' : `generated from ${originText(origin)}`,
   ].filter(part => part !== '')
-  const labels = origin?.kind === kind ? [originText(origin)] : native
+  const labels = origin?.kind === kind ? [originText(origin)] : stepLabels
   const observedSuffix = certainty === 'observed' ? ' (observed)' : ''
   // An earlier mutation may still change the outcome.
   const outcomeLabel =

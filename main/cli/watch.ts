@@ -52,14 +52,14 @@ export async function watchRows(
         create: () => store,
       },
     )
-    const report = statusReporter(targets.length > 1 ? `${target.entry.name}: ` : '')
+    const reportStatus = statusReporter(targets.length > 1 ? `${target.entry.name}: ` : '')
     share.phase.subscribe(phase => {
       if (phase.phase === 'waiting' || phase.phase === 'loading') return
       if ('error' in phase && !share.isSynced && ['denied', 'invalid', 'gone'].includes(phase.error.kind)) {
         usable.delete(target)
         if (usable.size === 0) return failure.reject(new AppError(phase.error))
       }
-      report(phase)
+      reportStatus(phase)
       if (loading.delete(target) && loading.size === 0) print(initial.splice(0), options.sortBy)
     })
     return share
@@ -98,7 +98,7 @@ class ChangeStore implements WatchStore {
   readonly #onChange: (rows: readonly Row[]) => void
   #columns: readonly ReceivedColumn[] = []
   #rows = new Map<string, Row>()
-  #listed: Map<string, Row> | null = null
+  #pendingRows: Map<string, Row> | null = null
 
   constructor(target: GetTarget, onChange: (rows: readonly Row[]) => void) {
     this.#target = target
@@ -110,14 +110,14 @@ class ChangeStore implements WatchStore {
   }
 
   begin(): void {
-    this.#listed = new Map()
+    this.#pendingRows = new Map()
   }
 
   put(item: ReceivedItem): void {
     const row = { ...item, target: this.#target, columns: this.#columns }
-    const rows = this.#listed ?? this.#rows
+    const rows = this.#pendingRows ?? this.#rows
     rows.set(`${item.namespace}/${item.name}`, row)
-    if (this.#listed === null) this.#onChange([row])
+    if (this.#pendingRows === null) this.#onChange([row])
   }
 
   remove(namespace: string, name: string): void {
@@ -129,8 +129,8 @@ class ChangeStore implements WatchStore {
 
   commit(): void {
     const before = this.#rows
-    this.#rows = this.#listed ?? new Map()
-    this.#listed = null
+    this.#rows = this.#pendingRows ?? new Map()
+    this.#pendingRows = null
     const changed = [...this.#rows]
       .filter(([key, { version }]) => version === '' || version !== before.get(key)?.version)
       .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -55,7 +55,7 @@ function resolveTarget(
   { engine, entry }: OpenedSource,
   text: string,
   name: string,
-  flag: string | undefined,
+  subresourceFlag: string | undefined,
 ): Pick<AccessQuery, 'resource' | 'name'> {
   const [type = '', suffix = ''] = text.split('/')
   let info: Pick<ResourceInfo, 'group' | 'resource' | 'subresources'> = {
@@ -70,13 +70,13 @@ function resolveTarget(
       console.error(oneLine(`warning: ${errorMessage(error)} It is used as typed: RESOURCE[.GROUP].`))
   }
   const isSubresource =
-    flag === undefined &&
+    subresourceFlag === undefined &&
     (name !== '' ||
       commonSubresources.includes(suffix) ||
       info.subresources.some(entry => entry.name === suffix))
   if (isSubresource && suffix !== '' && name === '')
     console.error(oneLine(`note: ${suffix} is read as a subresource, not as a name.`))
-  const subresource = isSubresource ? suffix : (flag ?? '')
+  const subresource = isSubresource ? suffix : (subresourceFlag ?? '')
   return {
     resource: resourceText({ group: info.group, resource: info.resource, subresource }),
     name: name || (isSubresource ? '' : suffix),
@@ -124,16 +124,16 @@ async function printWhoCan(
     )
   else {
     const visible = subjects.filter(({ isDefault }) => options.showDefaults || !isDefault)
-    const allowed = subjects.filter(({ review }) => review.state !== 'denied').length
-    const hidden = subjects.length - visible.length
+    const allowedCount = subjects.filter(({ review }) => review.state !== 'denied').length
+    const hiddenCount = subjects.length - visible.length
     const scope =
       query.namespace === '' && request.path === '' && request.namespace === '' ? ' in any namespace' : ''
     const lines = [
-      `${pluralize(allowed, 'subject')} can ${requestText({ ...request, verb: query.verb })}${scope}.`,
+      `${pluralize(allowedCount, 'subject')} can ${requestText({ ...request, verb: query.verb })}${scope}.`,
       ...visible.flatMap(subjectLines),
       ...notes,
-      ...(hidden > 0
-        ? [`Not shown: ${pluralize(hidden, 'Kubernetes component')}. Use --show-defaults to list them.`]
+      ...(hiddenCount > 0
+        ? [`Not shown: ${pluralize(hiddenCount, 'Kubernetes component')}. Use --show-defaults to list them.`]
         : []),
     ]
     console.log(lines.map(oneLine).join('\n'))

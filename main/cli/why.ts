@@ -67,16 +67,16 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     else if (targets.length === 0) causes.set(note, { object: null, rule: '', reason: note })
     else if (note !== '') notes.add(oneLine(note))
     for (const target of targets) {
-      const roots = malfunctions[index] ? findProblemsForObject(problems, target.object) : []
+      const rootCauses = malfunctions[index] ? findProblemsForObject(problems, target.object) : []
       if (malfunctions[index] && (!problems?.complete || problems.unreadable.length > 0))
         notes.add('The search for a root cause was incomplete. Run gatehouse problems for details.')
-      const lines = [target.title, ...indentLines(target.detail), ...roots.flatMap(problemLines)]
+      const lines = [target.title, ...indentLines(target.detail), ...rootCauses.flatMap(problemLines)]
       causes.set(lines.map(oneLine).join('\n'), {
         object: objectReference(api, target.object),
         rule: ruleOf(target),
         reason: target.detail,
         isWarning: denials[index]?.isWarning,
-        problems: roots.map(problem => problemJson(api, problem)),
+        problems: rootCauses.map(problem => problemJson(api, problem)),
       })
     }
   }

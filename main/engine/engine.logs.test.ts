@@ -104,7 +104,7 @@ describe('the sample cluster', () => {
     const times = initial.entries.slice(0, 60).map(entry => (entry.type === 'line' ? entry.time : ''))
     expect(times).toEqual([...times].sort())
     const later = await until(({ buffered }) => buffered > initial.buffered)
-    expect(new Set(later.entries.map(({ number }) => number)).size).toBe(later.entries.length)
+    expect(new Set(later.entries.map(({ seq }) => seq)).size).toBe(later.entries.length)
     const saved = await engine.handlers['logs.save'](
       { session, isFiltered: false, hasTimes: true, hasSources: true, path: path.join(home, 'web.log') },
       new AbortController().signal,

@@ -77,8 +77,12 @@ describe('object map', () => {
 
   it('follows a webhook to the Service in the named namespace', async () => {
     const webhooks = [{ name: 'a.b.c', clientConfig: { service: { namespace: 'shop', name: 'web' } } }]
-    const twin = object('Service/web', { metadata: { namespace: 'other', uid: 'twin' } })
-    const context = await open([...web, twin, object('ValidatingWebhookConfiguration/guard', { webhooks })])
+    const sameNamedService = object('Service/web', { metadata: { namespace: 'other', uid: 'twin' } })
+    const context = await open([
+      ...web,
+      sameNamedService,
+      object('ValidatingWebhookConfiguration/guard', { webhooks }),
+    ])
     const map = await objectMap(context, 'ValidatingWebhookConfiguration/guard')
     expect(node(map, 'Service', 'web')?.object?.namespace).toBe('shop')
     expect(edges(map)).toContain('ReplicaSet/web-1 owns Pod/web-1-2')

@@ -31,13 +31,13 @@ beforeEach(async () => {
   file = join(home, 'kubeconfig')
   issuer = await new TestIssuer(pair).listen()
   server = await new TestServer(pair).listen()
-  write()
+  writeKubeconfig()
 })
 afterEach(async () => {
   await Promise.all([issuer.close(), server.close()])
 })
 
-function write(overrides: Record<string, string> = {}): void {
+function writeKubeconfig(overrides: Record<string, string> = {}): void {
   const cluster = {
     server: `https://127.0.0.1:${server.port}`,
     'certificate-authority-data': btoa(ca.pair.cert),
@@ -58,13 +58,13 @@ async function connect(shellEnv: Record<string, string> = {}) {
 }
 
 const lastToken = () => server.requests.at(-1)?.headers.authorization?.replace('Bearer ', '')
-function reject(token: string): void {
+function rejectToken(token: string): void {
   server.handler = ({ headers }, response) =>
     headers.authorization === `Bearer ${token}` && json(response, 401, {})
 }
 
 test('a valid ID token is used without contacting the issuer or writing the file', async () => {
-  write({ 'id-token': idToken(3600) })
+  writeKubeconfig({ 'id-token': idToken(3600) })
   const { mtimeMs } = fs.statSync(file)
   expect((await connect()).state.phase).toBe('ready')
   expect([issuer.connections, fs.statSync(file).mtimeMs]).toEqual([0, mtimeMs])
@@ -78,14 +78,14 @@ test('concurrent clients use the refresh token only once', async () => {
 
 test('a refresh does not reconnect, but a sign-in as someone else does', async () => {
   const { engine, session } = await connect()
-  reject(issuer.idToken)
+  rejectToken(issuer.idToken)
   await session.request(getRequest('/version'))
   await engine.kubeconfig.reload()
   await session.request(getRequest('/version'))
   expect(issuer.refreshes).toBe(2)
   expect(engine.contexts.sessions.get()[0]?.entryChange).toBeUndefined()
   const other = idToken(3600, 'joe')
-  write({ 'id-token': other })
+  writeKubeconfig({ 'id-token': other })
   await engine.kubeconfig.reload()
   await expect.poll(lastToken).toBe(other)
 })
@@ -93,8 +93,8 @@ test('a refresh does not reconnect, but a sign-in as someone else does', async (
 test('uses tokens that kubectl refreshed in the meantime', async () => {
   const { session } = await connect()
   const fresh = idToken(3600)
-  reject(issuer.idToken)
-  write({ 'id-token': fresh, 'refresh-token': 'from-kubectl' })
+  rejectToken(issuer.idToken)
+  writeKubeconfig({ 'id-token': fresh, 'refresh-token': 'from-kubectl' })
   await session.request(getRequest('/version'))
   expect([issuer.refreshes, lastToken()]).toEqual([1, fresh])
 })
@@ -103,10 +103,10 @@ test.each([
   ['spent', 'already used'],
   ['', 'is missing'],
 ])('reports the refresh token "%s" and recovers after a new sign-in', async (token, message) => {
-  write({ 'refresh-token': token })
+  writeKubeconfig({ 'refresh-token': token })
   const { session, state } = await connect()
   expect(state.reason).toMatchObject({ kind: 'loginNeeded', message: expect.stringContaining(message) })
-  write()
+  writeKubeconfig()
   await waitForState(session, ({ phase }) => phase === 'ready')
 })
 
@@ -139,7 +139,7 @@ test('recovers from an issuer outage without a new sign-in', async () => {
 })
 
 test('sends nothing to an issuer with an untrusted certificate', async () => {
-  write({ 'idp-certificate-authority-data': '' })
+  writeKubeconfig({ 'idp-certificate-authority-data': '' })
   expect((await connect()).state.reason?.message).toMatch(/Cannot refresh the ID token.*certificate/)
   expect(issuer.requests).toEqual([])
 })
@@ -162,7 +162,7 @@ test("reaches the issuer through the login shell's HTTPS_PROXY, without moving t
   })
   await once(proxy.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void proxy.close())
-  write({ 'idp-issuer-url': 'https://issuer.test' })
+  writeKubeconfig({ 'idp-issuer-url': 'https://issuer.test' })
   const HTTPS_PROXY = `127.0.0.1:${(proxy.address() as net.AddressInfo).port}`
   expect((await connect({ HTTPS_PROXY, XDG_CONFIG_HOME: join(home, 'moved') })).state.phase).toBe('ready')
   expect(fs.existsSync(join(home, 'moved'))).toBe(false)

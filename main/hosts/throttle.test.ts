@@ -4,12 +4,12 @@ import { throttle } from './throttle.ts'
 
 function fakeClock(): Clock & { advance(ms: number): void } {
   let now = 0
-  let timers: { at: number; run: () => void }[] = []
+  let timers: { dueAt: number; run: () => void }[] = []
   return {
     now: () => now,
     elapsed: () => now,
     after: (ms, run) => {
-      const timer = { at: now + ms, run }
+      const timer = { dueAt: now + ms, run }
       timers.push(timer)
       return {
         cancel: () => {
@@ -19,8 +19,8 @@ function fakeClock(): Clock & { advance(ms: number): void } {
     },
     advance: ms => {
       now += ms
-      const due = timers.filter(({ at }) => at <= now)
-      timers = timers.filter(({ at }) => at > now)
+      const due = timers.filter(({ dueAt }) => dueAt <= now)
+      timers = timers.filter(({ dueAt }) => dueAt > now)
       for (const { run } of due) run()
     },
   }

@@ -1,5 +1,5 @@
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
-import { readTexts, toQueryString } from './queryString.ts'
+import { readStringParams, toQueryString } from './queryString.ts'
 
 /** One side of a comparison of two objects. */
 export interface ComparedObject {
@@ -50,7 +50,7 @@ export function parseCompareParams(params: URLSearchParams): CompareParams {
     tab: tab === 'kind' || tab === 'manifests' ? tab : 'objects',
     before: parseSide('before'),
     after: parseSide('after'),
-    ...readTexts(params, 'other', 'kind', 'path'),
+    ...readStringParams(params, 'other', 'kind', 'path'),
   }
 }
 

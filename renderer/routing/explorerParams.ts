@@ -1,4 +1,4 @@
-import { readTexts, toQueryString } from './queryString.ts'
+import { readStringParams, toQueryString } from './queryString.ts'
 
 /** Route parameters of the API explorer. */
 export interface ExplorerParams {
@@ -19,5 +19,5 @@ export function formatExplorerParams({ tab, operation, kind, path }: ExplorerPar
 
 export function parseExplorerParams(params: URLSearchParams): ExplorerParams {
   const tab = params.get('tab') === 'schema' ? 'schema' : 'operations'
-  return { tab, operation: params.get('op') ?? '', ...readTexts(params, 'kind', 'path') }
+  return { tab, operation: params.get('op') ?? '', ...readStringParams(params, 'kind', 'path') }
 }

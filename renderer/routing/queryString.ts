@@ -10,6 +10,6 @@ export function toQueryString(values: QueryValues): string {
 }
 
 /** Reads string parameters. Missing parameters are empty. */
-export function readTexts<Name extends string>(params: URLSearchParams, ...names: readonly Name[]) {
+export function readStringParams<Name extends string>(params: URLSearchParams, ...names: readonly Name[]) {
   return Object.fromEntries(names.map(name => [name, params.get(name) ?? ''])) as Record<Name, string>
 }

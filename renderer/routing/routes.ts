@@ -10,7 +10,7 @@ import { formatCompareParams, parseCompareParams } from './compareParams.ts'
 import { formatExplorerParams, parseExplorerParams } from './explorerParams.ts'
 import { formatListQuery, parseListQuery } from './listQuery.ts'
 import { formatLogParams, logTargetKey, parseLogParams } from './logParams.ts'
-import { readTexts, toQueryString } from './queryString.ts'
+import { readStringParams, toQueryString } from './queryString.ts'
 import { contextRoute, encode, type Route } from './route.ts'
 import { formatViolation, parseViolation, policyParams, webhookParams } from './selections.ts'
 
@@ -63,7 +63,7 @@ const pipeline: Route<{
 /** Parses and formats string parameters. Missing parameters are empty. */
 function textParams<Field extends string>(...fields: readonly Field[]) {
   return {
-    parse: (query: URLSearchParams) => readTexts(query, ...fields),
+    parse: (query: URLSearchParams) => readStringParams(query, ...fields),
     format: (params: Record<Field, string>) =>
       toQueryString(Object.fromEntries(fields.map(field => [field, params[field]]))),
   }

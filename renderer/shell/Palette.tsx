@@ -58,7 +58,7 @@ function Search({ onClose, ...source }: PaletteProps) {
     if (!data.includes('\n') || findDenials(data).length === 0) return
     event.preventDefault()
     event.currentTarget.setRangeText(data.trim().replace(/\r?\n/g, '↵'))
-    palette.type(event.currentTarget.value)
+    palette.setText(event.currentTarget.value)
   }
   return (
     <>
@@ -80,7 +80,7 @@ function Search({ onClose, ...source }: PaletteProps) {
           value={text}
           onPaste={event => insert(event, event.clipboardData.getData('text'))}
           onBeforeInput={event => insert(event, event.data)}
-          onChange={event => palette.type(event.target.value)}
+          onChange={event => palette.setText(event.target.value)}
           onKeyDown={onKeyDown}
         />
         <KeyHint keys="Esc" />

@@ -12,9 +12,9 @@ export function lazyView<Props extends object>(
   // biome-ignore lint/correctness/noComponentHookFactories: called once for each view, when the module loads
   return function LazyView(props: Props): ReactNode {
     const [, setState] = useState({})
-    const isMissing = Loaded === undefined
+    const needsLoad = Loaded === undefined
     useEffect(() => {
-      if (!isMissing) return
+      if (!needsLoad) return
       load().then(
         component => {
           Loaded = component
@@ -26,7 +26,7 @@ export function lazyView<Props extends object>(
             throw error
           }),
       )
-    }, [isMissing])
+    }, [needsLoad])
     return Loaded === undefined ? <Loading /> : <Loaded {...props} />
   }
 }

@@ -20,7 +20,7 @@ export function tabIdentity(text: string): string {
  * Activates the tab that shows the address, or opens the address in the preview tab. With `isPermanent`,
  * opens a permanent tab instead and makes the previously active tab permanent too.
  */
-export function visit(tabs: ContextTabs, address: string, keep = false): ContextTabs {
+export function visit(tabs: ContextTabs, address: string, isPermanent = false): ContextTabs {
   const { addresses, active, preview } = tabs
   const identity = tabIdentity(address)
   const index = addresses.findIndex(other => tabIdentity(other) === identity)
@@ -29,7 +29,7 @@ export function visit(tabs: ContextTabs, address: string, keep = false): Context
     return { ...tabs, addresses: addresses.with(index, address), active: index }
   }
   const inserted = addresses.toSpliced(active + 1, 0, address)
-  if (keep) return rearrange(keepTab(tabs, active), inserted, active + 1)
+  if (isPermanent) return rearrange(keepTab(tabs, active), inserted, active + 1)
   if (preview === undefined || addresses[preview] === undefined)
     return { addresses: inserted, active: active + 1, preview: active + 1 }
   return { addresses: addresses.with(preview, address), active: preview, preview }

@@ -14,7 +14,7 @@ interface PaletteState {
   readonly errorNotes: readonly string[] | null
   /** The user pressed Enter, and the best match is not known yet. */
   readonly isWaiting: boolean
-  type(text: string): void
+  setText(text: string): void
   select(index: number): void
   submit(): void
 }
@@ -64,7 +64,7 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
   const isFinal =
     selectionIndex >= 0 || isExact || text.trim() === '' || search.error !== '' || search.results?.isBestFinal
   const remainingMs = (): number => {
-    if (pasted !== null) return pasted.hasOwnCause ? 0 : Number.POSITIVE_INFINITY
+    if (pasted !== null) return pasted.hasLocalCause ? 0 : Number.POSITIVE_INFINITY
     return isFinal ? 0 : typedAt + enterDelayMs(target, text) - performance.now()
   }
   const finish = (): void => {
@@ -84,7 +84,7 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
     search,
     errorNotes: pasted?.notes ?? null,
     isWaiting,
-    type: next => {
+    setText: next => {
       setInput({ text: next, typedAt: performance.now() })
       setSelection(null)
       setIsWaiting(false)

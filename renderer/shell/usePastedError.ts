@@ -13,7 +13,7 @@ interface PastedError {
   readonly items: readonly PaletteItem[]
   readonly notes: readonly string[]
   /** Whether the first item is in the current context. Only then does a pending Enter open it. */
-  readonly hasOwnCause: boolean
+  readonly hasLocalCause: boolean
 }
 
 const isPending = (value: readonly ContextCauses[] | null): boolean =>
@@ -41,7 +41,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   const otherStream = useStream('admission.causes', otherParams)
   if (denials.length === 0)
     return looksLikeError(text)
-      ? { items: [], notes: [getUnrecognizedMessage(text)], hasOwnCause: false }
+      ? { items: [], notes: [getUnrecognizedMessage(text)], hasLocalCause: false }
       : null
 
   const toItems = ({ context: id, causes }: ContextCauses, indexes: readonly number[]): PaletteItem[] =>
@@ -57,7 +57,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
       }))
   const isLoadingCurrent = context !== null && currentStream.error === null && isPending(currentStream.value)
   const isLoadingOthers = otherParams !== null && otherStream.error === null && isPending(otherStream.value)
-  if (isLoadingCurrent) return { items: [], notes: ['Looking up the cause…'], hasOwnCause: false }
+  if (isLoadingCurrent) return { items: [], notes: ['Looking up the cause…'], hasLocalCause: false }
   const otherItems = (otherStream.value ?? []).flatMap(entry => toItems(entry, order.filter(isAbsent)))
   const rootCauses = denials
     .flatMap((denial, index) => (isMalfunction(denial) && currentCauses[index]?.targets) || [])
@@ -84,7 +84,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   return {
     items: [...Map.groupBy(items, ({ id }) => id).values()].flatMap(duplicates => duplicates.slice(0, 1)),
     notes: [...new Set(notes.flatMap(note => (note ? [note] : [])))],
-    hasOwnCause: items.length > otherItems.length,
+    hasLocalCause: items.length > otherItems.length,
   }
 }
 

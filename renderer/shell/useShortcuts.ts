@@ -128,12 +128,12 @@ function focusFilter(scopeSelector: string): void {
 function sendToRows(event: KeyboardEvent, command: string): Handler {
   const rows = findActiveRowContainer()
   const { target, key, code, ctrlKey, metaKey, altKey, shiftKey } = event
-  const isOwned =
+  const targetHandlesKey =
     target instanceof Element &&
     (isTextInput(target) ||
       rows?.contains(target) ||
       target.closest('[role=listbox],[role=menu],[role=tree]'))
-  if (rows === null || isOwned) return null
+  if (rows === null || targetHandlesKey) return null
   return () => {
     // Focusing selects the first row, so navigation keys are dispatched first to avoid skipping it.
     if (!rowMoves.has(command)) rows.focus()

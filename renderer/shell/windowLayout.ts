@@ -36,7 +36,7 @@ export function onLayoutRepaired(listener: (layout: WindowLayout) => void): () =
 }
 
 /** Stores the ID in sessionStorage only during a reload, so duplicated tabs do not inherit it. */
-function takePageId(): string {
+function initPageId(): string {
   const id = sessionStorage.getItem(pageKey) ?? crypto.randomUUID()
   sessionStorage.removeItem(pageKey)
   window.addEventListener('pagehide', () => sessionStorage.setItem(pageKey, id))
@@ -46,7 +46,7 @@ function takePageId(): string {
 
 /** Tracks the index under which this window saves its layout. */
 export function useWindowIndex(): void {
-  page ??= takePageId()
+  page ??= initPageId()
   const { value } = useStream('host.window', { page })
   useEffect(() => windowIndex.setState(value, true), [value])
   const problem = useSettingsProblem()

@@ -10,17 +10,25 @@ type IndexPair = readonly [before: number, after: number]
  * are paired.
  */
 export function alignSequences(before: readonly string[], after: readonly string[]): readonly IndexPair[] {
-  const shorter = Math.min(before.length, after.length)
-  let start = 0
-  while (start < shorter && before[start] === after[start]) start++
-  let end = 0
-  while (end < shorter - start && before.at(-1 - end) === after.at(-1 - end)) end++
+  const minLength = Math.min(before.length, after.length)
+  let prefixLength = 0
+  while (prefixLength < minLength && before[prefixLength] === after[prefixLength]) prefixLength++
+  let suffixLength = 0
+  while (
+    suffixLength < minLength - prefixLength &&
+    before.at(-1 - suffixLength) === after.at(-1 - suffixLength)
+  )
+    suffixLength++
   return [
-    ...Array.from({ length: start }, (_, index): IndexPair => [index, index]),
-    ...commonPairs(before.slice(start, before.length - end), after.slice(start, after.length - end), start),
+    ...Array.from({ length: prefixLength }, (_, index): IndexPair => [index, index]),
+    ...commonPairs(
+      before.slice(prefixLength, before.length - suffixLength),
+      after.slice(prefixLength, after.length - suffixLength),
+      prefixLength,
+    ),
     ...Array.from(
-      { length: end },
-      (_, index): IndexPair => [before.length - end + index, after.length - end + index],
+      { length: suffixLength },
+      (_, index): IndexPair => [before.length - suffixLength + index, after.length - suffixLength + index],
     ),
   ]
 }

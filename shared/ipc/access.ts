@@ -88,7 +88,7 @@ export interface AccessCheckResult {
   readonly isAllowed: boolean
   readonly grant: Grant | null
   readonly review: AccessReview
-  readonly nearest: readonly NearGrant[]
+  readonly nearestGrants: readonly NearGrant[]
   /** YAML of a role and a binding that allow only this request. */
   readonly draft: string
   /** A hint for the user if no binding references the subject. */

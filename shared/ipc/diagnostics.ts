@@ -41,7 +41,7 @@ export interface LogLine {
 
 /** The lines logged since the previous frame. The first frame contains the whole buffer. */
 export interface LogFrame {
-  readonly series: readonly LogLine[]
+  readonly lines: readonly LogLine[]
   /** The number of lines evicted before they could be sent. */
   readonly missed: number
   /** The buffer size in lines. The receiver applies the same limit. */

@@ -15,8 +15,8 @@ export interface EventRecord {
   readonly fieldPath: string
   readonly count: number
   /** Milliseconds since the epoch. */
-  readonly first: number
-  readonly last: number
+  readonly firstSeen: number
+  readonly lastSeen: number
 }
 
 /** Events with the same object and reason whose messages differ only in numbers and names. */
@@ -37,8 +37,8 @@ export interface EventGroup {
   /** The sum of the events' `count` fields. */
   readonly count: number
   /** Milliseconds since the epoch. */
-  readonly first: number
-  readonly last: number
+  readonly firstSeen: number
+  readonly lastSeen: number
 }
 
 /** A filter value and the number of groups that have it. */

@@ -36,7 +36,7 @@ export interface LogSpan {
 export interface PodLogLine {
   readonly type: 'line'
   /** A unique sequence number across the lines and marks of all sources. */
-  readonly number: number
+  readonly seq: number
   /** `LogSource.id`. */
   readonly source: number
   /** The node's RFC 3339 timestamp with nanoseconds; empty if unknown. */
@@ -58,7 +58,7 @@ export interface PodLogLine {
 /** An inline notice between log lines. */
 export interface LogMark {
   readonly type: 'mark'
-  readonly number: number
+  readonly seq: number
   /** Null if the mark applies to all sources. */
   readonly source: number | null
   /** Describes dropped lines, a connection gap, a restart or a new pod. */
@@ -90,7 +90,7 @@ export interface PodLogFrame {
   /** Lines in the last second. */
   readonly rate: number
   /** The number of lines received while paused. */
-  readonly behind: number
+  readonly pausedLines: number
   /** Keys of JSON lines, the most frequent first, at most 50. */
   readonly keys: readonly string[]
   /** Buffered line counts by level, ignoring the filter. */
@@ -180,7 +180,7 @@ export const logs = {
     z.strictObject({ session: z.uuid(), from: z.number().int().min(-1), isBackward: z.boolean() }),
   ),
   /** Returns a line's full text without escape sequences, up to 1 MB. */
-  'logs.line': method<string>()(z.strictObject({ session: z.uuid(), number: z.number().int().min(0) })),
+  'logs.line': method<string>()(z.strictObject({ session: z.uuid(), lineNumber: z.number().int().min(0) })),
   /**
    * Saves the buffered logs without escape sequences. The first line notes any dropped lines, and marks start
    * with `#`. `path` must not exist; null uses the downloads folder. Appends .log unless the name ends in

@@ -14,7 +14,7 @@ export interface Revision {
   /** For example `resourceVersion 4711` or `ReplicaSet web-5d4f, revision 3`. */
   readonly label: string
   /** Milliseconds since the epoch. */
-  readonly at: number
+  readonly timestamp: number
   /** Field managers that wrote since the previous revision, according to `managedFields`. */
   readonly managers: readonly string[]
   /** Only status and server-set fields changed, judging by the generation. */

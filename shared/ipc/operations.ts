@@ -4,7 +4,7 @@ import { contextId, objectRef, z } from './schemas.ts'
 import type { Consequence, Plan } from './writes.ts'
 
 const name = z.string().max(253)
-const pairs = z.record(z.string().max(400), z.string().max(300_000).nullable())
+const keyChanges = z.record(z.string().max(400), z.string().max(300_000).nullable())
 const propagation = z.enum(['Background', 'Foreground', 'Orphan'])
 const bytes = z.instanceof(Uint8Array)
 
@@ -31,8 +31,8 @@ export const operation = z.discriminatedUnion('type', [
     podSelector: z.string().max(1000),
   }),
   /** A null value removes the key. */
-  z.strictObject({ type: z.literal('labels'), changes: pairs }),
-  z.strictObject({ type: z.literal('annotations'), changes: pairs }),
+  z.strictObject({ type: z.literal('labels'), changes: keyChanges }),
+  z.strictObject({ type: z.literal('annotations'), changes: keyChanges }),
   z.strictObject({
     type: z.literal('taints'),
     set: z
@@ -73,7 +73,7 @@ export const operation = z.discriminatedUnion('type', [
       z.strictObject({
         image: z.string().max(1000).optional(),
         /** Null removes the variable. A value also replaces `valueFrom`. */
-        env: pairs.optional(),
+        env: keyChanges.optional(),
         requests: z.record(z.string(), z.string().max(60)).optional(),
         limits: z.record(z.string(), z.string().max(60)).optional(),
       }),

@@ -121,7 +121,7 @@ export interface ControlPlane {
 export interface TlsSecretCertificates {
   readonly items: readonly ClusterCertificate[]
   /** The number of `kubernetes.io/tls` Secrets read. */
-  readonly read: number
+  readonly secretCount: number
   /** Names of Secrets without a readable certificate. */
   readonly undecodable: readonly string[]
   readonly isComplete: boolean

@@ -11,7 +11,7 @@ export interface MetricsState {
   /** Set when `denied` or `failing`, and when `live` if only some namespaces are readable. */
   readonly error: AppErrorBody | null
   /** The time of the last sample in milliseconds since the epoch, or 0. */
-  readonly at: number
+  readonly sampledAt: number
   /** The namespaces that pod metrics cover; empty if they cover all requested namespaces. */
   readonly namespaces: readonly string[]
 }
@@ -127,7 +127,7 @@ export interface ObjectUsage {
   /** Milliseconds since the epoch, ascending. */
   readonly times: readonly number[]
   /** One series per container for a pod or workload; a single total for a node or namespace. */
-  readonly series: readonly UsageSeries[]
+  readonly lines: readonly UsageSeries[]
 }
 
 /** A Service with a Prometheus-compatible API. */

@@ -6,9 +6,9 @@ const tabsWith = (route: string) => ({ prod: { addresses: [route], active: 0 } }
 const dock = { isOpen: true, height: 300, logs: [] }
 
 it('restores a layout saved by a single-window version in window 0 only', () => {
-  const released = { ...defaultSettings, tabs: tabsWith('#/c/prod/policies'), dock }
-  expect(layoutOf(released, 0)).toEqual({ tabs: released.tabs, dock })
-  expect(layoutOf(released, 1)).toEqual({ tabs: {}, dock: defaultSettings.dock })
+  const oldSettings = { ...defaultSettings, tabs: tabsWith('#/c/prod/policies'), dock }
+  expect(layoutOf(oldSettings, 0)).toEqual({ tabs: oldSettings.tabs, dock })
+  expect(layoutOf(oldSettings, 1)).toEqual({ tabs: {}, dock: defaultSettings.dock })
 })
 
 it('stores tabs separately for windows that show the same context', () => {

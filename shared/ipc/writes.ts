@@ -37,8 +37,8 @@ export interface FieldConflict {
   readonly field: string
   readonly managers: readonly string[]
   /** Truncated YAML, with Secret values masked. Absent if that side has no value. */
-  readonly mine?: string
-  readonly theirs?: string
+  readonly draftValue?: string
+  readonly liveValue?: string
 }
 
 /** The origin of a difference between the live object and the dry-run result. */
@@ -91,7 +91,7 @@ export interface PlanStep {
   readonly immutable: readonly {
     readonly field: string
     readonly before: string
-    readonly dependsOn: string
+    readonly after: string
   }[]
   readonly warnings: readonly string[]
   /** Set if the API server or local validation rejects the step. */

@@ -59,7 +59,7 @@ export type Effect = 'blocked' | 'bypassed' | 'failing' | 'stuck'
 export interface Evidence {
   readonly text: string
   /** When it was observed, in milliseconds since the epoch. 0 for current state. */
-  readonly at: number
+  readonly observedAt: number
 }
 
 /** An admission, Helm or control plane failure that is not visible in any object's status. */

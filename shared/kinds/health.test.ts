@@ -21,7 +21,7 @@ const object = (kind: string, rest: Record<string, unknown>, metadata = {}): Kub
   ...rest,
 })
 const status = (value: Record<string, unknown>) => ({ status: value })
-const rolling = (partition: number) =>
+const rollingStatefulSet = (partition: number) =>
   object('StatefulSet', {
     spec: { replicas: 3, updateStrategy: { rollingUpdate: { partition } } },
     status: { readyReplicas: 3, updatedReplicas: 1, currentRevision: 'a', updateRevision: 'b' },
@@ -66,8 +66,8 @@ describe('health', () => {
       '2/2, 0 updated',
       'warning',
     ],
-    ['a stateful set with a stalled rollout', rolling(0), '3/3, 1 updated', 'warning'],
-    ['a stateful set rolled out up to its partition', rolling(2), '3/3', 'good'],
+    ['a stateful set with a stalled rollout', rollingStatefulSet(0), '3/3, 1 updated', 'warning'],
+    ['a stateful set rolled out up to its partition', rollingStatefulSet(2), '3/3', 'good'],
     [
       'a pod without a node',
       object(

@@ -68,18 +68,18 @@ function tokenize(text: string): readonly string[] {
 /** Classifies a phase or a reason. Null if none of its words is known. */
 export const classifyText: (text: string) => KeywordClass | null = memoize(text => {
   const words = tokenize(text)
-  const negation = words.findIndex(word => negations.has(word))
-  const affirmed = negation < 0 ? words : words.slice(0, negation)
-  const negated = words.slice(affirmed.length)
-  if (affirmed.some(word => failureKeywords.has(word))) return 'failure'
-  if (affirmed.some(word => pausedKeywords.has(word))) return 'paused'
-  if (words.join() === 'new' || affirmed.some(word => activityKeywords.has(word))) return 'activity'
-  if (negated.some(word => /^(yet|started|complete|completed|finished|reconciled)$/.test(word)))
+  const negationIndex = words.findIndex(word => negations.has(word))
+  const beforeNegation = negationIndex < 0 ? words : words.slice(0, negationIndex)
+  const afterNegation = words.slice(beforeNegation.length)
+  if (beforeNegation.some(word => failureKeywords.has(word))) return 'failure'
+  if (beforeNegation.some(word => pausedKeywords.has(word))) return 'paused'
+  if (words.join() === 'new' || beforeNegation.some(word => activityKeywords.has(word))) return 'activity'
+  if (afterNegation.some(word => /^(yet|started|complete|completed|finished|reconciled)$/.test(word)))
     return 'activity'
-  if (negated.some(word => goodKeywords.has(word) || word === 'found')) return 'absent'
-  if (affirmed.some(word => absentKeywords.has(word))) return 'absent'
-  if (affirmed.some(word => unknownKeywords.has(word))) return 'unknown'
-  return negation < 0 && words.some(word => goodKeywords.has(word)) ? 'good' : null
+  if (afterNegation.some(word => goodKeywords.has(word) || word === 'found')) return 'absent'
+  if (beforeNegation.some(word => absentKeywords.has(word))) return 'absent'
+  if (beforeNegation.some(word => unknownKeywords.has(word))) return 'unknown'
+  return negationIndex < 0 && words.some(word => goodKeywords.has(word)) ? 'good' : null
 })
 
 /** Null if the name does not show whether the condition should be True or False. */

@@ -25,7 +25,7 @@ export interface UnknownLookup {
   readonly state: 'unknown'
   readonly reason: string
   /** Absent while loading. */
-  readonly gap?: AppErrorBody
+  readonly error?: AppErrorBody
 }
 
 export type ListLookup =
@@ -33,7 +33,7 @@ export type ListLookup =
       readonly state: 'known'
       readonly items: readonly KubeObject[]
       /** Set if `items` may be incomplete. */
-      readonly gap?: AppErrorBody
+      readonly error?: AppErrorBody
     }
   | UnknownLookup
 
@@ -48,15 +48,15 @@ export function listObjects(source: ObjectSource, query: GroupVersionKind, names
   switch (list.state) {
     case 'known': {
       const items = filterAndSort(list.items, namespace)
-      const gap = getListError(list)
-      return gap === null ? { state: 'known', items } : { state: 'known', items, gap }
+      const error = getListError(list)
+      return error === null ? { state: 'known', items } : { state: 'known', items, error }
     }
     case 'notServed':
       return { state: 'known', items: [] }
     case 'loading':
       return { state: 'unknown', reason: `Loading ${query.kind} objects${namespaceSuffix(namespace)}.` }
     case 'unreadable':
-      return { state: 'unknown', reason: list.error.message, gap: list.error }
+      return { state: 'unknown', reason: list.error.message, error: list.error }
   }
 }
 
@@ -81,7 +81,9 @@ function filterAndSort(items: readonly KubeObject[], namespace: string): readonl
 /** Returns why the list may be incomplete, or null if it is complete. */
 export function checkIncomplete(lookup: ListLookup): UnknownLookup | null {
   if (lookup.state === 'unknown') return lookup
-  return lookup.gap === undefined ? null : { state: 'unknown', reason: lookup.gap.message, gap: lookup.gap }
+  return lookup.error === undefined
+    ? null
+    : { state: 'unknown', reason: lookup.error.message, error: lookup.error }
 }
 
 export function findObject(
@@ -99,15 +101,15 @@ export function findObject(
         return identity.name === name && identity.namespace === namespace
       })
       if (object !== undefined) return { state: 'found', object }
-      const gap = getListError(list)
-      return gap === null ? { state: 'absent' } : { state: 'unknown', reason: gap.message, gap }
+      const error = getListError(list)
+      return error === null ? { state: 'absent' } : { state: 'unknown', reason: error.message, error }
     }
     case 'notServed':
       return { state: 'absent' }
     case 'loading':
       return { state: 'unknown', reason: `Loading ${query.kind} ${name}${namespaceSuffix(namespace)}.` }
     case 'unreadable':
-      return { state: 'unknown', reason: list.error.message, gap: list.error }
+      return { state: 'unknown', reason: list.error.message, error: list.error }
   }
 }
 

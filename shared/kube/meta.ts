@@ -30,7 +30,7 @@ export interface Writer {
   readonly manager: string
   readonly operation: string
   /** The time of the last write in milliseconds since the epoch, or 0. */
-  readonly at: number
+  readonly writtenAt: number
 }
 
 /** Returns distinct managers, most recent first. Ignores writes to subresources such as status. */
@@ -42,11 +42,11 @@ export function getWriters(object: KubeObject): readonly Writer[] {
     if (manager === '' || stringOf(fields.subresource) !== '') continue
     const time = Date.parse(stringOf(fields.time)) || 0
     const existing = latest.get(manager)
-    if (existing === undefined || existing.at < time) {
-      latest.set(manager, { manager, operation: stringOf(fields.operation), at: time })
+    if (existing === undefined || existing.writtenAt < time) {
+      latest.set(manager, { manager, operation: stringOf(fields.operation), writtenAt: time })
     }
   }
-  return [...latest.values()].sort((a, b) => b.at - a.at)
+  return [...latest.values()].sort((a, b) => b.writtenAt - a.writtenAt)
 }
 
 export function withoutManagedFields(object: KubeObject): KubeObject {

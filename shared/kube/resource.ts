@@ -42,10 +42,10 @@ export function parseApiVersion(apiVersion: string): GroupVersion {
 }
 
 /** Returns an error for an invalid kind. `canonicalKind` is the correctly capitalized built-in kind. */
-export function kindError(kind: string, spelling: string = kind): string | undefined {
+export function kindError(kind: string, canonicalKind: string = kind): string | undefined {
   // The kind of a CRD may contain hyphens.
   if (!/^[A-Za-z][A-Za-z0-9-]*$/.test(kind)) return 'The kind is invalid. Use only ASCII letters and digits.'
-  return spelling === kind ? undefined : `Kinds are case-sensitive. Change ${kind} to ${spelling}.`
+  return canonicalKind === kind ? undefined : `Kinds are case-sensitive. Change ${kind} to ${canonicalKind}.`
 }
 
 /** Stable key of a resource, e.g. `apps/v1/deployments` or `/v1/pods`. */

@@ -75,7 +75,7 @@ class Screen {
   #cells: (Cell | undefined)[] | null = null
   #column = 0
   /** Cells before this index are already erased, which avoids repeated work. */
-  #erased = 0
+  #erasedUpTo = 0
   /** Characters written since the row was last empty. */
   #length = 0
 
@@ -86,7 +86,7 @@ class Screen {
       this.#length += text.length
       return
     }
-    this.#erased = Math.min(this.#erased, this.#column)
+    this.#erasedUpTo = Math.min(this.#erasedUpTo, this.#column)
     for (const character of text) this.#cells[this.#column++] = { text: character, style: this.style }
   }
 
@@ -110,8 +110,8 @@ class Screen {
     }
     const cells = this.#toCells()
     if (parameters === '1' || parameters === '2') {
-      cells.fill(undefined, this.#erased, this.#column)
-      this.#erased = Math.max(this.#erased, this.#column)
+      cells.fill(undefined, this.#erasedUpTo, this.#column)
+      this.#erasedUpTo = Math.max(this.#erasedUpTo, this.#column)
     }
     if (parameters !== '1') cells.length = Math.min(cells.length, this.#column)
   }
@@ -148,7 +148,7 @@ class Screen {
     this.#cells = null
     this.#runs = []
     this.#length = 0
-    this.#erased = 0
+    this.#erasedUpTo = 0
   }
 
   #toCells(): (Cell | undefined)[] {

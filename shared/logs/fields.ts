@@ -1,15 +1,15 @@
 import { isMapping } from '#shared/kube/index.ts'
 
-export interface FieldBounds {
+export interface FieldLimits {
   /** Maximum number of fields after flattening. */
-  readonly members: number
+  readonly maxFields: number
   /** Maximum length of one value. */
-  readonly length: number
+  readonly maxLength: number
   /** Maximum combined length of all values. */
-  readonly total: number
+  readonly maxTotal: number
 }
 
-const defaultBounds: FieldBounds = { members: 100, length: 2000, total: 8000 }
+const defaultLimits: FieldLimits = { maxFields: 100, maxLength: 2000, maxTotal: 8000 }
 /** Objects nested deeper than this are shown as JSON instead of flattened. */
 const maxDepth = 5
 
@@ -19,16 +19,16 @@ const maxDepth = 5
  */
 export function jsonFields(
   text: string,
-  bounds: FieldBounds = defaultBounds,
+  limits: FieldLimits = defaultLimits,
 ): Readonly<Record<string, string>> | null {
   const object = parseObject(text)
   if (object === null) return null
   const fields = new Map<string, string>()
   let total = 0
   const addField = (key: string, value: unknown): boolean => {
-    if (fields.size >= bounds.members || total >= bounds.total) return false
+    if (fields.size >= limits.maxFields || total >= limits.maxTotal) return false
     const fullText = stringify(value)
-    const maxLength = Math.min(bounds.length, bounds.total - total)
+    const maxLength = Math.min(limits.maxLength, limits.maxTotal - total)
     const truncated = fullText.length > maxLength ? `${fullText.slice(0, maxLength)}…` : fullText
     total += truncated.length
     fields.set(key, truncated)

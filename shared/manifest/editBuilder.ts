@@ -198,11 +198,11 @@ function sortEdits(edits: TextEdit[]): readonly TextEdit[] {
 
 /** Trims the prefix and suffix that an edit shares with the text it replaces. */
 function trimEdit(text: string, { from, to, insert }: TextEdit): TextEdit {
-  const shorter = Math.min(to - from, insert.length)
+  const minLength = Math.min(to - from, insert.length)
   let start = 0
-  while (start < shorter && text[from + start] === insert[start]) start++
+  while (start < minLength && text[from + start] === insert[start]) start++
   let end = 0
-  while (end < shorter - start && text[to - 1 - end] === insert[insert.length - 1 - end]) end++
+  while (end < minLength - start && text[to - 1 - end] === insert[insert.length - 1 - end]) end++
   return { from: from + start, to: to - end, insert: insert.slice(start, insert.length - end) }
 }
 

@@ -101,11 +101,11 @@ export function parseText(
     }
   } catch (error) {
     if (!(error instanceof LimitError)) throw error
-    const rest = { index: 0, from: 0, to: text.length }
+    const wholeText = { index: 0, from: 0, to: text.length }
     problems.document = 0
     problems.add('error', error.message, { from: 0, to: 0 })
-    trees.splice(0, trees.length, { ...rest, root: null, isBroken: true })
-    documents.splice(0, documents.length, { ...rest, object: null, value: undefined, isEmpty: false })
+    trees.splice(0, trees.length, { ...wholeText, root: null, isBroken: true })
+    documents.splice(0, documents.length, { ...wholeText, object: null, value: undefined, isEmpty: false })
   }
   return { text, lines, trees, manifest: { documents, problems: problems.all(), nodeCount: budget.nodes } }
 }

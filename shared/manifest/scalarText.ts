@@ -36,8 +36,8 @@ function* candidates(
 ): Generator<string | null> {
   const isBlock = node.style === 'literal' || node.style === 'folded'
   // Block scalars with trailing blank lines absorb the following ones, so avoid creating new ones.
-  const canBlock = !after.endsWith('\n\n') || node.text.endsWith('\n\n')
-  if (node.style === 'literal' && canBlock) yield reformatLiteral(source, after, context)
+  const canUseBlock = !after.endsWith('\n\n') || node.text.endsWith('\n\n')
+  if (node.style === 'literal' && canUseBlock) yield reformatLiteral(source, after, context)
   else if (
     node.style !== 'literal' &&
     source.includes('\n') &&
@@ -46,7 +46,7 @@ function* candidates(
     yield rewriteMultilineScalar(node, source, after)
   if (node.style === 'single' && !after.includes('\n')) yield `'${after.replaceAll("'", "''")}'`
   if (node.style === 'double' || node.style === 'single') yield doubleQuoted(after)
-  if (isBlock && canBlock && after.includes('\n')) yield reformatLiteral(source, after, context)
+  if (isBlock && canUseBlock && after.includes('\n')) yield reformatLiteral(source, after, context)
   if (after.includes('\n') && !context.isFlow) yield formatLiteral(after, context)
   const isString = typeof node.value === 'string'
   if (!needsQuotes(after) && (!context.isFlow || (isString && !/[,[\]{}]/.test(after)))) yield after

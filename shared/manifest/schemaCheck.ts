@@ -217,13 +217,14 @@ function* numberErrors(value: number | bigint, { keywords, format }: FieldSchema
 function isLikelyTypo(a: string, b: string): boolean {
   if (a === b || Math.abs(a.length - b.length) > 1 || b.length < 3) return false
   if (a.toLowerCase() === b.toLowerCase()) return true
-  let start = 0
-  while (start < a.length && a[start] === b[start]) start++
-  let end = 0
-  const shorter = Math.min(a.length, b.length) - start
-  while (end < shorter && a[a.length - 1 - end] === b[b.length - 1 - end]) end++
-  const restA = a.slice(start, a.length - end)
-  const restB = b.slice(start, b.length - end)
+  let prefixLength = 0
+  while (prefixLength < a.length && a[prefixLength] === b[prefixLength]) prefixLength++
+  let suffixLength = 0
+  const maxSuffix = Math.min(a.length, b.length) - prefixLength
+  while (suffixLength < maxSuffix && a[a.length - 1 - suffixLength] === b[b.length - 1 - suffixLength])
+    suffixLength++
+  const restA = a.slice(prefixLength, a.length - suffixLength)
+  const restB = b.slice(prefixLength, b.length - suffixLength)
   if (restA.length <= 1 && restB.length <= 1) return true
   return restA.length === 2 && restB === `${restA[1]}${restA[0]}`
 }

@@ -8,13 +8,17 @@ export function rewriteMultilineScalar(node: ScalarNode, source: string, after: 
   const lines = splitSegments(node, source)
   if (lines === null) return null
   const before = node.text
-  const shorter = Math.min(before.length, after.length)
-  let start = 0
-  while (start < shorter && before[start] === after[start]) start++
-  let end = 0
-  while (end < shorter - start && before[before.length - 1 - end] === after[after.length - 1 - end]) end++
-  const first = lines.findLast(line => line.offset <= start)
-  const last = lines.find(line => line.offset + line.text.length >= before.length - end)
+  const minLength = Math.min(before.length, after.length)
+  let prefixLength = 0
+  while (prefixLength < minLength && before[prefixLength] === after[prefixLength]) prefixLength++
+  let suffixLength = 0
+  while (
+    suffixLength < minLength - prefixLength &&
+    before[before.length - 1 - suffixLength] === after[after.length - 1 - suffixLength]
+  )
+    suffixLength++
+  const first = lines.findLast(line => line.offset <= prefixLength)
+  const last = lines.find(line => line.offset + line.text.length >= before.length - suffixLength)
   if (first === undefined || last === undefined || last.offset < first.offset) return null
   const replacement = after.slice(
     first.offset,

@@ -4,13 +4,13 @@ import type { ProblemList } from './problems.ts'
 import { type MapNode, mergeSources, type TreeNode } from './tree.ts'
 
 /** Beyond this depth, the indentation that printing would add counts toward the size limit. */
-const ordinaryDepth = 40
-const lowCount = 400_000
-const highCount = 4_000_000
+const depthThreshold = 40
+const aliasRangeLow = 400_000
+const aliasRangeHigh = 4_000_000
 
 /** The share of nodes that kubectl allows to come from aliases. It shrinks as the document grows. */
-function allowedAliasShare(count: number): number {
-  return 0.99 - (0.89 * Math.max(0, count - lowCount)) / (highCount - lowCount)
+function allowedAliasRatio(count: number): number {
+  return 0.99 - (0.89 * Math.max(0, count - aliasRangeLow)) / (aliasRangeHigh - aliasRangeLow)
 }
 
 class ExpansionError extends Error {}
@@ -18,8 +18,8 @@ class ExpansionError extends Error {}
 /** Converts the tree of one document to a JSON value, expanding aliases and merge keys. */
 export class ValueReader {
   readonly #budget: Budget
-  #count = 0
-  #fromAliases = 0
+  #nodeCount = 0
+  #aliasCount = 0
 
   constructor(budget: Budget) {
     this.#budget = budget
@@ -53,13 +53,13 @@ export class ValueReader {
 
   #countNode(depth: number, isAliased: boolean, text: string): void {
     const lines = countLineFeeds(text)
-    const indentation = 2 * Math.max(0, depth - ordinaryDepth) * (lines + 1)
+    const indentation = 2 * Math.max(0, depth - depthThreshold) * (lines + 1)
     this.#budget.addNode(text.length + indentation)
     this.#budget.addLines(lines)
-    this.#count++
+    this.#nodeCount++
     if (!isAliased) return
     if (depth > manifestLimits.depth) throw new ExpansionError(tooDeepMessage)
-    if (++this.#fromAliases > 1000 && this.#fromAliases / this.#count > allowedAliasShare(this.#count))
+    if (++this.#aliasCount > 1000 && this.#aliasCount / this.#nodeCount > allowedAliasRatio(this.#nodeCount))
       throw new ExpansionError(
         'The aliases in this document expand to too much data. Use fewer nested aliases.',
       )

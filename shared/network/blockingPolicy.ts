@@ -30,16 +30,16 @@ export function findBlockingPolicy(
   port: unknown,
   proxies: readonly Target['peer'][],
 ): BlockingPolicy | null {
-  const named = listAt(service, 'spec', 'ports').find(entry => at(entry, 'name') === port)
-  const number = at(named, 'port') ?? port ?? 0
-  const backends = serviceTargets(model, service, portRange('TCP', number, number) ?? [])
+  const namedPort = listAt(service, 'spec', 'ports').find(entry => at(entry, 'name') === port)
+  const portNumber = at(namedPort, 'port') ?? port ?? 0
+  const backends = serviceTargets(model, service, portRange('TCP', portNumber, portNumber) ?? [])
   if (typeof backends === 'string' || model.policies.some(({ problems }) => problems.length > 0)) return null
   const peers = proxies.length > 0 ? proxies : [{ ref: null, endpoints: model.external() }]
   const sources = peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports: [] })))
   for (const backend of backends) {
-    const policies = model.selecting('ingress', backend.endpoint)
-    const listed = policies.flatMap(({ rules }) => rules.ingress ?? []).flatMap(({ ports }) => ports)
-    const ports = unionAll([backend.ports, ...meshPorts.filter(([start = 0n]) => listed.includes(start))])
+    const policies = model.policiesFor('ingress', backend.endpoint)
+    const rulePorts = policies.flatMap(({ rules }) => rules.ingress ?? []).flatMap(({ ports }) => ports)
+    const ports = unionAll([backend.ports, ...meshPorts.filter(([start = 0n]) => rulePorts.includes(start))])
     if (proxies.length === 0 && allowedPeers(policies, backend.endpoint, ports).length > 0) return null
     if (explain(model, sources, [{ ...backend, ports }]).verdict !== 'denied') return null
   }

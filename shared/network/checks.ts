@@ -48,7 +48,7 @@ export function networkProblems(
   const resolvers = [...dns, ...model.external().map(endpoint => ({ endpoint, ports: dnsPort }))]
   for (const workload of model.workloads)
     for (const endpoint of workload.endpoints) {
-      if (model.selecting('egress', endpoint).length === 0) continue
+      if (model.policiesFor('egress', endpoint).length === 0) continue
       const isReachable = resolvers.some(target => {
         const { allowed, uncertain } = model.outcome('egress', endpoint, target.endpoint)
         return overlaps(allowed, target.ports) || overlaps(uncertain, target.ports)
@@ -67,7 +67,7 @@ export function networkProblems(
     }
   for (const { webhook, ...service } of webhooks)
     for (const { peer, endpoint, ports } of webhookTargets(model, service)) {
-      const policies = model.selecting('ingress', endpoint)
+      const policies = model.policiesFor('ingress', endpoint)
       const peers = allowedPeers(policies, endpoint, ports)
       if (endpoint.pod?.isHostNetwork || peers.some(selector => couldBeApiServer(model, selector))) continue
       const message =
@@ -84,15 +84,17 @@ export function networkProblems(
 
 /** Finds ingress rules that mistakenly allow a Service's `port` instead of its `targetPort`. */
 function* servicePortRules(model: NetworkModel) {
-  const withPolicies = new Set(model.policies.map(({ ref }) => ref.namespace))
-  for (const service of model.services.filter(({ metadata }) => withPolicies.has(metadata.namespace ?? '')))
+  const policyNamespaces = new Set(model.policies.map(({ ref }) => ref.namespace))
+  for (const service of model.services.filter(({ metadata }) =>
+    policyNamespaces.has(metadata.namespace ?? ''),
+  ))
     for (const entry of listAt(service, 'spec', 'ports')) {
       const port = at(entry, 'port')
       if ((at(entry, 'targetPort') ?? port) === port || isHeadless(service)) continue
       const exposed = portRange(textAt(entry, 'protocol') || 'TCP', port, port) ?? []
       const targets = serviceTargets(model, service, exposed)
       for (const { peer, endpoint, ports } of typeof targets === 'string' ? [] : targets) {
-        const policies = model.selecting('ingress', endpoint)
+        const policies = model.policiesFor('ingress', endpoint)
         if (allowedPeers(policies, endpoint, ports).length > 0) continue
         for (const { ref, rules } of policies.filter(({ tier }) => tier === 'namespace'))
           for (const rule of rules.ingress?.filter(candidate => overlaps(candidate.ports, exposed)) ?? [])
@@ -152,7 +154,7 @@ function dnsTargets(model: NetworkModel): readonly Target[] {
 /** If the DNS Pods are unknown, assume that any rule for the port allows DNS. */
 function couldAllowDns(model: NetworkModel, endpoint: Target['endpoint']): boolean {
   return model
-    .selecting('egress', endpoint)
+    .policiesFor('egress', endpoint)
     .some(({ rules }) =>
       rules.egress?.some(
         rule => rule.action === 'allow' && (rule.namedPorts.length > 0 || overlaps(rule.ports, dnsPort)),

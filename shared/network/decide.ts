@@ -1,5 +1,5 @@
 /** Evaluates one direction of a connection: admin tier, then NetworkPolicy, then baseline tier. */
-import { type Match, no, yes } from './matching.ts'
+import { definiteMatch, type Match, noMatch } from './matching.ts'
 import type { Action, NetworkPolicy, NetworkRule, Tier } from './policies.ts'
 import { allPorts } from './ports.ts'
 import { intersect, type Ranges, subtract, union, unionAll } from './ranges.ts'
@@ -38,14 +38,14 @@ export function possibleSteps(
   const steps: Step[] = []
   const ofTier = (tier: Tier): readonly AppliedPolicy[] =>
     policies.filter(({ policy }) => policy.tier === tier)
-  let open = orderedTier(ofTier('admin'), allPorts, destination, steps)
-  open = namespaceTier(ofTier('namespace'), open, destination, steps)
-  open = orderedTier(ofTier('baseline'), open, destination, steps)
-  steps.push({ action: 'allow', ports: open, policies: [], rule: null, uncertainty: '' })
+  let remaining = applyOrderedTier(ofTier('admin'), allPorts, destination, steps)
+  remaining = applyNamespaceTier(ofTier('namespace'), remaining, destination, steps)
+  remaining = applyOrderedTier(ofTier('baseline'), remaining, destination, steps)
+  steps.push({ action: 'allow', ports: remaining, policies: [], rule: null, uncertainty: '' })
   return steps.filter(({ ports }) => ports.length > 0)
 }
 
-export function decide(policies: readonly AppliedPolicy[], destination: PodFacts | null): Outcome {
+export function evaluatePolicies(policies: readonly AppliedPolicy[], destination: PodFacts | null): Outcome {
   const portsWith = (action: Action, steps: readonly Step[]): Ranges =>
     unionAll(steps.filter(step => step.action === action).map(({ ports }) => ports))
   const steps = possibleSteps(policies, destination)
@@ -56,8 +56,8 @@ export function decide(policies: readonly AppliedPolicy[], destination: PodFacts
     .filter(({ selects }) => selects.matches)
     .map(({ policy, rules }, priority) => ({
       policy: { ...policy, priority },
-      selects: yes,
-      rules: rules.map(({ rule, match }) => ({ rule, match: match.matches ? yes : no })),
+      selects: definiteMatch,
+      rules: rules.map(({ rule, match }) => ({ rule, match: match.matches ? definiteMatch : noMatch })),
     }))
   return { allowed: portsWith('allow', possibleSteps(likely, destination)), uncertain }
 }
@@ -65,14 +65,14 @@ export function decide(policies: readonly AppliedPolicy[], destination: PodFacts
 /** Adds the steps of one policy's rules, and returns the ports that they certainly match. */
 function applyRules(
   { policy, selects, rules }: AppliedPolicy,
-  open: Ranges,
+  remaining: Ranges,
   destination: PodFacts | null,
   steps: Step[],
 ): Ranges {
   let matched: Ranges = []
   for (const { rule, match } of rules) {
-    if (match === no) continue
-    const ports = subtract(intersect(open, resolveRulePorts(rule, destination)), matched)
+    if (match === noMatch) continue
+    const ports = subtract(intersect(remaining, resolveRulePorts(rule, destination)), matched)
     steps.push({
       action: rule.action,
       ports,
@@ -80,9 +80,9 @@ function applyRules(
       rule,
       uncertainty: selects.uncertainty || match.uncertainty,
     })
-    if (match === yes) matched = union(matched, ports)
+    if (match === definiteMatch) matched = union(matched, ports)
   }
-  return selects === yes ? matched : []
+  return selects === definiteMatch ? matched : []
 }
 
 export function resolveRulePorts({ ports, namedPorts }: NetworkRule, destination: PodFacts | null): Ranges {
@@ -95,20 +95,20 @@ export function resolveRulePorts({ ports, namedPorts }: NetworkRule, destination
 }
 
 /** The first matching rule decides. Returns the ports that may reach the next tier. */
-function orderedTier(
+function applyOrderedTier(
   policies: readonly AppliedPolicy[],
-  reached: Ranges,
+  inputPorts: Ranges,
   destination: PodFacts | null,
   steps: Step[],
 ): Ranges {
-  let open = reached
+  let remaining = inputPorts
   let passed: Ranges = []
   for (const priority of new Set(policies.map(({ policy }) => policy.priority))) {
     const prioritySteps: Step[] = []
-    const peers = policies.filter(({ policy }) => policy.priority === priority)
-    open = subtract(
-      open,
-      unionAll(peers.map(applied => applyRules(applied, open, destination, prioritySteps))),
+    const samePriority = policies.filter(({ policy }) => policy.priority === priority)
+    remaining = subtract(
+      remaining,
+      unionAll(samePriority.map(applied => applyRules(applied, remaining, destination, prioritySteps))),
     )
     for (const step of prioritySteps) {
       const isTied = prioritySteps.some(
@@ -121,31 +121,31 @@ function orderedTier(
       if (step.action === 'pass') passed = union(passed, step.ports)
     }
   }
-  return union(open, passed)
+  return union(remaining, passed)
 }
 
 /** NetworkPolicies are additive and deny all else. Returns the ports that may reach the next tier. */
-function namespaceTier(
+function applyNamespaceTier(
   policies: readonly AppliedPolicy[],
-  open: Ranges,
+  remaining: Ranges,
   destination: PodFacts | null,
   steps: Step[],
 ): Ranges {
-  if (policies.length === 0) return open
+  if (policies.length === 0) return remaining
   // A policy that only probably selects the Pod is assumed to, so the ports it allows are not denied.
-  const isIsolated = policies.some(({ selects }) => selects === yes)
+  const isIsolated = policies.some(({ selects }) => selects === definiteMatch)
   const assumeSelected = (applied: AppliedPolicy): AppliedPolicy =>
-    isIsolated || !applied.selects.matches ? applied : { ...applied, selects: yes }
+    isIsolated || !applied.selects.matches ? applied : { ...applied, selects: definiteMatch }
   const allowed = unionAll(
-    policies.map(applied => applyRules(assumeSelected(applied), open, destination, steps)),
+    policies.map(applied => applyRules(assumeSelected(applied), remaining, destination, steps)),
   )
   const uncertainty = isIsolated ? '' : (policies[0]?.selects.uncertainty ?? '')
   steps.push({
     action: 'deny',
-    ports: subtract(open, allowed),
+    ports: subtract(remaining, allowed),
     policies: policies.map(({ policy }) => policy),
     rule: null,
     uncertainty,
   })
-  return isIsolated ? [] : open
+  return isIsolated ? [] : remaining
 }

@@ -1,5 +1,5 @@
 import type { LabelSelector, Labels } from '#shared/kube/index.ts'
-import { type Endpoint, matchPeer, no } from './matching.ts'
+import { type Endpoint, matchPeer, noMatch } from './matching.ts'
 import type { PeerSelector, Tier } from './policies.ts'
 
 type ByLabel = Map<string, Endpoint[]>
@@ -24,7 +24,7 @@ export class EndpointIndex {
     const key = JSON.stringify([selector, tier])
     const found =
       this.#matching.get(key) ??
-      this.#narrow(selector).filter(endpoint => matchPeer(selector, tier, endpoint) !== no)
+      this.#narrow(selector).filter(endpoint => matchPeer(selector, tier, endpoint) !== noMatch)
     this.#matching.set(key, found)
     return found
   }

@@ -21,8 +21,8 @@ export interface Match {
   readonly uncertainty: string
 }
 
-export const yes: Match = { matches: true, uncertainty: '' }
-export const no: Match = { matches: false, uncertainty: '' }
+export const definiteMatch: Match = { matches: true, uncertainty: '' }
+export const noMatch: Match = { matches: false, uncertainty: '' }
 
 // Matches are constants, so that results can be cached by their identity.
 const malformed: Match = {
@@ -54,20 +54,21 @@ export function matchPeer(selector: PeerSelector, tier: Tier, endpoint: Endpoint
   const { pod, addresses } = endpoint
   switch (selector.type) {
     case 'any':
-      return yes
+      return definiteMatch
     case 'malformed':
       return malformed
     case 'unresolved':
-      return pod === null || (pod.isHostNetwork && selector.field === 'nodes') ? unresolved : no
+      return pod === null || (pod.isHostNetwork && selector.field === 'nodes') ? unresolved : noMatch
     case 'pods':
-      if (pod === null || !matchesLabels(selector.namespaces, endpoint.namespaceLabels)) return no
-      if (!matchesLabels(selector.pods, pod.labels)) return no
-      return pod.isHostNetwork ? (tier === 'namespace' ? hostNetwork : no) : yes
+      if (pod === null || !matchesLabels(selector.namespaces, endpoint.namespaceLabels)) return noMatch
+      if (!matchesLabels(selector.pods, pod.labels)) return noMatch
+      return pod.isHostNetwork ? (tier === 'namespace' ? hostNetwork : noMatch) : definiteMatch
     case 'addresses':
-      if (addresses.length === 0) return overlaps(selector.addresses, privateAddresses) ? unknownAddress : no
-      if (!overlaps(selector.addresses, addresses)) return no
+      if (addresses.length === 0)
+        return overlaps(selector.addresses, privateAddresses) ? unknownAddress : noMatch
+      if (!overlaps(selector.addresses, addresses)) return noMatch
       if (pod !== null && tier === 'namespace') return podInBlock
-      return covers(selector.addresses, addresses) ? yes : someAddresses
+      return covers(selector.addresses, addresses) ? definiteMatch : someAddresses
   }
 }
 
@@ -84,7 +85,7 @@ export function onSameNode(source: Endpoint, { pod }: Endpoint): 'all' | 'some' 
 /** A rule matches if any of its peers does. */
 export function matchRule({ peers }: NetworkRule, tier: Tier, endpoint: Endpoint): Match {
   const matches = peers.map(peer => matchPeer(peer, tier, endpoint))
-  return matches.includes(yes)
-    ? yes
-    : (matches.find(match => match.matches) ?? matches.find(match => match !== no) ?? no)
+  return matches.includes(definiteMatch)
+    ? definiteMatch
+    : (matches.find(match => match.matches) ?? matches.find(match => match !== noMatch) ?? noMatch)
 }

@@ -1,9 +1,9 @@
 import { type KindName, kindOf } from '#shared/kinds/index.ts'
 import { at, type KubeObject, type Labels, parseApiVersion, textsAt } from '#shared/kube/index.ts'
 import { allIpv4, allIpv6 } from './addresses.ts'
-import { type AppliedPolicy, decide, type Outcome, possibleSteps, type Step } from './decide.ts'
+import { type AppliedPolicy, evaluatePolicies, type Outcome, possibleSteps, type Step } from './decide.ts'
 import { EndpointIndex } from './endpointIndex.ts'
-import { type Endpoint, type Match, matchPeer, matchRule, no, yes } from './matching.ts'
+import { definiteMatch, type Endpoint, type Match, matchPeer, matchRule, noMatch } from './matching.ts'
 import {
   type Direction,
   type NetworkPolicy,
@@ -182,10 +182,10 @@ export class NetworkModel {
       ...entry,
       rules: (entry.policy.rules[direction] ?? []).map(rule => ({
         rule,
-        match: catchAll.includes(rule) ? yes : no,
+        match: catchAll.includes(rule) ? definiteMatch : noMatch,
       })),
     }))
-    const { allowed, uncertain } = decide(applied, null)
+    const { allowed, uncertain } = evaluatePolicies(applied, null)
     if (allowed.length + uncertain.length > 0) return null
     const found = rules
       .filter(({ rule }) => !catchAll.includes(rule))
@@ -247,7 +247,7 @@ export class NetworkModel {
   }
 
   /** The policies that select, or may select, an endpoint for a direction. */
-  selecting(direction: Direction, endpoint: Endpoint): readonly NetworkPolicy[] {
+  policiesFor(direction: Direction, endpoint: Endpoint): readonly NetworkPolicy[] {
     return this.#subject(direction, endpoint).policies.map(({ policy }) => policy)
   }
 
@@ -264,7 +264,7 @@ export class NetworkModel {
     }
     const { pod, portsKey } = direction === 'egress' ? other : endpoint
     if (hasNamedPorts) node = node.next.get(portsKey) ?? store(node.next, portsKey, newTree())
-    node.outcome ??= this.#intern(decide(this.#applied(direction, endpoint, other), pod))
+    node.outcome ??= this.#intern(evaluatePolicies(this.#applied(direction, endpoint, other), pod))
     return node.outcome
   }
 

@@ -25,7 +25,7 @@ function pod(id: string, { labels = {}, owner = '', ip = '', spec = {} } = {}) {
   }
 }
 const policy = (id: string, spec: object) => object('networking.k8s.io/v1', 'NetworkPolicy', id, { spec })
-const cluster = (name: string, tier: string, priority: number, rules: object) =>
+const clusterPolicy = (name: string, tier: string, priority: number, rules: object) =>
   object('policy.networking.k8s.io/v1beta1', 'ClusterNetworkPolicy', name, {
     spec: { tier, priority, subject: { namespaces: {} }, ...rules },
   })
@@ -84,33 +84,45 @@ it('parses and prints address blocks', () => {
 describe('ClusterNetworkPolicy', () => {
   const allowDb = policy('b/allow', { podSelector: {}, ingress: [{}] })
   it.each([
-    ['Admin Deny overrides a NetworkPolicy', [cluster('x', 'Admin', 1, fromAll('Deny')), allowDb], 'denied'],
-    ['Admin Accept overrides isolation', [cluster('x', 'Admin', 1, fromAll('Accept')), isolateDb], 'allowed'],
+    [
+      'Admin Deny overrides a NetworkPolicy',
+      [clusterPolicy('x', 'Admin', 1, fromAll('Deny')), allowDb],
+      'denied',
+    ],
+    [
+      'Admin Accept overrides isolation',
+      [clusterPolicy('x', 'Admin', 1, fromAll('Accept')), isolateDb],
+      'allowed',
+    ],
     [
       'the lower priority value wins',
-      [cluster('x', 'Admin', 2, fromAll('Deny')), cluster('y', 'Admin', 1, fromAll('Accept'))],
+      [clusterPolicy('x', 'Admin', 2, fromAll('Deny')), clusterPolicy('y', 'Admin', 1, fromAll('Accept'))],
       'allowed',
     ],
     [
       'Pass skips the rest of its tier',
-      [cluster('x', 'Admin', 1, fromAll('Pass')), cluster('y', 'Admin', 2, fromAll('Deny'))],
+      [clusterPolicy('x', 'Admin', 1, fromAll('Pass')), clusterPolicy('y', 'Admin', 2, fromAll('Deny'))],
       'allowed',
     ],
-    ['Baseline applies without a NetworkPolicy', [cluster('x', 'Baseline', 1, fromAll('Deny'))], 'denied'],
+    [
+      'Baseline applies without a NetworkPolicy',
+      [clusterPolicy('x', 'Baseline', 1, fromAll('Deny'))],
+      'denied',
+    ],
     [
       'a NetworkPolicy overrides Baseline',
-      [cluster('x', 'Baseline', 1, fromAll('Deny')), allowDb],
+      [clusterPolicy('x', 'Baseline', 1, fromAll('Deny')), allowDb],
       'allowed',
     ],
     [
       'a tie is unknown',
-      [cluster('x', 'Admin', 1, fromAll('Deny')), cluster('y', 'Admin', 1, fromAll('Accept'))],
+      [clusterPolicy('x', 'Admin', 1, fromAll('Deny')), clusterPolicy('y', 'Admin', 1, fromAll('Accept'))],
       'unknown',
     ],
     [
       'a range includes its end',
       [
-        cluster(
+        clusterPolicy(
           'x',
           'Admin',
           1,
@@ -121,12 +133,12 @@ describe('ClusterNetworkPolicy', () => {
     ],
     [
       'another protocol does not match',
-      [cluster('x', 'Admin', 1, fromAll('Deny', [{ udp: { destinationPort: { number: 80 } } }]))],
+      [clusterPolicy('x', 'Admin', 1, fromAll('Deny', [{ udp: { destinationPort: { number: 80 } } }]))],
       'allowed',
     ],
     [
       'networks include Pods',
-      [cluster('x', 'Admin', 1, { egress: [{ action: 'Deny', to: [{ networks: ['10.0.0.2/32'] }] }] })],
+      [clusterPolicy('x', 'Admin', 1, { egress: [{ action: 'Deny', to: [{ networks: ['10.0.0.2/32'] }] }] })],
       'denied',
     ],
   ])('%s', (_, objects, verdict) => {
@@ -185,7 +197,7 @@ it.each([
   ['a host network Pod', [isolateDb], [pods[0], pod('b/db', { spec: { hostNetwork: true } })]],
   [
     'an unknown Pod address',
-    [cluster('x', 'Admin', 1, { egress: [{ action: 'Deny', to: [{ networks: ['10.0.0.0/8'] }] }] })],
+    [clusterPolicy('x', 'Admin', 1, { egress: [{ action: 'Deny', to: [{ networks: ['10.0.0.0/8'] }] }] })],
     [pod('a/web'), pod('b/db')],
   ],
 ])('returns an unknown verdict for %s', (_, objects, workloads) => {
@@ -199,8 +211,8 @@ it.each([
   policy('b/p', { ingress: [{ ports: [{ port: 90, endPort: 80 }] }] }),
   policy('b/p', { ingress: 'all' }),
   policy('b/p', { podSelector: { matchExpressions: [{ key: 'a', operator: 'Like' }] } }),
-  cluster('p', 'Admin', 1, fromAll('Drop')),
-  cluster('p', 'Admin', 1, { ingress: [{ action: 'Deny', from: [{ future: {} }] }] }),
+  clusterPolicy('p', 'Admin', 1, fromAll('Drop')),
+  clusterPolicy('p', 'Admin', 1, { ingress: [{ action: 'Deny', from: [{ future: {} }] }] }),
 ])('reports a malformed policy and returns an unknown verdict: %j', malformed => {
   expect(checkReachability([malformed]).verdict).toBe('unknown')
   expect(networkProblems(createModel([malformed]), [])).toMatchObject([

@@ -66,7 +66,7 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
   const { spec } = object
   const isNamespaced = ref.kind === 'NetworkPolicy'
   const problems: string[] = []
-  function guarded<Value>(field: string, read: () => Value, fallback: Value): Value {
+  function tryRead<Value>(field: string, read: () => Value, fallback: Value): Value {
     try {
       return read()
     } catch (error) {
@@ -75,7 +75,7 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
       return fallback
     }
   }
-  const subject = guarded<PeerSelector>(
+  const subject = tryRead<PeerSelector>(
     isNamespaced ? 'spec.podSelector' : 'spec.subject',
     () =>
       isNamespaced
@@ -83,11 +83,11 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
         : clusterPeer(at(spec, 'subject')),
     { type: 'malformed' },
   )
-  const stray = unknownField(spec, ['podSelector', 'policyTypes', ...directions])
+  const unknownKey = unknownField(spec, ['podSelector', 'policyTypes', ...directions])
   const isolated = isNamespaced
-    ? guarded(
-        `spec.${stray ?? 'policyTypes'}`,
-        () => (stray === undefined ? isolatedDirections(spec) : fail('unknown field')),
+    ? tryRead(
+        `spec.${unknownKey ?? 'policyTypes'}`,
+        () => (unknownKey === undefined ? isolatedDirections(spec) : fail('unknown field')),
         null,
       )
     : directions
@@ -100,7 +100,7 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
       // A malformed rule may match any traffic and may have any effect.
       const actions: readonly Action[] = isNamespaced ? ['allow'] : ['allow', 'deny']
       const peers = [{ type: 'malformed' } as const]
-      const unknown = actions.map(action => ({
+      const fallbackRules = actions.map(action => ({
         field,
         name: '',
         action,
@@ -108,10 +108,10 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
         ports: allPorts,
         namedPorts: [],
       }))
-      return guarded<readonly NetworkRule[]>(
+      return tryRead<readonly NetworkRule[]>(
         field,
         () => [{ field, ...readRule(rule ?? {}, direction, ref) }],
-        unknown,
+        fallbackRules,
       )
     })
   }
@@ -130,7 +130,7 @@ const directions: readonly string[] = ['ingress', 'egress']
 
 /** Without `policyTypes`, a policy isolates ingress, and egress if it has egress rules. */
 function isolatedDirections(spec: unknown): readonly string[] {
-  const types = list(spec, 'policyTypes').map(type => stringOf(type).toLowerCase())
+  const types = readList(spec, 'policyTypes').map(type => stringOf(type).toLowerCase())
   if (!types.every(type => directions.includes(type))) fail('expected Ingress or Egress')
   if (types.length > 0) return types
   const egress = at(spec, 'egress') ?? []
@@ -153,8 +153,8 @@ function readRule(
   const peersKey = direction === 'ingress' ? 'from' : 'to'
   const portsKey = kind === 'ClusterNetworkPolicy' ? 'protocols' : 'ports'
   checkFields(rule, 'a rule', [peersKey, portsKey, ...(kind === 'NetworkPolicy' ? [] : ['name', 'action'])])
-  const peers = list(rule, peersKey)
-  const ports = list(rule, portsKey).map(kind === 'NetworkPolicy' ? namespacedPort : clusterPort)
+  const peers = readList(rule, peersKey)
+  const ports = readList(rule, portsKey).map(kind === 'NetworkPolicy' ? namespacedPort : clusterPort)
   const common = {
     name: textAt(rule, 'name'),
     ports: ports.length === 0 ? allPorts : unionAll(ports.flatMap(port => ('name' in port ? [] : [port]))),
@@ -172,7 +172,7 @@ function readRule(
   }
 }
 
-function list(parent: unknown, key: string): readonly unknown[] {
+function readList(parent: unknown, key: string): readonly unknown[] {
   const value = at(parent, key) ?? []
   return Array.isArray(value) ? value : fail(`${key} must be a list`)
 }
@@ -187,17 +187,17 @@ function checkFields(value: unknown, description: string, known: readonly string
   if (unknown !== undefined) fail(`${description} has no field "${unknown}"`)
 }
 
-function selector(value: unknown): LabelSelector {
+function readSelector(value: unknown): LabelSelector {
   if (!isMapping(value)) fail('a selector must be an object')
   checkFields(value, 'a selector', ['matchLabels', 'matchExpressions'])
   const isRequirement = (entry: unknown): boolean => isMapping(entry) && Array.isArray(entry.values ?? [])
-  if (!isMapping(value.matchLabels ?? {}) || !list(value, 'matchExpressions').every(isRequirement))
+  if (!isMapping(value.matchLabels ?? {}) || !readList(value, 'matchExpressions').every(isRequirement))
     fail('the selector is malformed')
   const parsed = toLabelSelector(value)
   return parsed.ok ? parsed.selector : fail(parsed.problem.message)
 }
 
-function block(cidr: unknown): Ranges {
+function readCidr(cidr: unknown): Ranges {
   return parseBlock(stringOf(cidr)) ?? fail(`"${stringOf(cidr)}" is not a CIDR block`)
 }
 
@@ -210,31 +210,33 @@ function namespacedPeer(peer: unknown, namespace: string): PeerSelector {
   if (isSet(peer, 'ipBlock'))
     return {
       type: 'addresses',
-      addresses: subtract(block(at(ipBlock, 'cidr')), unionAll(list(ipBlock, 'except').map(block))),
+      addresses: subtract(readCidr(at(ipBlock, 'cidr')), unionAll(readList(ipBlock, 'except').map(readCidr))),
     }
   return {
     type: 'pods',
-    namespaces: selector(namespaceSelector ?? { matchLabels: { 'kubernetes.io/metadata.name': namespace } }),
-    pods: selector(podSelector ?? {}),
+    namespaces: readSelector(
+      namespaceSelector ?? { matchLabels: { 'kubernetes.io/metadata.name': namespace } },
+    ),
+    pods: readSelector(podSelector ?? {}),
   }
 }
 
 function clusterPeer(peer: unknown): PeerSelector {
   if (isSet(peer, 'namespaces'))
-    return { type: 'pods', namespaces: selector(at(peer, 'namespaces')), pods: [] }
+    return { type: 'pods', namespaces: readSelector(at(peer, 'namespaces')), pods: [] }
   if (isSet(peer, 'pods'))
     return {
       type: 'pods',
-      namespaces: selector(at(peer, 'pods', 'namespaceSelector') ?? {}),
-      pods: selector(at(peer, 'pods', 'podSelector') ?? {}),
+      namespaces: readSelector(at(peer, 'pods', 'namespaceSelector') ?? {}),
+      pods: readSelector(at(peer, 'pods', 'podSelector') ?? {}),
     }
   if (isSet(peer, 'networks'))
-    return { type: 'addresses', addresses: unionAll(list(peer, 'networks').map(block)) }
+    return { type: 'addresses', addresses: unionAll(readList(peer, 'networks').map(readCidr)) }
   const field = ['nodes', 'domainNames'].find(key => isSet(peer, key))
   return field === undefined ? fail('no known selector is set') : { type: 'unresolved', field }
 }
 
-function ports(protocol: unknown, start: unknown, end: unknown): Ranges {
+function readPorts(protocol: unknown, start: unknown, end: unknown): Ranges {
   return (
     portRange(protocol ?? 'TCP', start ?? undefined, end ?? undefined) ??
     fail('invalid protocol or port range')
@@ -246,7 +248,7 @@ function namespacedPort(entry: unknown): Ranges | NamedPort {
   checkFields(entry, 'a port', ['protocol', 'port', 'endPort'])
   if (typeof port === 'string' && /^\d+$/.test(port)) fail('a port number must not be quoted')
   if (typeof port === 'string') return { name: port, protocol: stringOf(protocol) || 'TCP' }
-  return ports(protocol, port, endPort ?? port)
+  return readPorts(protocol, port, endPort ?? port)
 }
 
 function clusterPort(entry: unknown): Ranges | NamedPort {
@@ -254,10 +256,10 @@ function clusterPort(entry: unknown): Ranges | NamedPort {
   if (name !== '') return { name, protocol: '' }
   if (isSet(entry, 'portNumber') || isSet(entry, 'portRange')) {
     const { protocol, port, start, end } = fieldsOf(at(entry, 'portNumber') ?? at(entry, 'portRange'))
-    return ports(protocol, port ?? start ?? 0, port ?? end ?? 0)
+    return readPorts(protocol, port ?? start ?? 0, port ?? end ?? 0)
   }
   const protocol =
     protocols.find(candidate => isSet(entry, candidate.toLowerCase())) ?? fail('no known port field is set')
   const { number, range } = fieldsOf(at(entry, protocol.toLowerCase(), 'destinationPort'))
-  return ports(protocol, number ?? at(range, 'start'), number ?? at(range, 'end'))
+  return readPorts(protocol, number ?? at(range, 'start'), number ?? at(range, 'end'))
 }

@@ -74,16 +74,17 @@ export function findTargets(
   const addresses = parseBlock(text)
   const name = addresses === null ? fullName(model, text) : ''
   const isNamed = (ref: NetworkRef): boolean => refId(ref).toLowerCase() === name
-  const isSingle = addresses !== null && (addresses[1] ?? 0n) - (addresses[0] ?? 0n) === 1n
+  const isSingleIp = addresses !== null && (addresses[1] ?? 0n) - (addresses[0] ?? 0n) === 1n
   const service = model.services.find(
-    candidate => isNamed(refOf(candidate)) || (isSingle && overlaps(addresses, clusterAddresses(candidate))),
+    candidate =>
+      isNamed(refOf(candidate)) || (isSingleIp && overlaps(addresses, clusterAddresses(candidate))),
   )
   if (service !== undefined)
     return serviceTargets(model, service, ports, isHeadless(service) && !covers(ports, allPorts))
   const workloads = toTargets(model.workloads).filter(({ peer, endpoint }) =>
     addresses === null
       ? peer.ref !== null && isNamed(peer.ref)
-      : isSingle && endpoint.pod?.isHostNetwork === false && covers(endpoint.addresses, addresses),
+      : isSingleIp && endpoint.pod?.isHostNetwork === false && covers(endpoint.addresses, addresses),
   )
   if (workloads.length > 0) return workloads
   if (addresses !== null)
@@ -103,8 +104,8 @@ function fullName(model: NetworkModel, text: string): string {
   const filterByName = (refs: readonly NetworkRef[]): readonly NetworkRef[] =>
     refs.filter(({ namespace, name }) => text === name || text === `${namespace}/${name}`)
   const workloads = filterByName(model.workloads.map(({ ref }) => ref))
-  const [only, ...others] = workloads.length > 0 ? workloads : filterByName(model.services.map(refOf))
-  return (only === undefined || others.length > 0 ? text : refId(only)).toLowerCase()
+  const [first, ...others] = workloads.length > 0 ? workloads : filterByName(model.services.map(refOf))
+  return (first === undefined || others.length > 0 ? text : refId(first)).toLowerCase()
 }
 
 /** Clients of a headless Service connect directly to its Pods, so no port is translated. */
@@ -163,33 +164,34 @@ export function explain(
       const ends = [source.endpoint, target.endpoint] as const
       const { allowed, uncertain } =
         onSameNode(...ends) === 'all' ? model.outcome('egress', ...ends) : model.between(...ends)
-      const certain = intersect(target.ports, subtract(allowed, uncertain))
+      const allowedPorts = intersect(target.ports, subtract(allowed, uncertain))
       const isUncertain = overlaps(uncertain, target.ports)
       return withExemption(model, source, target, {
         from: peerRef(source),
         to: peerRef(target),
-        verdict: covers(certain, target.ports)
+        verdict: covers(allowedPorts, target.ports)
           ? 'allowed'
-          : certain.length > 0
+          : allowedPorts.length > 0
             ? 'partial'
             : isUncertain
               ? 'unknown'
               : 'denied',
-        ports: toPorts(certain),
+        ports: toPorts(allowedPorts),
         egress: decisions(model.steps('egress', source.endpoint, target.endpoint), target.ports),
         ingress: decisions(model.steps('ingress', target.endpoint, source.endpoint), target.ports),
       })
     }),
   )
   const verdicts = new Set(paths.map(({ verdict }) => verdict))
-  const [only = 'unknown'] = verdicts
-  return { verdict: verdicts.size <= 1 ? only : verdicts.has('unknown') ? 'unknown' : 'partial', paths }
+  const [first = 'unknown'] = verdicts
+  return { verdict: verdicts.size <= 1 ? first : verdicts.has('unknown') ? 'unknown' : 'partial', paths }
 }
 
 function withExemption(model: NetworkModel, source: Target, target: Target, path: NetworkPath): NetworkPath {
   const isSelf = source.endpoint === target.endpoint && !target.isProxied
   const onNode = onSameNode(source.endpoint, target.endpoint)
-  if (!isSelf && (onNode === 'none' || model.selecting('ingress', target.endpoint).length === 0)) return path
+  if (!isSelf && (onNode === 'none' || model.policiesFor('ingress', target.endpoint).length === 0))
+    return path
   const exemption = isSelf
     ? 'A Pod can always reach itself.'
     : 'A Pod always accepts traffic from its own node.'

@@ -49,8 +49,8 @@ export function workloadFacts(object: KubeObject): WorkloadFacts {
     ...listAt(template, 'spec', 'initContainers'),
   ]
   const addressesAt = (field: string): Ranges => {
-    const listed = listAt(template, 'status', `${field}s`).map(entry => textAt(entry, 'ip'))
-    return unionAll([textAt(template, 'status', field), ...listed].map(entry => parseBlock(entry) ?? []))
+    const ips = listAt(template, 'status', `${field}s`).map(entry => textAt(entry, 'ip'))
+    return unionAll([textAt(template, 'status', field), ...ips].map(entry => parseBlock(entry) ?? []))
   }
   return {
     ref,
@@ -83,8 +83,12 @@ function controllerLabels({ kind, metadata, spec }: KubeObject): Labels {
   if (kind === 'StatefulSet' || kind === 'DaemonSet') return { 'controller-revision-hash': generated }
   if (!kind.endsWith('Job') || at(spec, 'manualSelector') === true) return {}
   const name = kind === 'Job' ? metadata.name : generated
-  const legacy = { 'job-name': name, 'controller-uid': generated }
-  return { ...legacy, 'batch.kubernetes.io/job-name': name, 'batch.kubernetes.io/controller-uid': generated }
+  const legacyLabels = { 'job-name': name, 'controller-uid': generated }
+  return {
+    ...legacyLabels,
+    'batch.kubernetes.io/job-name': name,
+    'batch.kubernetes.io/controller-uid': generated,
+  }
 }
 
 function replicaLabels({ kind, metadata, spec }: KubeObject): readonly Labels[] | undefined {

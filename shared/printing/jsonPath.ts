@@ -189,13 +189,13 @@ class Evaluation {
   #passes({ left, comparison }: Filter, item: unknown): boolean {
     const read = (operand: Operand) =>
       'path' in operand ? this.run(operand.path, [item]) : [operand.literal]
-    const lefts = read(left)
-    if (comparison === undefined) return lefts.length > 0
-    const rights = read(comparison.right)
-    if (lefts.length === 0 || rights.length === 0) return false
-    if (lefts.length > 1 || rights.length > 1)
+    const leftValues = read(left)
+    if (comparison === undefined) return leftValues.length > 0
+    const rightValues = read(comparison.right)
+    if (leftValues.length === 0 || rightValues.length === 0) return false
+    if (leftValues.length > 1 || rightValues.length > 1)
       throw new JsonPathError('a filter can compare only single values')
-    return compare(lefts[0], comparison.operator, rights[0])
+    return compare(leftValues[0], comparison.operator, rightValues[0])
   }
 }
 

@@ -103,10 +103,10 @@ class RuleSearch {
 
   #getItems(lookup: ListLookup): readonly KubeObject[] {
     if (lookup.state === 'unknown') {
-      this.#recordUnknown(lookup.reason, lookup.gap)
+      this.#recordUnknown(lookup.reason, lookup.error)
       return []
     }
-    if (lookup.gap !== undefined) this.#recordUnknown(lookup.gap.message, lookup.gap)
+    if (lookup.error !== undefined) this.#recordUnknown(lookup.error.message, lookup.error)
     return lookup.items
   }
 
@@ -130,7 +130,7 @@ class RuleSearch {
     const isCluster = kind === 'ClusterRole'
     const lookup = listObjects(this.#source, isCluster ? clusterRoles : roles, isCluster ? '' : namespace)
     const role = this.#getItems(lookup).find(candidate => identityOf(candidate).name === name)
-    if (role === undefined && lookup.state === 'known' && lookup.gap === undefined)
+    if (role === undefined && lookup.state === 'known' && lookup.error === undefined)
       this.#errors.add(`${kind.toLowerCase()}.rbac.authorization.k8s.io ${JSON.stringify(name)} not found`)
     return role !== undefined && rulesAllow(role, this.#request)
   }

@@ -41,7 +41,7 @@ function createSubtractor(
   return (rules, owned) => (rules.length === 0 ? rules : byOwned(owned)(rules))
 }
 
-function singlePermissions(rules: Rules): Rules {
+function splitPermissions(rules: Rules): Rules {
   if (rules.reduce((sum, { rule }) => sum + permissionCount(rule), 0) > maxPermissions)
     throw new TooManyPermissions()
   return rules.flatMap(bound => breakDownRule(bound.rule).map(rule => ({ ...bound, rule })))
@@ -51,7 +51,7 @@ function singlePermissions(rules: Rules): Rules {
  * Finds the permissions that bindings grant beyond those a user has in `model`. Many bindings share a role,
  * so each pair of roles is compared only once. Throws `TooManyPermissions` past the limit.
  */
-export function missingFrom(
+export function createGapFinder(
   model: AccessModel,
 ): (identity: Subject, bindings: readonly Binding[]) => readonly Binding[] {
   const serialize = memoize(({ rule }: BoundRule) => JSON.stringify(rule))
@@ -62,7 +62,7 @@ export function missingFrom(
   const withoutCovered = createSubtractor(
     owned => part => owned.some(({ rule }) => ruleCovers(rule, part.rule)),
   )
-  const splitRules = memoize(singlePermissions)
+  const splitRules = memoize(splitPermissions)
   const withoutUrls = memoize((parts: Rules) => parts.filter(({ rule }) => rule.nonResourceURLs.length === 0))
   return (identity, bindings) => {
     if (identity.groups.includes(masters.name)) return []
@@ -104,7 +104,7 @@ export function changedPermissions(before: AccessModel, after: AccessModel): rea
         changes.set(subjectKey(subject), change)
         change[side].push(binding)
       }
-  const [findMissingBefore, findMissingAfter] = [missingFrom(before), missingFrom(after)]
+  const [findMissingBefore, findMissingAfter] = [createGapFinder(before), createGapFinder(after)]
   return [...changes.values()].flatMap(({ subject, ...bindings }) => {
     const identity = identityOfSubject(subject)
     const [gained, lost] = [

@@ -44,9 +44,9 @@ export interface EscalationRule {
 const rbac = (resource: string): string => `${resource}.rbac.authorization.k8s.io`
 const admission = (resource: string): string => `${resource}.admissionregistration.k8s.io`
 const csr = 'certificatesigningrequests.certificates.k8s.io'
-const reads = ['get', 'list', 'watch']
-const writes = ['create', 'update', 'patch']
-const shells = ['pods/exec', 'pods/attach']
+const readVerbs = ['get', 'list', 'watch']
+const writeVerbs = ['create', 'update', 'patch']
+const execResources = ['pods/exec', 'pods/attach']
 const workloads = [
   'replicationcontrollers',
   'deployments.apps',
@@ -93,7 +93,7 @@ function writeRequests(
   namespace: string,
   context: EscalationContext,
 ): readonly AccessRequest[] {
-  return writes.flatMap(verb =>
+  return writeVerbs.flatMap(verb =>
     (verb === 'create' ? [''] : getResourceNames(verb, resource, context)).map(name =>
       request(verb, resource, namespace, name),
     ),
@@ -116,10 +116,13 @@ export const escalationRules: readonly EscalationRule[] = [
   {
     id: 'bind',
     summary: 'bind any role to itself',
-    uses: { verbs: ['bind', ...writes], resources: ['clusterroles', 'clusterrolebindings', 'rolebindings'] },
+    uses: {
+      verbs: ['bind', ...writeVerbs],
+      resources: ['clusterroles', 'clusterrolebindings', 'rolebindings'],
+    },
     needs: byScope((namespace, { adminRoles }) =>
       [...adminRoles, ...(namespace === '' ? [] : ['admin', 'edit'])].flatMap(role =>
-        writes.map(verb => [
+        writeVerbs.map(verb => [
           request('bind', rbac('clusterroles'), namespace, role),
           request(verb, rbac(namespace === '' ? 'clusterrolebindings' : 'rolebindings'), namespace),
         ]),
@@ -194,9 +197,9 @@ export const escalationRules: readonly EscalationRule[] = [
   {
     id: 'token-secret',
     summary: 'read a token Secret of',
-    uses: { verbs: [...reads, 'create'], resources: ['secrets'] },
+    uses: { verbs: [...readVerbs, 'create'], resources: ['secrets'] },
     needs: forAccounts(({ namespace }, context) =>
-      reads.flatMap(verb => [
+      readVerbs.flatMap(verb => [
         [request(verb, 'secrets', namespace), request('create', 'secrets', namespace)],
         ...representativeNames(context.tokens, context).map(name => [
           request(verb, 'secrets', namespace, name),
@@ -207,7 +210,7 @@ export const escalationRules: readonly EscalationRule[] = [
   {
     id: 'create-pod',
     summary: 'run a Pod as',
-    uses: { verbs: writes, resources: ['pods', ...workloads.map(pluralOf)] },
+    uses: { verbs: writeVerbs, resources: ['pods', ...workloads.map(pluralOf)] },
     needs: forAccounts(({ namespace }, context) => [
       [request('create', 'pods', namespace)],
       ...workloads.flatMap(resource => writeRequests(resource, namespace, context).map(item => [item])),
@@ -216,10 +219,15 @@ export const escalationRules: readonly EscalationRule[] = [
   {
     id: 'enter-pod',
     summary: 'run commands in a Pod of',
-    uses: { verbs: ['get', ...writes], resources: ['pods', 'pods/ephemeralcontainers', ...shells] },
+    uses: {
+      verbs: ['get', ...writeVerbs],
+      resources: ['pods', 'pods/ephemeralcontainers', ...execResources],
+    },
     needs: forAccounts(({ namespace }, context) =>
       representativeNames(context.pods, context).flatMap(name => [
-        ...context.execVerbs.flatMap(verb => shells.map(item => [request(verb, item, namespace, name)])),
+        ...context.execVerbs.flatMap(verb =>
+          execResources.map(item => [request(verb, item, namespace, name)]),
+        ),
         ...['update', 'patch'].flatMap(verb =>
           ['pods/ephemeralcontainers', 'pods'].map(resource => [request(verb, resource, namespace, name)]),
         ),
@@ -230,7 +238,7 @@ export const escalationRules: readonly EscalationRule[] = [
     id: 'approve-csr',
     summary: 'issue itself a client certificate for',
     uses: {
-      verbs: ['approve', ...writes],
+      verbs: ['approve', ...writeVerbs],
       resources: ['signers', pluralOf(csr), `${pluralOf(csr)}/approval`],
     },
     // The API server rejects certificate requests for system:masters.
@@ -257,7 +265,7 @@ export const escalationRules: readonly EscalationRule[] = [
     id: 'admission',
     summary: 'use mutating admission to inject a container into the Pods of',
     uses: {
-      verbs: writes,
+      verbs: writeVerbs,
       resources: [
         'mutatingwebhookconfigurations',
         'mutatingadmissionpolicies',

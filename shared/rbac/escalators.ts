@@ -17,7 +17,7 @@ export interface Escalator {
 type TargetFacts = Pick<EscalationContext, 'pods' | 'tokens' | 'isAdmin'>
 
 /** An escalation rule for which a binding grants at least one required permission. */
-interface Foothold {
+interface RuleMatch {
   readonly namespace: string
   readonly rule: EscalationRule
   readonly names: readonly string[]
@@ -38,18 +38,18 @@ function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): 
   else if (list.at(-1) !== value) list.push(value)
 }
 
-function footholdsBySubject(model: AccessModel): ReadonlyMap<string, readonly Foothold[]> {
-  const byRole = new Map<Binding['rules'], readonly Omit<Foothold, 'namespace'>[]>()
-  const bySubject = new Map<string, Foothold[]>()
+function matchesBySubject(model: AccessModel): ReadonlyMap<string, readonly RuleMatch[]> {
+  const byRole = new Map<Binding['rules'], readonly Omit<RuleMatch, 'namespace'>[]>()
+  const bySubject = new Map<string, RuleMatch[]>()
   for (const { ref, rules, subjects } of model.bindings) {
-    const roleFootholds =
+    const roleMatches =
       byRole.get(rules) ??
       escalationRules.flatMap(rule => {
         const used = (rules ?? []).filter(entry => isUsedBy(rule, entry.rule))
         return used.length === 0 ? [] : { rule, names: used.flatMap(entry => entry.rule.resourceNames) }
       })
-    byRole.set(rules, roleFootholds)
-    for (const entry of roleFootholds)
+    byRole.set(rules, roleMatches)
+    for (const entry of roleMatches)
       for (const subject of subjects)
         append(bySubject, subjectKey(subject), { ...entry, namespace: ref.namespace })
   }
@@ -60,19 +60,19 @@ export class Escalators {
   readonly #byNamespace = new Map<string, Escalator[]>()
   /** Keyed by `namespace/name`, for each entry in `resourceNames`. */
   readonly #byName = new Map<string, Escalator[]>()
-  readonly #tried = new Set<string>()
+  readonly #seenKeys = new Set<string>()
 
   constructor(model: AccessModel, subjects: readonly RbacSubject[]) {
-    const bySubject = footholdsBySubject(model)
+    const bySubject = matchesBySubject(model)
     for (const subject of subjects) {
       const identity = identityOfSubject(subject)
-      const footholds = subjectKeysOf(identity).flatMap(key => bySubject.get(key) ?? [])
-      if (footholds.length === 0) continue
+      const ruleMatches = subjectKeysOf(identity).flatMap(key => bySubject.get(key) ?? [])
+      if (ruleMatches.length === 0) continue
       const scopesOf = (id: string): readonly string[] =>
-        footholds.filter(({ rule }) => rule.id === id).map(({ namespace }) => namespace)
-      const rules = escalationRules.filter(rule => footholds.some(entry => entry.rule === rule))
+        ruleMatches.filter(({ rule }) => rule.id === id).map(({ namespace }) => namespace)
+      const rules = escalationRules.filter(rule => ruleMatches.some(entry => entry.rule === rule))
       const escalator = { subject, identity, rules, impersonatesIn: scopesOf('impersonate') }
-      for (const { namespace, names } of footholds) {
+      for (const { namespace, names } of ruleMatches) {
         append(this.#byNamespace, namespace, escalator)
         for (const name of names) append(this.#byName, `${namespace}/${name}`, escalator)
       }
@@ -91,8 +91,8 @@ export class Escalators {
     const names = [target, ...pods, ...tokens].map(({ name }) => name)
     const lists = [...new Set(['', target.namespace])].flatMap(namespace => {
       const key = `${shape} ${namespace}`
-      const general = this.#tried.has(key) ? [] : (this.#byNamespace.get(namespace) ?? [])
-      this.#tried.add(key)
+      const general = this.#seenKeys.has(key) ? [] : (this.#byNamespace.get(namespace) ?? [])
+      this.#seenKeys.add(key)
       return [general, ...names.map(name => this.#byName.get(`${namespace}/${name}`) ?? [])]
     })
     return new Set(lists.flat())

@@ -35,4 +35,4 @@ export interface AuthorizationResult {
 }
 
 /** Synchronous. Returns undefined if the decision is not available yet. */
-export type AuthorizationLookup = (question: AuthorizationQuery) => AuthorizationResult | undefined
+export type AuthorizationLookup = (query: AuthorizationQuery) => AuthorizationResult | undefined

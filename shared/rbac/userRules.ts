@@ -27,7 +27,7 @@ export interface UserRules {
   /** API server error messages for bound roles that do not exist. */
   readonly errors: readonly string[]
   /** Set if `rules` may be incomplete. */
-  readonly missing: UnknownLookup | null
+  readonly failedLookup: UnknownLookup | null
 }
 
 /**
@@ -42,21 +42,21 @@ export function resolveUserRules(
 ): UserRules {
   const rules: RoleRule[] = []
   const errors = new Set<string>()
-  let missing: UnknownLookup | null = null
+  let incomplete: UnknownLookup | null = null
   const collect = (lookup: ListLookup, scope: string): void => {
-    missing ??= checkIncomplete(lookup)
+    incomplete ??= checkIncomplete(lookup)
     if (lookup.state === 'unknown') return
     for (const binding of lookup.items) {
       if (findMatchingSubject(binding, user, scope) === null) continue
       const role = referencedRules(source, fieldsOf(binding.roleRef), scope, resource)
       if (role.state === 'found') rules.push(...role.rules)
       else if (role.state === 'absent') errors.add(role.message)
-      else missing ??= role
+      else incomplete ??= role
     }
   }
   collect(listObjects(source, clusterRoleBindings, ''), '')
   if (namespace !== '') collect(listObjects(source, roleBindings, namespace), namespace)
-  return { rules, errors: [...errors], missing }
+  return { rules, errors: [...errors], failedLookup: incomplete }
 }
 
 export type ReferencedRules =

@@ -334,11 +334,11 @@ describe('admission plugins compared with a real server', () => {
     const differing = new Set<string>()
     const mismatches: string[] = []
     for (const [title, object] of requests) {
-      const theirs = await dryRun(object)
-      const ours = predict(toCreateRequest(object))
+      const expected = await dryRun(object)
+      const actual = predict(toCreateRequest(object))
       const parts = ['message', 'warnings', 'object'] as const
       for (const part of parts) {
-        const [a, b] = [theirs[part], ours[part]].map(value => JSON.stringify(sortKeys(value)))
+        const [a, b] = [expected[part], actual[part]].map(value => JSON.stringify(sortKeys(value)))
         if (a === b) continue
         differing.add(title)
         mismatches.push(`${title}, ${part}:\n  ${a}\n  ${b}`)

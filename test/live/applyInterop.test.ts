@@ -114,22 +114,23 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
   })
 
   it('stores the same Deployment and annotation as kubectl apply --server-side', async () => {
-    const [ours, theirs] = [newRef('deployments', 'apps'), newRef('deployments', 'apps')]
+    const [gatehouseRef, kubectlRef] = [newRef('deployments', 'apps'), newRef('deployments', 'apps')]
     const env = [
       { name: 'A', value: '1' },
       { name: 'B', value: '2' },
     ]
     const changed = { image: 'app:2', env: env.slice(1) }
-    for (const ref of [ours, theirs]) await kubectl(command, deployment(ref, { env, args: ['x'] }))
-    const plan = await app.plan(deployment(ours, changed))
+    for (const ref of [gatehouseRef, kubectlRef])
+      await kubectl(command, deployment(ref, { env, args: ['x'] }))
+    const plan = await app.plan(deployment(gatehouseRef, changed))
     await send(plan)
-    await kubectl('apply --server-side', deployment(theirs, changed))
+    await kubectl('apply --server-side', deployment(kubectlRef, changed))
     const stored = async (ref: ObjectRef) => {
       const { spec, metadata } = await app.get(ref)
       return JSON.stringify([spec, metadata.annotations?.[lastApplied]]).replaceAll(ref.name, '')
     }
-    expect(await stored(ours)).toBe(await stored(theirs))
-    expect(plan.steps.at(-1)?.result?.spec).toEqual((await app.get(ours)).spec)
+    expect(await stored(gatehouseRef)).toBe(await stored(kubectlRef))
+    expect(plan.steps.at(-1)?.result?.spec).toEqual((await app.get(gatehouseRef)).spec)
   })
 
   it.each([
@@ -287,16 +288,16 @@ describe.each(['data', 'stringData'])('a Secret that kubectl applied with %s', f
     ],
   ])('does not retain the previous password after %s or after undoing it', async (_name, write) => {
     const ref = newRef('secrets')
-    const anyForm = (value: string) => new RegExp(`${value}|${base64(value)}`)
+    const plainOrBase64 = (value: string) => new RegExp(`${value}|${base64(value)}`)
     await kubectl('apply', secret(ref, old, { user: encode('admin') }))
     const plan = await write(ref)
-    for (const value of [old, next]) expect(JSON.stringify(plan)).not.toMatch(anyForm(value))
+    for (const value of [old, next]) expect(JSON.stringify(plan)).not.toMatch(plainOrBase64(value))
     const run = await send(plan)
     const stored = await app.get(ref)
-    expect(JSON.stringify(stored)).not.toMatch(anyForm(old))
+    expect(JSON.stringify(stored)).not.toMatch(plainOrBase64(old))
     expect(stored.metadata.annotations).toHaveProperty([lastApplied])
     await send(undo(run))
-    expect(JSON.stringify(await app.get(ref))).not.toMatch(anyForm(next))
+    expect(JSON.stringify(await app.get(ref))).not.toMatch(plainOrBase64(next))
     expect(await getData(ref)).toEqual({ password: base64(old), user: base64('admin') })
   })
 })

@@ -97,10 +97,10 @@ async function loadShape({ apiVersion, kind }: KubeObject): Promise<Shape> {
 /** Applies defaults and removes server-managed fields, for comparison. */
 function normalize(object: KubeObject): unknown {
   const { group, version } = parseApiVersion(object.apiVersion)
-  const plain = JSON.parse(JSON.stringify(object)) as Record<string, unknown>
+  const copy = JSON.parse(JSON.stringify(object)) as Record<string, unknown>
   const defaulted = group.includes('.example')
-    ? withThingDefaults(plain)
-    : withDefaults({ group, version, kind: object.kind }, plain as never).object
+    ? withThingDefaults(copy)
+    : withDefaults({ group, version, kind: object.kind }, copy as never).object
   const {
     metadata,
     status: _status,
@@ -230,16 +230,23 @@ it('predicts the same object and conflicts as the API server', {
             conflicts,
           })
       } else {
-        const [ours, theirs] = [normalize(predicted.object), normalize(response.object)]
+        const [predictedObject, serverObject] = [normalize(predicted.object), normalize(response.object)]
         const [predictedOwners, expected] = [
           normalizeManagedFields(predicted.object),
           normalizeManagedFields(response.object),
         ]
-        if (conflicts.length === 0 && isEqual(ours, theirs) && isEqual(predictedOwners, expected)) agreed++
+        if (
+          conflicts.length === 0 &&
+          isEqual(predictedObject, serverObject) &&
+          isEqual(predictedOwners, expected)
+        )
+          agreed++
         else
           differences.push({
             ...{ index, edit, manager, force, conflicts },
-            ...(isEqual(ours, theirs) ? {} : { changes: listChanges(compare(ours, theirs)) }),
+            ...(isEqual(predictedObject, serverObject)
+              ? {}
+              : { changes: listChanges(compare(predictedObject, serverObject)) }),
             ...(isEqual(predictedOwners, expected) ? {} : { owned: predictedOwners, told: expected }),
           })
       }

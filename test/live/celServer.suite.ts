@@ -87,11 +87,11 @@ async function diffValues(): Promise<readonly string[]> {
         expect: { outcome: 'allowed' },
       },
     })
-    const [theirs, ours] = [record.seen.warnings, simulateRequest(base, record).warnings]
-    expect(theirs.length, policy).toBeGreaterThan(0)
+    const [observed, predicted] = [record.seen.warnings, simulateRequest(base, record).warnings]
+    expect(observed.length, policy).toBeGreaterThan(0)
     return [
-      ...theirs.filter(item => !ours.includes(item)).map(item => `server: ${item}`),
-      ...ours.filter(item => !theirs.includes(item)).map(item => `ours: ${item}`),
+      ...observed.filter(item => !predicted.includes(item)).map(item => `server: ${item}`),
+      ...predicted.filter(item => !observed.includes(item)).map(item => `ours: ${item}`),
     ]
   })
   return mismatches.flat()

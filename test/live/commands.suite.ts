@@ -49,17 +49,17 @@ const gatehouse = (...args: readonly string[]) =>
 /** Runs `get` in both tools concurrently, so that the printed ages are close. */
 async function runBoth(...args: readonly string[]) {
   const startedAt = Date.now()
-  const [ours, theirs] = await Promise.all([gatehouse('get', ...args), cluster.kubectl(['get', ...args])])
-  expect([ours.code, ours.stderr], args.join(' ')).toEqual([0, ''])
-  return { ours: ours.stdout, theirs: theirs.stdout, elapsedMs: Date.now() - startedAt }
+  const [actual, expected] = await Promise.all([gatehouse('get', ...args), cluster.kubectl(['get', ...args])])
+  expect([actual.code, actual.stderr], args.join(' ')).toEqual([0, ''])
+  return { actual: actual.stdout, expected: expected.stdout, elapsedMs: Date.now() - startedAt }
 }
 
 it('prints the same header, rows and cells as kubectl get', async () => {
   const mismatches: string[] = []
   for (const kind of printedKinds) {
     const difference = async () => {
-      const { ours, theirs, elapsedMs } = await runBoth(kind, '-A', '-o', 'wide')
-      return diffTables(parseTable(ours), parseTable(theirs), elapsedMs)[0]
+      const { actual, expected, elapsedMs } = await runBoth(kind, '-A', '-o', 'wide')
+      return diffTables(parseTable(actual), parseTable(expected), elapsedMs)[0]
     }
     // Controllers can change a list, such as Events, between the two requests.
     const first = (await difference()) && (await difference()) && (await difference())
@@ -72,38 +72,38 @@ it('prints the same header, rows and cells as kubectl get', async () => {
     'all',
   )
   expect(mismatches).toEqual([])
-  const { ours, theirs, elapsedMs } = await runBoth('pods', '-n', 'lists')
-  expect(diffTables(parseTable(ours), parseTable(theirs), elapsedMs)).toEqual([])
+  const { actual, expected, elapsedMs } = await runBoth('pods', '-n', 'lists')
+  expect(diffTables(parseTable(actual), parseTable(expected), elapsedMs)).toEqual([])
 })
 
 it('prints byte-identical output when there is no age column', async () => {
-  const { ours, theirs } = await runBoth('clusterroles.rbac.authorization.k8s.io')
-  expect(ours).toBe(theirs)
+  const { actual, expected } = await runBoth('clusterroles.rbac.authorization.k8s.io')
+  expect(actual).toBe(expected)
 })
 
 it.each(['configmaps', 'deployments.apps', 'lanterns.example.com'])(
   "matches kubectl's name, JSON and YAML output for %s",
   async kind => {
     const names = await runBoth(kind, '-A', '-o', 'name')
-    expect(names.ours).toBe(names.theirs)
+    expect(names.actual).toBe(names.expected)
     const json = await runBoth(kind, '-A', '-o', 'json')
-    expect(JSON.parse(json.ours)).toEqual(JSON.parse(json.theirs))
+    expect(JSON.parse(json.actual)).toEqual(JSON.parse(json.expected))
     const yaml = await runBoth(kind, '-A', '-o', 'yaml')
-    expect(parse(yaml.ours, { version: '1.1' })).toEqual(parse(yaml.theirs, { version: '1.1' }))
+    expect(parse(yaml.actual, { version: '1.1' })).toEqual(parse(yaml.expected, { version: '1.1' }))
   },
 )
 
 it('selects objects by name, label, field and namespace like kubectl', async () => {
   const single = await runBoth('configmap', 'stays', '-n', 'lists', '-o', 'yaml')
-  expect(parse(single.ours)).toEqual(parse(single.theirs))
+  expect(parse(single.actual)).toEqual(parse(single.expected))
   for (const args of [
     ['svc', '-A', '-l', 'fixed=yes', '-o', 'name'],
     ['cm', '-A', '-l', 'fixed in (yes), set!=olive', '-o', 'name'],
     ['pods', '-A', '--field-selector', 'metadata.namespace=lists', '-o', 'name'],
   ]) {
-    const { ours, theirs } = await runBoth(...args)
-    expect(ours.trim().split('\n').length).toBeGreaterThan(1)
-    expect(ours).toBe(theirs)
+    const { actual, expected } = await runBoth(...args)
+    expect(actual.trim().split('\n').length).toBeGreaterThan(1)
+    expect(actual).toBe(expected)
   }
   const several = await gatehouse('get', 'cm', '-n', 'lists,kube-system')
   expect(new Set(parseTable(several.stdout).rows.map(([namespace]) => namespace))).toEqual(
@@ -144,9 +144,9 @@ it.each([
   'get po -n pages -o custom-columns=A:.metadata.name,B:.kind',
 ])('matches kubectl: %s', async command => {
   const args = ['--kubeconfig', kubeconfig, ...command.split(' ')]
-  const [ours, theirs] = await Promise.all([gatehouse(...args), cluster.kubectl(args)])
-  expect(withoutAges(ours.stdout), ours.stderr + theirs.stderr).toBe(withoutAges(theirs.stdout))
-  expect(ours.code).toBe(theirs.code)
+  const [actual, expected] = await Promise.all([gatehouse(...args), cluster.kubectl(args)])
+  expect(withoutAges(actual.stdout), actual.stderr + expected.stderr).toBe(withoutAges(expected.stdout))
+  expect(actual.code).toBe(expected.code)
 })
 
 it('prints several contexts in one table, and a repeated context once', async () => {

@@ -152,15 +152,15 @@ describe('built-in types compared with upstream', () => {
 
   it('converts objects to other versions identically', { timeout: timeoutMs }, () => {
     const pairs = conversions([...randomQueries(count), ...v1Autoscalers()]).flatMap(query => {
-      const ours = convertBuiltIn(query.object as JsonObject, toGroupVersionKind(query.to))
-      return ours === null ? [] : [{ query, ours }]
+      const converted = convertBuiltIn(query.object as JsonObject, toGroupVersionKind(query.to))
+      return converted === null ? [] : [{ query, converted }]
     })
     const results = runDefaultsOracle(
       binary,
       pairs.map(({ query }) => query),
     )
-    const diffs = pairs.map(({ ours }, index) =>
-      findDifferences(withoutTimeAdded(ours), withoutTimeAdded(results[index]?.object)),
+    const diffs = pairs.map(({ converted }, index) =>
+      findDifferences(withoutTimeAdded(converted), withoutTimeAdded(results[index]?.object)),
     )
     const matchCount = diffs.filter(({ length }) => length === 0).length
     reportFigure('admission.defaults.converted', `${matchCount}/${diffs.length}`, 'objects', 'all')

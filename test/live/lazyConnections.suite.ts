@@ -91,12 +91,15 @@ async function writeKubeconfig(index: number): Promise<string> {
     { name: 'refusing', server: { server: 'https://127.0.0.1:1' }, user: exec('plugin', 'refusing') },
     { name: 'hanging', server: realServer(), user: exec('hanging', 'hanging') },
   ]
-  const plain = Array.from({ length: contextsPerFile - (index === 0 ? special.length : 0) }, (_, number) => {
-    const name = `silent-${index}-${number}`
-    return { name, server: silentServer(), user: exec('plugin', name) }
-  })
+  const silentContexts = Array.from(
+    { length: contextsPerFile - (index === 0 ? special.length : 0) },
+    (_, position) => {
+      const name = `silent-${index}-${position}`
+      return { name, server: silentServer(), user: exec('plugin', name) }
+    },
+  )
   const path = join(folder, `config-${index}`)
-  await writeFile(path, kubeconfig(index === 0 ? [...special, ...plain] : plain))
+  await writeFile(path, kubeconfig(index === 0 ? [...special, ...silentContexts] : silentContexts))
   return path
 }
 

@@ -212,8 +212,8 @@ it('neither loses nor repeats lines across repeated disconnects', {
   const marks = text.split('\n').filter(line => line.startsWith('#'))
   reportFigure('logs.reconnect', `${inOrder}/${lineCount}`, 'lines', 'all')
   console.log(`seed ${seed}: ${faults} faults; marks: ${marks.join(' | ') || 'none'}`)
-  expect({ inPlace: inOrder, count: numbers.length, marks }).toEqual({
-    inPlace: lineCount,
+  expect({ inOrder, count: numbers.length, marks }).toEqual({
+    inOrder: lineCount,
     count: lineCount,
     marks: [],
   })

@@ -80,9 +80,9 @@ describe('admission plugins compared with upstream', () => {
         toCheckedPod(fields.metadata, fields.spec),
         36,
       )
-      const ours = formatViolations(podViolations)
-      const theirs = results[index]?.detail ?? ''
-      return ours === theirs ? [] : [`${level}:${version} ${JSON.stringify(pod)}\n${theirs}\n${ours}`]
+      const actual = formatViolations(podViolations)
+      const upstream = results[index]?.detail ?? ''
+      return actual === upstream ? [] : [`${level}:${version} ${JSON.stringify(pod)}\n${upstream}\n${actual}`]
     })
     report('admission.podsecurity.oracle', 'pods', mismatches, queries.length)
   })
@@ -108,11 +108,11 @@ describe('admission plugins compared with upstream', () => {
     const results = queryOracle(queries)
     const mismatches = queries.flatMap(({ labels }, index) => {
       const { enforce, audit, warn, errors } = readPolicy(labels)
-      const ours = [[enforce, audit, warn].map(formatLevel).join(' '), errors]
-      const theirs = [results[index]?.policy, results[index]?.errors ?? []]
-      return JSON.stringify(ours) === JSON.stringify(theirs)
+      const actual = [[enforce, audit, warn].map(formatLevel).join(' '), errors]
+      const upstream = [results[index]?.policy, results[index]?.errors ?? []]
+      return JSON.stringify(actual) === JSON.stringify(upstream)
         ? []
-        : [`${JSON.stringify(labels)}\n${JSON.stringify(theirs)}\n${JSON.stringify(ours)}`]
+        : [`${JSON.stringify(labels)}\n${JSON.stringify(upstream)}\n${JSON.stringify(actual)}`]
     })
     report('admission.podsecurity.labels', 'namespaces', mismatches, queries.length)
   })
@@ -148,18 +148,18 @@ describe('admission plugins compared with upstream', () => {
             }
           : { kind: 'path', subject, verb, path },
       )
-      const ours = {
+      const actual = {
         allowed: result?.decision === 'allow',
         reason: result?.decision === 'allow' ? result.reason : '',
       }
       const expected = results[index]
-      const theirs = {
+      const upstream = {
         allowed: expected?.allowed === true,
         reason: expected?.allowed === true ? expected.reason : '',
       }
-      return JSON.stringify(ours) === JSON.stringify(theirs)
+      return JSON.stringify(actual) === JSON.stringify(upstream)
         ? []
-        : [`${JSON.stringify(access)}\n${JSON.stringify(theirs)}\n${JSON.stringify(ours)}`]
+        : [`${JSON.stringify(access)}\n${JSON.stringify(upstream)}\n${JSON.stringify(actual)}`]
     })
     report('admission.rbac.oracle', 'questions', mismatches, queries.length)
   })
@@ -201,14 +201,14 @@ describe('admission plugins compared with upstream', () => {
         denied = result.denied?.message.replace('pods "p" is forbidden: ', '') ?? ''
       }
       // The server reports the violations of one limit in random map order.
-      const ours = [sortViolations(denied), extractMutatedFields(object)]
-      const theirs = [
+      const actual = [sortViolations(denied), extractMutatedFields(object)]
+      const upstream = [
         sortViolations(results[index]?.detail ?? ''),
         extractMutatedFields(results[index]?.pod as unknown as JsonObject),
       ]
-      return JSON.stringify(ours) === JSON.stringify(theirs)
+      return JSON.stringify(actual) === JSON.stringify(upstream)
         ? []
-        : [`${JSON.stringify(query)}\n${JSON.stringify(theirs)}\n${JSON.stringify(ours)}`]
+        : [`${JSON.stringify(query)}\n${JSON.stringify(upstream)}\n${JSON.stringify(actual)}`]
     })
     report('admission.limits.oracle', 'pods', mismatches, queries.length)
   })
@@ -272,9 +272,9 @@ describe('admission plugins compared with upstream', () => {
         request.object,
         createClusterState(['ResourceQuota', [query.quota]]),
       )
-      const ours = result?.denied?.message ?? ''
-      const theirs = results[index]?.detail ?? ''
-      return ours === theirs ? [] : [`${JSON.stringify(query)}\n${theirs}\n${ours}`]
+      const actual = result?.denied?.message ?? ''
+      const upstream = results[index]?.detail ?? ''
+      return actual === upstream ? [] : [`${JSON.stringify(query)}\n${upstream}\n${actual}`]
     })
     report('admission.quota.oracle', 'pods', mismatches, queries.length)
   })

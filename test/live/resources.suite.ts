@@ -85,16 +85,16 @@ it('lists, watches and opens every discovered resource that supports it', async 
 it('discovers every resource that kubectl lists', async () => {
   const served = await cluster.kubectl(['api-resources', '--no-headers', '-o', 'name'])
   const names = served.stdout.trim().split('\n')
-  const ours = new Set(
+  const discovered = new Set(
     discovery.resources.map(({ group, resource }) => (group === '' ? resource : `${resource}.${group}`)),
   )
   reportFigure(
     'resources.kubectl',
-    `${names.filter(name => ours.has(name)).length}/${names.length}`,
+    `${names.filter(name => discovered.has(name)).length}/${names.length}`,
     'kinds',
     'all',
   )
-  expect(names.filter(name => !ours.has(name))).toEqual([])
+  expect(names.filter(name => !discovered.has(name))).toEqual([])
 })
 
 it.skipIf(referenceOperations.length === 0)('discovers every resource of the API reference', () => {

@@ -79,23 +79,23 @@ async function roundTrip(file: string, fileIndex: number): Promise<string> {
   const path = join(folder, `${fileIndex}.yaml`)
   writeFileSync(path, encodeText(saved, encoding))
   writeFileSync(`${path}.kubectl`, encodeText(withoutManagedFields(saved), encoding))
-  const [{ objects, errors, count }, theirs] = await Promise.all([
+  const [{ objects, errors, count }, expected] = await Promise.all([
     dryRunFile(path),
     kubectl(`${path}.kubectl`),
   ])
   counts.objects += count
   if (errors.length > 0) counts.rejectedFiles++
   if (file.endsWith(rejectedFile))
-    return errors.length > 0 && theirs.failure !== '' ? '' : `${file}: not rejected by both`
+    return errors.length > 0 && expected.failure !== '' ? '' : `${file}: not rejected by both`
   // kubectl prints no objects if any of them is rejected.
   if (
     errors.length === 0 &&
-    JSON.stringify(objects.map(normalize)) !== JSON.stringify(theirs.objects.map(normalize))
+    JSON.stringify(objects.map(normalize)) !== JSON.stringify(expected.objects.map(normalize))
   )
-    return `${file}: the dry runs differ\n ours ${JSON.stringify(objects.map(normalize))}\n kubectl ${JSON.stringify(theirs.objects.map(normalize))} ${theirs.failure}`
+    return `${file}: the dry runs differ\n ours ${JSON.stringify(objects.map(normalize))}\n kubectl ${JSON.stringify(expected.objects.map(normalize))} ${expected.failure}`
   const isSame =
-    errors.length === 0 ? theirs.failure === '' : errors.every(error => theirs.failure.includes(error))
-  return isSame ? '' : `${file}: the errors differ\n ours ${errors.join('; ')}\n kubectl ${theirs.failure}`
+    errors.length === 0 ? expected.failure === '' : errors.every(error => expected.failure.includes(error))
+  return isSame ? '' : `${file}: the errors differ\n ours ${errors.join('; ')}\n kubectl ${expected.failure}`
 }
 
 /** Gatehouse never sends managedFields. kubectl would, and the server would reject the request. */

@@ -23,8 +23,8 @@ const discoveryAccept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroup
 
 let cluster: Cluster
 let server: SnapshotServer
-let real: Query
-let snapshot: Query
+let queryReal: Query
+let querySnapshot: Query
 let sendReal: Send
 let sendSnapshot: Send
 
@@ -42,7 +42,7 @@ const copiedVersions = new Map<string, string>()
 beforeAll(async () => {
   cluster = sharedCluster()
   const connection = await connect(cluster)
-  real = (path, accept = 'application/json', post) =>
+  queryReal = (path, accept = 'application/json', post) =>
     request(connection.open, path, { ...connection.headers, accept }, post)
   sendReal = write => send(connection.open, write, connection.headers)
   await loadSample(cluster)
@@ -53,7 +53,7 @@ beforeAll(async () => {
   server = createSnapshotServer(store, { user, dryRuns: { webhooks: new Map() } })
   await server.listen(socketPath)
   const open: OpenRequest = options => httpRequest({ socketPath, ...options })
-  snapshot = (path, accept = 'application/json', post) => request(open, path, { accept }, post)
+  querySnapshot = (path, accept = 'application/json', post) => request(open, path, { accept }, post)
   sendSnapshot = write => send(open, write, {})
   await copy(store)
 })
@@ -142,8 +142,8 @@ async function copy(store: SnapshotStore): Promise<void> {
   }
   await copyKind(store, crds)
   const groups = [
-    ...json<Discovery>(await snapshot('/api', discoveryAccept)).items,
-    ...json<Discovery>(await snapshot('/apis', discoveryAccept)).items,
+    ...json<Discovery>(await querySnapshot('/api', discoveryAccept)).items,
+    ...json<Discovery>(await querySnapshot('/apis', discoveryAccept)).items,
   ]
   comparedKinds = groups.flatMap(({ metadata: { name = '' }, versions }) =>
     versions.flatMap(({ version, resources }) =>
@@ -160,7 +160,7 @@ async function copy(store: SnapshotStore): Promise<void> {
 }
 
 async function copyKind(store: SnapshotStore, { root, group, resource }: Kind): Promise<void> {
-  const { kind, apiVersion, items } = json<List>(await real(`${root}/${resource}`))
+  const { kind, apiVersion, items } = json<List>(await queryReal(`${root}/${resource}`))
   for (const item of items) {
     const { namespace = '', name, resourceVersion = '' } = item.metadata
     copiedVersions.set(`${root}/${resource}/${namespace}/${name}`, resourceVersion)
@@ -212,13 +212,13 @@ it('returns the same table columns and cells as the real server for every kind',
   let rows = 0
   let kinds = 0
   for (const { root, resource } of comparedKinds) {
-    const theirs = json<Table>(await real(`${root}/${resource}`, tableAccept))
-    const ours = json<Table>(await snapshot(`${root}/${resource}`, tableAccept))
-    expect(ours.columnDefinitions, resource).toEqual(theirs.columnDefinitions)
-    if ((ours.rows ?? []).length === (theirs.rows ?? []).length)
-      expect(ours.rows === null, `${resource}: null for no rows`).toBe(theirs.rows === null)
-    const expectedRows = rowsByName(theirs)
-    for (const [name, row] of rowsByName(ours)) {
+    const expected = json<Table>(await queryReal(`${root}/${resource}`, tableAccept))
+    const actual = json<Table>(await querySnapshot(`${root}/${resource}`, tableAccept))
+    expect(actual.columnDefinitions, resource).toEqual(expected.columnDefinitions)
+    if ((actual.rows ?? []).length === (expected.rows ?? []).length)
+      expect(actual.rows === null, `${resource}: null for no rows`).toBe(expected.rows === null)
+    const expectedRows = rowsByName(expected)
+    for (const [name, row] of rowsByName(actual)) {
       const other = expectedRows.get(name)
       // Skip objects that changed on the real cluster after they were copied.
       if (other === undefined || other.version !== copiedVersions.get(`${root}/${resource}/${name}`)) continue
@@ -234,7 +234,7 @@ it('returns the same table columns and cells as the real server for every kind',
         })
       rows++
     }
-    if ((ours.rows ?? []).length > 0) kinds++
+    if ((actual.rows ?? []).length > 0) kinds++
   }
   console.log(`compared ${rows} rows of ${kinds} kinds`)
   expect(mismatches).toEqual([])
@@ -245,20 +245,20 @@ it('returns the same table columns and cells as the real server for every kind',
 describe('discovery', () => {
   it('describes each group-version as the real server does', async () => {
     for (const root of new Set(comparedKinds.map(({ root: path }) => path))) {
-      const theirs = json<{ readonly resources: readonly object[] }>(await real(root))
-      const ours = json<{ readonly resources: readonly object[] }>(await snapshot(root))
-      const withoutHash = theirs.resources.map(resource => ({ ...resource, storageVersionHash: undefined }))
+      const expected = json<{ readonly resources: readonly object[] }>(await queryReal(root))
+      const actual = json<{ readonly resources: readonly object[] }>(await querySnapshot(root))
+      const withoutHash = expected.resources.map(resource => ({ ...resource, storageVersionHash: undefined }))
       const byName = (list: readonly object[]) =>
         [...list].sort((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)))
-      expect({ ...ours, resources: byName(ours.resources) }, root).toEqual({
-        ...theirs,
+      expect({ ...actual, resources: byName(actual.resources) }, root).toEqual({
+        ...expected,
         resources: byName(withoutHash.map(entry => JSON.parse(JSON.stringify(entry)) as object)),
       })
     }
   })
 
   it('serves aggregated discovery with the same content type and an ETag', async () => {
-    for (const request of [real, snapshot]) {
+    for (const request of [queryReal, querySnapshot]) {
       const { headers, text } = await request('/apis', discoveryAccept)
       expect(headers['content-type']).toBe(discoveryAccept)
       expect(headers.etag).toMatch(/^"[0-9A-F]{128}"$/)
@@ -329,10 +329,12 @@ it.concurrent.each([
     '/apis/policy.lanternfish.example/v1/replicalimits',
     '/api/v1/namespaces/kube-public/pods',
   ]
-  const pairs = paths.map(async path => [path, await lines(snapshot, path), await lines(real, path)] as const)
-  for (const [path, ours, theirs] of await Promise.all(pairs)) {
-    expect(sorted(ours), path).toEqual(sorted(theirs))
-    expect(ours.map(({ columns }) => columns)).toEqual(theirs.map(({ columns }) => columns))
+  const pairs = paths.map(
+    async path => [path, await lines(querySnapshot, path), await lines(queryReal, path)] as const,
+  )
+  for (const [path, actual, expected] of await Promise.all(pairs)) {
+    expect(sorted(actual), path).toEqual(sorted(expected))
+    expect(actual.map(({ columns }) => columns)).toEqual(expected.map(({ columns }) => columns))
   }
 })
 
@@ -360,23 +362,23 @@ it.each([
   ['/api/v1/pods?continue=abc', 'application/json', 'message'],
   ['/api/v1/pods', 'text/csv', 'message'],
   ['/api/v1/pods', metadataAccept, 'message'],
-])('%s as %s fails as on the real server', async (path, accept, except = '') => {
+])('%s as %s fails as on the real server', async (path, accept, ignoredField = '') => {
   const pick = ({ code, reason, message, details }: Status) => ({
     code,
     reason,
-    ...(except === 'message' ? {} : { message, details: details ?? {} }),
+    ...(ignoredField === 'message' ? {} : { message, details: details ?? {} }),
   })
-  const ours = await snapshot(path, accept)
-  const theirs = await real(path, accept)
-  expect(ours.status).toBe(theirs.status)
-  expect(pick(json<Status>(ours))).toEqual(pick(json<Status>(theirs)))
+  const actual = await querySnapshot(path, accept)
+  const expected = await queryReal(path, accept)
+  expect(actual.status).toBe(expected.status)
+  expect(pick(json<Status>(actual))).toEqual(pick(json<Status>(expected)))
 })
 
 it.each(['/apis/nothing.example/v1/things', '/nothing', '/apis/nothing.example'])(
   'returns the same not-found response for %s',
   async path => {
-    const [ours, theirs] = [await snapshot(path), await real(path)]
-    expect([ours.status, ours.text]).toEqual([theirs.status, theirs.text])
+    const [actual, expected] = [await querySnapshot(path), await queryReal(path)]
+    expect([actual.status, actual.text]).toEqual([expected.status, expected.text])
   },
 )
 
@@ -390,7 +392,7 @@ it('paginates with the same page sizes and remaining counts', async () => {
       }>(await request(path))
       return [list.items.length, list.metadata.continue !== undefined, list.metadata.remainingItemCount]
     }
-    expect(await counts(snapshot), query).toEqual(await counts(real))
+    expect(await counts(querySnapshot), query).toEqual(await counts(queryReal))
   }
 })
 
@@ -407,14 +409,14 @@ it('selectors match the same objects', async () => {
     const path = `/api/v1/services?${encodeURI(query)}`
     const names = async (request: Query) =>
       json<List>(await request(path)).items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
-    expect(await names(snapshot), query).toEqual(await names(real))
+    expect(await names(querySnapshot), query).toEqual(await names(queryReal))
   }
 })
 
 describe('dry runs', () => {
-  for (const [title, write, except = ''] of dryRunCases)
+  for (const [title, write, ignoredField = ''] of dryRunCases)
     it(title, async () => {
-      const theirs = normalizeResponse(await sendReal(write), except)
-      expect(normalizeResponse(await sendSnapshot(write), except)).toEqual(theirs)
+      const expected = normalizeResponse(await sendReal(write), ignoredField)
+      expect(normalizeResponse(await sendSnapshot(write), ignoredField)).toEqual(expected)
     })
 })

@@ -73,12 +73,12 @@ function withoutEmptyNamespace({ header, rows }: PrintedTable): PrintedTable {
 
 /** Returns the first difference in each table. */
 function differences(
-  ours: readonly PrintedTable[],
-  theirs: readonly PrintedTable[],
+  actual: readonly PrintedTable[],
+  expected: readonly PrintedTable[],
   spanMs: number,
 ): string[] {
-  return Array.from({ length: Math.max(ours.length, theirs.length) }, (_, index) =>
-    diffTables(ours[index] ?? emptyTable, theirs[index] ?? emptyTable, spanMs).slice(0, 1),
+  return Array.from({ length: Math.max(actual.length, expected.length) }, (_, index) =>
+    diffTables(actual[index] ?? emptyTable, expected[index] ?? emptyTable, spanMs).slice(0, 1),
   ).flat()
 }
 

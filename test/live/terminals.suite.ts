@@ -287,10 +287,10 @@ it('randomly dropped connections end in a defined state and leak nothing', {
     const { phase, reason, canReopen } = await ended
     await writing
     await terminal.close()
-    const isClear =
+    const isReported =
       (phase === 'lost' && reason?.reason === 'OutcomeUnknown') ||
       (phase === 'failed' && reason !== undefined)
-    return isClear && canReopen ? 'clear' : `${phase}: ${reason?.message}`
+    return isReported && canReopen ? 'clear' : `${phase}: ${reason?.message}`
   }
   const release = async (): Promise<void> => {
     await client.call('contexts.close', { context: behindProxy.contexts[0]!.id })

@@ -43,8 +43,8 @@ it('reports missing metrics, and node totals match kubectl describe', async () =
     const name = node.replace('node/', '')
     const described = parseAllocated(await kubectl('describe', 'node', name))
     const result = usage.nodes.find(item => item.name === name)
-    const ours = [result?.cpu, result?.memory].flatMap(item => [item?.requests, item?.limits])
-    expect(ours, name).toEqual(described)
+    const actual = [result?.cpu, result?.memory].flatMap(item => [item?.requests, item?.limits])
+    expect(actual, name).toEqual(described)
     matched++
   }
   stream.close()
@@ -92,9 +92,9 @@ it('usage matches kubectl top, and lists sort by it', async () => {
     ({ podList }) => podList.filter(pod => pod.cpu.used !== null).length === names.length,
   )
   object.close()
-  const ours = new Map([...usedNodes, ...namespaceUsage.podList].map(item => [item.name, item] as const))
+  const actual = new Map([...usedNodes, ...namespaceUsage.podList].map(item => [item.name, item] as const))
   const matched = expected.filter(({ name, cpu, memory }) => {
-    const result = ours.get(name)
+    const result = actual.get(name)
     return (
       Math.ceil((result?.cpu.used ?? -1) - 1e-6) === cpu &&
       Math.floor((result?.memory.used ?? -1) / 2 ** 20) === memory
@@ -196,7 +196,7 @@ it("groups cluster events and lists an object's events individually", async () =
   const { events: podEvents } = await events.until(value =>
     value.events.some(({ reason }) => reason === 'Scheduled'),
   )
-  expect(podEvents.every(({ first, last }) => first > 0 && last >= first)).toBe(true)
+  expect(podEvents.every(({ firstSeen, lastSeen }) => firstSeen > 0 && lastSeen >= firstSeen)).toBe(true)
   events.close()
 })
 

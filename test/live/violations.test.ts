@@ -223,18 +223,18 @@ it("an audit finds violations beyond a constraint's status limit", async () => {
 it('counts engine results toward the exit code only with --fail-on-engines', async () => {
   const audit = (args: readonly string[], env = {}) =>
     runCli(['audit', '--kubeconfig', cluster.kubeconfig, ...args], { home: cluster.dir, env })
-  const [plain, counted, withoutOpa] = await Promise.all([
+  const [byDefault, withEngines, withoutOpa] = await Promise.all([
     audit(['--fail-on', 'error', '-o', 'json']),
     audit(['--fail-on', 'error', '--fail-on-engines', '--policy', 'owners']),
     audit(['--fail-on-engines'], { PATH: '' }),
   ])
-  expect([plain.code, counted.code, withoutOpa.code]).toEqual([0, 1, 3])
-  expect(JSON.parse(plain.stdout)).toMatchObject({
+  expect([byDefault.code, withEngines.code, withoutOpa.code]).toEqual([0, 1, 3])
+  expect(JSON.parse(byDefault.stdout)).toMatchObject({
     findings: [],
     gaps: [],
     engines: { totals: { findings: 29 } },
   })
-  expect(counted.stdout).toContain('owner, owners: 25 objects denied')
+  expect(withEngines.stdout).toContain('owner, owners: 25 objects denied')
   expect(withoutOpa.stderr).toMatch(/owner\/owners was not evaluated for 25 objects.*Install opa/)
 })
 

@@ -111,8 +111,8 @@ it('reports field manager conflicts and supports forcing, omitting or releasing 
   const [conflicted] = (await app.plan(text)).steps
   expect(conflicted?.problem?.message).toMatch(/2 fields are managed by test/)
   expect(conflicted?.conflicts).toMatchObject([
-    { field: 'spec.replicas', managers: ['test'], mine: '3', theirs: '2' },
-    { field: 'spec.template.spec.containers[name=web].image', mine: 'nginx:2', theirs: 'nginx:1' },
+    { field: 'spec.replicas', managers: ['test'], draftValue: '3', liveValue: '2' },
+    { field: 'spec.template.spec.containers[name=web].image', draftValue: 'nginx:2', liveValue: 'nginx:1' },
   ])
   const replicas = [{ ref: ref(deployments, 'contested'), path: ['spec', 'replicas'] }]
   // Leave one field to its manager and take ownership of the other.
@@ -187,8 +187,8 @@ it('applies only the edited fields, and removes deleted fields regardless of the
   expect(run.steps.map(({ phase }) => phase)).toEqual(['done'])
   const object = await app.get(ref(configMaps, 'edited'))
   expect(object.data).toEqual({ a: '9', c: '3' })
-  const ours = object.metadata.managedFields?.find(({ manager }) => manager === 'gatehouse')
-  expect(ours?.fieldsV1).toEqual({ 'f:data': { 'f:a': {} } })
+  const ownEntry = object.metadata.managedFields?.find(({ manager }) => manager === 'gatehouse')
+  expect(ownEntry?.fieldsV1).toEqual({ 'f:data': { 'f:a': {} } })
   await eventually('the draft is gone', () => {
     const drafts = handlers['writes.drafts']({}, () => undefined)
     const remaining = drafts.take() ?? []
@@ -222,7 +222,7 @@ it('reports immutable fields with their old and new values', async () => {
   const text = deployment('fixed', 'nginx:1', 1).replaceAll('app: fixed', 'app: other')
   const [step] = (await app.plan(text)).steps
   expect(step?.immutable).toEqual([
-    { field: 'spec.selector', before: 'matchLabels:\n  app: fixed', dependsOn: 'matchLabels:\n  app: other' },
+    { field: 'spec.selector', before: 'matchLabels:\n  app: fixed', after: 'matchLabels:\n  app: other' },
   ])
   expect(step?.problem?.message).toMatch(/Cannot change immutable fields: spec.selector/)
 })
@@ -280,15 +280,15 @@ it('plans and sends create, replace and all three patch types', async () => {
   const { handlers } = app.engine
   const opened = () =>
     handlers['writes.openDraft']({ context: app.context, ref: ref(configMaps, 'methods') }, signal)
-  for (const [form, text] of [
+  for (const [patchType, text] of [
     ['merge', '{"data":{"b":"2"}}'],
     ['strategic', 'data:\n  c: "3"\n'],
     ['json', '- { op: add, path: /data/d, value: "4" }'],
   ] as const) {
     // A successful write discards its draft, so open a new one each time.
     const { id } = await opened()
-    const run = await app.write(text, { draft: id, method: { type: 'patch', patchType: form } })
-    expect(run.phase, form).toBe('done')
+    const run = await app.write(text, { draft: id, method: { type: 'patch', patchType } })
+    expect(run.phase, patchType).toBe('done')
   }
   const { id } = await opened()
   const { text } = app.getDraft(id)

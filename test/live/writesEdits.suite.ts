@@ -172,18 +172,21 @@ it.each([
   ['merge', 'metadata: { labels: { a: null, b: new } }'],
   ['strategic', 'metadata: { labels: { a: null, b: new } }'],
   ['json', '[{ op: remove, path: /metadata/labels/a }, { op: add, path: /metadata/labels/b, value: new }]'],
-] as const)('a %s patch removes a label, and its changes are attributed to the user', async (form, text) => {
-  await app.write(toYaml(coreObject('ConfigMap', form, {}, { labels: { a: 'old', b: 'old' } })))
-  const plan = await app.plan(text, {
-    draft: await openDraft(ref(form)),
-    method: { type: 'patch', patchType: form },
-  })
-  expect(plan.steps[0]?.result?.metadata.labels).toEqual({ b: 'new' })
-  expect(causesByField(plan)).toEqual({
-    'metadata.labels.a': 'your change',
-    'metadata.labels.b': 'your change',
-  })
-})
+] as const)(
+  'a %s patch removes a label, and its changes are attributed to the user',
+  async (patchType, text) => {
+    await app.write(toYaml(coreObject('ConfigMap', patchType, {}, { labels: { a: 'old', b: 'old' } })))
+    const plan = await app.plan(text, {
+      draft: await openDraft(ref(patchType)),
+      method: { type: 'patch', patchType },
+    })
+    expect(plan.steps[0]?.result?.metadata.labels).toEqual({ b: 'new' })
+    expect(causesByField(plan)).toEqual({
+      'metadata.labels.a': 'your change',
+      'metadata.labels.b': 'your change',
+    })
+  },
+)
 
 it('skips invalid documents without blocking others, and keeps text typed after sending', async () => {
   const invalid = [
@@ -361,8 +364,8 @@ it('saves a draft to disk unless it contains a Secret', async () => {
   const id = await openDraft(ref('refers'))
   const { text } = app.getDraft(id)
   const secret = coreObject('Secret', 's', { data: { a: 'aHVudGVyMg==' } })
-  for (const typed of [JSON.stringify(secret), `${text}---\n${toYaml(secret)}`, text]) {
-    await app.engine.handlers['writes.saveDraft']({ id, text: typed }, signal)
-    expect(app.getDraft(id).isOnDisk, typed).toBe(typed === text)
+  for (const draftText of [JSON.stringify(secret), `${text}---\n${toYaml(secret)}`, text]) {
+    await app.engine.handlers['writes.saveDraft']({ id, text: draftText }, signal)
+    expect(app.getDraft(id).isOnDisk, draftText).toBe(draftText === text)
   }
 })

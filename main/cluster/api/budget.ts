@@ -4,7 +4,7 @@ import type { Clock, Timer } from '#shared/async/index.ts'
 /** Average interval between background requests. Stays within 12 a minute, even if sent in pairs. */
 const spacingMs = 5500
 /** A burst, such as reconnecting every watch, delays background requests by no more than this. */
-const maxDebtMs = 30_000
+const maxDelayMs = 30_000
 
 interface Task {
   readonly requests: number
@@ -45,7 +45,7 @@ export class RequestBudget {
   /** Records requests that bypassed the queue, which delays the queued ones. */
   spend(requests: number): void {
     const now = this.#clock.elapsed()
-    this.#availableAt = Math.min(Math.max(this.#availableAt, now) + requests * spacingMs, now + maxDebtMs)
+    this.#availableAt = Math.min(Math.max(this.#availableAt, now) + requests * spacingMs, now + maxDelayMs)
   }
 
   #drain(): void {

@@ -11,7 +11,7 @@ import { TestCa, TestServer } from '#test/support/session/index.ts'
 import { Contexts, type ContextsDependencies, contextHandlers } from './index.ts'
 
 const ca = new TestCa()
-const pair = ca.issue('IP:127.0.0.1')
+const keyPair = ca.issue('IP:127.0.0.1')
 
 let folder: string
 let settings: SettingsStore
@@ -37,7 +37,7 @@ const config = (token: string) => {
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'contexts-'))
-  servers = await Promise.all([0, 1, 2].map(() => new TestServer(pair).listen()))
+  servers = await Promise.all([0, 1, 2].map(() => new TestServer(keyPair).listen()))
   writeFileSync(tempPath('plugin.cjs'), "require('fs').writeFileSync(__dirname + '/runs', '')")
   writeFileSync(tempPath('config'), config('one'))
   settings = createSettings(tempPath('settings.json'), { clock: systemClock })
@@ -83,14 +83,14 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 const id = (name: string) => kubeconfig.list.get().contexts.find(entry => entry.name === name)!.id
-const phase = (name: string) => contexts.sessions.get().find(state => state.context === id(name))?.phase
+const getPhase = (name: string) => contexts.sessions.get().find(state => state.context === id(name))?.phase
 
 test('connects only to the opened context, and runs no plugin while listing', async () => {
   await new Promise(resolve => setTimeout(resolve, 300))
   expect(servers.map(({ connections }) => connections)).toEqual([0, 0, 0])
   expect(hasPluginRun()).toBe(false)
   await contexts.open(id('c0'))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
   expect(servers[0]?.requests[0]?.headers.authorization).toBe('Bearer one')
   expect(servers.slice(1).map(({ connections }) => connections)).toEqual([0, 0])
   expect(hasPluginRun()).toBe(false)
@@ -102,7 +102,7 @@ test('records lastOpened, reuses the client, and releases resources on close', a
   expect(contexts.get(id('c0'))).toBe(api)
   expect(kubeconfig.find(id('c0'))?.lastOpened).toBe(1)
   expect(activeWatches).toBe(1)
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
   contexts.close(id('c0'))
   expect(activeWatches).toBe(0)
   expect(contexts.sessions.get()).toEqual([])
@@ -112,49 +112,49 @@ test('records lastOpened, reuses the client, and releases resources on close', a
 
 test('applies changed credentials to an open context', async () => {
   await contexts.open(id('c0'))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
   writeFileSync(tempPath('config'), config('two'))
   await expect.poll(() => servers[0]?.requests.at(-1)?.headers.authorization).toBe('Bearer two')
 })
 
 test('does not reconnect when another context changes', async () => {
   await contexts.open(id('c0'))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
   writeFileSync(tempPath('config'), config('one').replace('tokenFile: missing', 'token: other'))
   await expect.poll(() => kubeconfig.find(id('c2'))?.signIn.type).toBe('token')
   expect(servers[0]?.requestsTo('/version')).toHaveLength(1)
 })
 
-const change = (name: string) =>
+const getEntryChange = (name: string) =>
   contexts.sessions.get().find(state => state.context.endsWith(`#${name}`))?.entryChange
 
 test('reports changed credentials, but not a rewrite with the same entry', async () => {
   await contexts.open(id('c0'))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
   writeFileSync(tempPath('config'), `${config('one')}\n# touched\ncurrent-context: c1\n`)
   await expect.poll(() => kubeconfig.find(id('c1'))?.isCurrent).toBe(true)
-  expect(change('c0')).toBeUndefined()
+  expect(getEntryChange('c0')).toBeUndefined()
   expect(servers[0]?.requestsTo('/version')).toHaveLength(1)
   writeFileSync(tempPath('config'), config('two'))
-  await expect.poll(() => change('c0')).toMatchObject({ type: 'applied', parts: ['credentials'] })
+  await expect.poll(() => getEntryChange('c0')).toMatchObject({ type: 'applied', parts: ['credentials'] })
 })
 
 test('reports a changed server and switches to it only after a reopen', async () => {
   await contexts.open(id('c0'))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
   const movedConfig = config('one').replace(`:${servers[0]?.port}"`, `:${servers[2]?.port}"`)
   writeFileSync(tempPath('config'), movedConfig)
-  await expect.poll(() => change('c0')).toMatchObject({ type: 'changed', parts: ['server'] })
-  expect(phase('c0')).toBe('ready')
+  await expect.poll(() => getEntryChange('c0')).toMatchObject({ type: 'changed', parts: ['server'] })
+  expect(getPhase('c0')).toBe('ready')
   expect(servers[2]?.connections).toBe(0)
   writeFileSync(tempPath('config'), config('one'))
-  await expect.poll(() => change('c0')).toBeUndefined()
+  await expect.poll(() => getEntryChange('c0')).toBeUndefined()
   writeFileSync(tempPath('config'), movedConfig)
-  await expect.poll(() => change('c0')).toMatchObject({ type: 'changed' })
+  await expect.poll(() => getEntryChange('c0')).toMatchObject({ type: 'changed' })
   contexts.close(id('c0'))
   await contexts.open(id('c0'))
-  await expect.poll(() => phase('c0')).toBe('ready')
-  expect(change('c0')).toBeUndefined()
+  await expect.poll(() => getPhase('c0')).toBe('ready')
+  expect(getEntryChange('c0')).toBeUndefined()
   expect(servers[2]?.connections).toBeGreaterThan(0)
 })
 
@@ -163,30 +163,30 @@ test('applies a changed server if the context never connected', async () => {
   writeFileSync(tempPath('config'), broken)
   await expect.poll(() => kubeconfig.find(id('c0'))?.server).toContain(':1')
   await contexts.open(id('c0'))
-  await expect.poll(() => phase('c0')).toBe('unreachable')
+  await expect.poll(() => getPhase('c0')).toBe('unreachable')
   writeFileSync(tempPath('config'), config('one'))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
 })
 
 test('keeps a removed context connected and detects a rename', async () => {
   await contexts.open(id('c0'))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
   const contextId = contexts.sessions.get()[0]!.context
   writeFileSync(
     tempPath('config'),
     config('one').replace('- {name: c0, context', '- {name: renamed, context'),
   )
   await expect
-    .poll(() => change('c0'))
+    .poll(() => getEntryChange('c0'))
     .toMatchObject({ type: 'gone', entry: { name: 'c0' }, renamedTo: contextId.replace('#c0', '#renamed') })
   expect(contexts.get(contextId).session.state.get().phase).toBe('ready')
   writeFileSync(tempPath('config'), config('one'))
-  await expect.poll(() => change('c0')).toBeUndefined()
+  await expect.poll(() => getEntryChange('c0')).toBeUndefined()
   writeFileSync(
     tempPath('config'),
     config('one').replace('cluster: c0, user: c0', 'cluster: nowhere, user: c0'),
   )
-  await expect.poll(() => change('c0')).toMatchObject({ type: 'broken' })
+  await expect.poll(() => getEntryChange('c0')).toMatchObject({ type: 'broken' })
   contexts.close(contextId)
   expect(contexts.sessions.get()).toEqual([])
 })
@@ -211,7 +211,7 @@ test('cancels a pending open on close, and allows reopening', async () => {
   await expect(opening).rejects.toMatchObject({ body: { kind: 'cancelled' } })
   expect(contexts.sessions.get()).toEqual([])
   await contexts.open(id('c0'))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
 })
 
 test('cancels only the first open in an open, close, open sequence', async () => {
@@ -222,7 +222,7 @@ test('cancels only the first open in an open, close, open sequence', async () =>
   expect(cancelled).toMatchObject({ status: 'rejected', reason: { body: { kind: 'cancelled' } } })
   expect(opened).toMatchObject({ status: 'fulfilled', value: contexts.get(id('c0')) })
   expect(await contexts.open(id('c0'))).toBe(contexts.get(id('c0')))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
   contexts.close(id('c0'))
   expect(contexts.sessions.get()).toEqual([])
 })
@@ -241,7 +241,7 @@ test('reports an unexpected error for one context and still updates the others',
     onBug: error => bugs.push(error),
   })
   for (const name of ['c1', 'c0']) await contexts.open(id(name))
-  await expect.poll(() => phase('c0')).toBe('ready')
+  await expect.poll(() => getPhase('c0')).toBe('ready')
   isBroken = true
   writeFileSync(tempPath('config'), config('two'))
   await expect.poll(() => servers[0]?.requests.at(-1)?.headers.authorization).toBe('Bearer two')
@@ -252,15 +252,15 @@ test('reports connection errors per context and rejects unknown contexts', async
   const handlers = contextHandlers(contexts, deps)
   const { signal } = new AbortController()
   await handlers['contexts.open']({ context: id('c2') }, signal)
-  await expect.poll(() => phase('c2')).toBe('unreachable')
+  await expect.poll(() => getPhase('c2')).toBe('unreachable')
   await handlers['contexts.open']({ context: id('c1') }, signal)
-  await expect.poll(() => phase('c1')).toBe('loginNeeded')
+  await expect.poll(() => getPhase('c1')).toBe('loginNeeded')
   await expect(handlers['contexts.open']({ context: 'nobody' }, signal)).rejects.toMatchObject({
     body: { kind: 'gone' },
   })
   writeFileSync(tempPath('missing'), 'here')
   await handlers['contexts.retry']({ context: id('c2') }, signal)
-  await expect.poll(() => phase('c2')).toBe('ready')
+  await expect.poll(() => getPhase('c2')).toBe('ready')
 })
 
 test('rejects a pending open after closeAll', async () => {

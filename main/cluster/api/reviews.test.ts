@@ -50,7 +50,7 @@ function harness() {
       await vi.dynamicImportSettled()
       await new Promise(resolve => setImmediate(resolve))
     },
-    passMinute: () => {
+    advanceMinute: () => {
       elapsed += reviewTtlMs
       for (const run of timers.splice(0)) run()
     },
@@ -58,13 +58,13 @@ function harness() {
 }
 
 it('notices a revoked permission within a minute', async () => {
-  const { reviews, state, settle, passMinute, decision, sent, onChange } = harness()
+  const { reviews, state, settle, advanceMinute, decision, sent, onChange } = harness()
   reviews.request([query(self)], self)
   await settle()
   expect(decision()).toBe('allow')
   state.allowed = false
   onChange.mockClear()
-  passMinute()
+  advanceMinute()
   expect(reviews.isPending(query(self))).toBe(false)
   await settle()
   expect(decision()).toBe('noOpinion')
@@ -73,15 +73,15 @@ it('notices a revoked permission within a minute', async () => {
 })
 
 it('does not notify for an unchanged result, and stops renewing unused reviews', async () => {
-  const { reviews, settle, passMinute, sent, onChange, timers } = harness()
+  const { reviews, settle, advanceMinute, sent, onChange, timers } = harness()
   reviews.request([query(self)], self)
   await settle()
   onChange.mockClear()
-  passMinute()
+  advanceMinute()
   await settle()
   expect(onChange).not.toHaveBeenCalled()
   reviews.request([], self)
-  passMinute()
+  advanceMinute()
   await settle()
   expect(sent).toHaveLength(2)
   expect(timers).toEqual([])
@@ -90,7 +90,7 @@ it('does not notify for an unchanged result, and stops renewing unused reviews',
 it.each(['unreachable', 'serverFault', 'throttled'] as const)(
   'retries a failed review (%s) without delaying the others',
   async kind => {
-    const { reviews, state, settle, passMinute, decision } = harness()
+    const { reviews, state, settle, advanceMinute, decision } = harness()
     state.failure = kind
     reviews.request([query(other)], self)
     await settle()
@@ -99,7 +99,7 @@ it.each(['unreachable', 'serverFault', 'throttled'] as const)(
     reviews.request([query(other), query(other, 'secrets')], self)
     await settle()
     expect(reviews.isDone(query(other, 'secrets'))).toBe(true)
-    passMinute()
+    advanceMinute()
     await settle()
     expect(decision()).toBe('allow')
   },
@@ -108,7 +108,7 @@ it.each(['unreachable', 'serverFault', 'throttled'] as const)(
 it.each(['denied', 'gone'] as const)(
   'pauses reviews of other users for a minute after a rejection (%s)',
   async kind => {
-    const { reviews, state, settle, passMinute, sent } = harness()
+    const { reviews, state, settle, advanceMinute, sent } = harness()
     state.failure = kind
     reviews.request([query(other)], self)
     await settle()
@@ -119,7 +119,7 @@ it.each(['denied', 'gone'] as const)(
       'selfsubjectaccessreviews',
     ])
     state.failure = null
-    passMinute()
+    advanceMinute()
     reviews.request([query(other), query(other, 'secrets')], self)
     await settle()
     expect(reviews.isDone(query(other, 'secrets'))).toBe(true)
@@ -147,10 +147,10 @@ it('repeats a review for a new version, and evicts reviews that are no longer re
   const { reviews, state, settle, sent } = harness()
   const read = async (version: string) => {
     reviews.access(query(other), false, version)
-    reviews.settle()
+    reviews.flush()
     await settle()
     const outcome = reviews.access(query(other), false, version)
-    reviews.settle()
+    reviews.flush()
     return outcome
   }
   expect(await read('1')).toMatchObject({ value: { decision: 'allow' } })

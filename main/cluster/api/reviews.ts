@@ -66,18 +66,18 @@ export class Reviews {
   }
 
   self(): ReviewOutcome<Subject> {
-    return this.#outcome('self', { send: signal => readSelf(this.#session, signal) })
+    return this.#getOrEnqueue('self', { send: signal => readSelf(this.#session, signal) })
   }
 
   ownRules(namespace: string): ReviewOutcome<OwnRules> {
-    return this.#outcome(`rules ${namespace}`, {
+    return this.#getOrEnqueue(`rules ${namespace}`, {
       send: signal => readOwnRules(this.#session, namespace, signal),
     })
   }
 
   /** @param version part of the cache key; change it to force a new review */
   access(query: AuthorizationQuery, isSelf: boolean, version = ''): ReviewOutcome<AuthorizationResult> {
-    return this.#outcome(keyOf(query) + version, {
+    return this.#getOrEnqueue(keyOf(query) + version, {
       send: signal => reviewAccess(this.#session, query, isSelf, signal),
       query,
       isForOtherUser: !isSelf,
@@ -85,7 +85,7 @@ export class Reviews {
   }
 
   /** Sends the reviews that were read since the last call, and evicts the others. */
-  settle(): void {
+  flush(): void {
     for (const key of this.#entries.keys()) if (!this.#readKeys.has(key)) this.#entries.delete(key)
     const remaining = new Set(this.#entries.values())
     this.#queue = this.#queue.filter(entry => remaining.has(entry))
@@ -131,7 +131,7 @@ export class Reviews {
     this.#abortController.abort()
   }
 
-  #outcome<Value>(key: string, review: Review<Value>): ReviewOutcome<Value> {
+  #getOrEnqueue<Value>(key: string, review: Review<Value>): ReviewOutcome<Value> {
     let entry = this.#entries.get(key)
     if (entry === undefined) {
       if (!this.#options.isEnabled || this.#entries.size >= maxReviews) return { state: 'skipped' }

@@ -4,7 +4,7 @@ export function decodeText(bytes: Uint8Array): string {
 }
 
 /** Encodes text with the encoding and byte order mark of `original`. */
-export function encodeLike(original: Uint8Array, text: string): Buffer {
+export function reencodeText(original: Uint8Array, text: string): Buffer {
   const encoding = detectEncoding(original)
   const start = new TextDecoder(encoding, { ignoreBOM: true }).decode(original.subarray(0, 4))
   const withBom = start.startsWith('\uFEFF') ? `\uFEFF${text}` : text

@@ -147,18 +147,18 @@ test('keeps labels and tiles distinct, short and stable in 200 seeded kubeconfig
     }))
     const contextAliases = { 0: word(), 1: pick(...display(inputs)).label }
     const entries = display(inputs, { contextAliases })
-    const distinct = (key: (entry: ContextEntry) => unknown): number => new Set(entries.map(key)).size
-    expect(distinct(({ label }) => label.toLowerCase().replace(/\s+/g, ' ').trim())).toBe(inputs.length)
-    expect(distinct(({ shortName, subtitle }) => `${shortName}\n${subtitle}`)).toBe(inputs.length)
-    expect(distinct(({ initials }) => initials)).toBe(inputs.length)
-    expect(distinct(({ color }) => color)).toBe(Math.min(12, inputs.length))
+    const countDistinct = (key: (entry: ContextEntry) => unknown): number => new Set(entries.map(key)).size
+    expect(countDistinct(({ label }) => label.toLowerCase().replace(/\s+/g, ' ').trim())).toBe(inputs.length)
+    expect(countDistinct(({ shortName, subtitle }) => `${shortName}\n${subtitle}`)).toBe(inputs.length)
+    expect(countDistinct(({ initials }) => initials)).toBe(inputs.length)
+    expect(countDistinct(({ color }) => color)).toBe(Math.min(12, inputs.length))
     expect(Math.max(...entries.map(({ label }) => label.length))).toBeLessThanOrEqual(74)
-    const later = display([...inputs, { name: word(), origin: 'snapshot' }], {
+    const withSnapshot = display([...inputs, { name: word(), origin: 'snapshot' }], {
       contextAliases,
       lastOpened: { 1: 5 },
       rail: ['1'],
     })
-    expect(later.slice(0, -1)).toMatchObject(
+    expect(withSnapshot.slice(0, -1)).toMatchObject(
       entries.map(({ label, initials, color }) => ({ label, initials, color })),
     )
   }

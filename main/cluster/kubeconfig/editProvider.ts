@@ -46,13 +46,13 @@ function replaceScalar(text: string, { range, type }: Scalar, value: string): st
   const old = text.slice(start, end).trimEnd()
   // Scripts often extract tokens from a kubeconfig as text, so unquoted tokens stay unquoted.
   const isPlain = type === 'PLAIN' && old !== 'null' && /^[A-Za-z][\w.-]{5,}$/.test(value)
-  const before = old === '' && text[start - 1] === ':' ? ' ' : ''
-  const after = old === '' && text[start] === '#' ? ' ' : ''
+  const leadingSpace = old === '' && text[start - 1] === ':' ? ' ' : ''
+  const trailingSpace = old === '' && text[start] === '#' ? ' ' : ''
   return (
     text.slice(0, start) +
-    before +
+    leadingSpace +
     (isPlain ? value : JSON.stringify(value)) +
-    after +
+    trailingSpace +
     text.slice(start + old.length)
   )
 }

@@ -10,7 +10,7 @@ const tokens = { idToken: 'new-id', refreshToken: 'new-refresh' }
 let folder: string
 let file: string
 
-const block = (id = 'id-token: old-id'): string => `# My clusters
+const blockConfig = (id = 'id-token: old-id'): string => `# My clusters
 users:
 - {name: other, user: {auth-provider: {name: oidc, config: {id-token: theirs}}}}
 - name:   'me'
@@ -21,7 +21,7 @@ users:
         ${id}
         refresh-token: old-refresh   # rotates
 `
-const json = (config: object): string =>
+const jsonConfig = (config: object): string =>
   JSON.stringify({ users: [{ name: 'me', user: { 'auth-provider': { name: 'oidc', config } } }] }, null, '\t')
 const updated = (text: string): string => text.replaceAll('old-', 'new-')
 const read = (): string => fs.readFileSync(file, 'utf8')
@@ -37,27 +37,27 @@ function update(onRefresh: () => unknown = () => undefined): Promise<unknown> {
 beforeEach(() => {
   folder = fs.mkdtempSync(join(tmpdir(), 'tokens-'))
   file = join(folder, 'config')
-  fs.writeFileSync(file, block())
+  fs.writeFileSync(file, blockConfig())
 })
 afterEach(() => fs.rmSync(folder, { recursive: true }))
 
 test.each<[string, string, string?]>([
-  ['block YAML', block()],
-  ['CR', block().replaceAll('\n', '\r')],
-  ['CRLF', block().replaceAll('\n', '\r\n')],
-  ['a second document', `${block()}---\nother: 1\n`],
-  ['JSON', json({ 'id-token': 'old-id', 'refresh-token': 'old-refresh' })],
+  ['block YAML', blockConfig()],
+  ['CR', blockConfig().replaceAll('\n', '\r')],
+  ['CRLF', blockConfig().replaceAll('\n', '\r\n')],
+  ['a second document', `${blockConfig()}---\nother: 1\n`],
+  ['JSON', jsonConfig({ 'id-token': 'old-id', 'refresh-token': 'old-refresh' })],
   [
     'JSON without an ID token',
-    json({ 'refresh-token': 'old-refresh' }),
-    json({ 'id-token': 'new-id', 'refresh-token': 'new-refresh' }),
+    jsonConfig({ 'refresh-token': 'old-refresh' }),
+    jsonConfig({ 'id-token': 'new-id', 'refresh-token': 'new-refresh' }),
   ],
-  ['a folded scalar', block('id-token: >-\n          old-id'), block('id-token: "new-id"')],
-  ['an empty value', block('id-token:'), block()],
-  ['an empty value with a comment', block('id-token: # none'), block('id-token: new-id # none')],
-  ['no ID token', block('a: b'), block('id-token: "new-id"\n        a: b')],
-  ['a duplicate key', block('id-token: first\n        id-token: old-id')],
-  ['a merge key', `base: &base {id-token: old-id}\n${block('<<: *base')}`],
+  ['a folded scalar', blockConfig('id-token: >-\n          old-id'), blockConfig('id-token: "new-id"')],
+  ['an empty value', blockConfig('id-token:'), blockConfig()],
+  ['an empty value with a comment', blockConfig('id-token: # none'), blockConfig('id-token: new-id # none')],
+  ['no ID token', blockConfig('a: b'), blockConfig('id-token: "new-id"\n        a: b')],
+  ['a duplicate key', blockConfig('id-token: first\n        id-token: old-id')],
+  ['a merge key', `base: &base {id-token: old-id}\n${blockConfig('<<: *base')}`],
 ])('changes only the tokens: %s', async (_name, before, after = before) => {
   fs.writeFileSync(file, before)
   await update()
@@ -70,9 +70,9 @@ test.each<[string, (text: string) => Buffer]>([
   ['UTF-16LE', text => Buffer.from(text, 'utf16le')],
   ['UTF-16BE', text => Buffer.from(text, 'utf16le').swap16()],
 ])('keeps %s and its byte order mark', async (_name, encode) => {
-  fs.writeFileSync(file, encode(`\uFEFF${block()}`))
+  fs.writeFileSync(file, encode(`\uFEFF${blockConfig()}`))
   await update()
-  expect(fs.readFileSync(file)).toEqual(encode(`\uFEFF${updated(block())}`))
+  expect(fs.readFileSync(file)).toEqual(encode(`\uFEFF${updated(blockConfig())}`))
 })
 
 test.skipIf(process.platform === 'win32')('keeps a symlink and the mode, and locks both names', async () => {
@@ -83,13 +83,13 @@ test.skipIf(process.platform === 'win32')('keeps a symlink and the mode, and loc
   expect([fs.readlinkSync(file), fs.statSync(file).mode & 0o777, read()]).toEqual([
     'real',
     0o640,
-    updated(block()),
+    updated(blockConfig()),
   ])
 })
 
 test('keeps an edit made during the refresh', async () => {
   await update(() => fs.appendFileSync(file, 'current-context: b\n'))
-  expect(read()).toBe(`${updated(block())}current-context: b\n`)
+  expect(read()).toBe(`${updated(blockConfig())}current-context: b\n`)
 })
 
 test.each<[string, () => void]>([
@@ -97,8 +97,8 @@ test.each<[string, () => void]>([
   ['config.lock exists', () => fs.writeFileSync(`${file}.lock`, '')],
   ['hard links', () => fs.linkSync(file, join(folder, 'copy'))],
   ['not valid UTF-8', () => fs.appendFileSync(file, '# é', 'latin1')],
-  ['different issuer', () => fs.writeFileSync(file, block('idp-issuer-url: https://other.test'))],
-  ['cannot be edited', () => fs.writeFileSync(file, block('id-token: [a]'))],
+  ['different issuer', () => fs.writeFileSync(file, blockConfig('idp-issuer-url: https://other.test'))],
+  ['cannot be edited', () => fs.writeFileSync(file, blockConfig('id-token: [a]'))],
 ])('does not refresh if the new token could not be saved: %s', async (reason, prepare) => {
   prepare()
   const before = [read(), fs.readdirSync(folder)]
@@ -115,5 +115,5 @@ test('saves the tokens when another program is briefly reading the file', async 
     if (process.platform === 'win32') setTimeout(() => fs.closeSync(reader), 200)
     else onTestFinished(() => fs.closeSync(reader))
   })
-  expect(read()).toBe(updated(block()))
+  expect(read()).toBe(updated(blockConfig()))
 })

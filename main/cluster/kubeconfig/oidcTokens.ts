@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
-import { decodeText, encodeLike } from './decode.ts'
+import { decodeText, reencodeText } from './decode.ts'
 import { setProviderField } from './editProvider.ts'
 import { type LockOptions, replaceFile, withFileLock } from './lockedFile.ts'
 import { parseKubeconfig } from './parse.ts'
@@ -83,10 +83,10 @@ function parseTokens(content: Uint8Array, { file, user, issuer, clientId }: Oidc
 
 function withTokens(content: Buffer, provider: OidcProvider, tokens: OidcTokens): Buffer {
   let text = decodeText(content)
-  if (!encodeLike(content, text).equals(content)) throw new Error('the file is not valid UTF-8 or UTF-16')
+  if (!reencodeText(content, text).equals(content)) throw new Error('the file is not valid UTF-8 or UTF-16')
   text = setProviderField(text, provider.user, 'id-token', tokens.idToken)
   text = setProviderField(text, provider.user, 'refresh-token', tokens.refreshToken)
-  const edited = encodeLike(content, text)
+  const edited = reencodeText(content, text)
   const { idToken, refreshToken } = parseTokens(edited, provider)
   if (idToken !== tokens.idToken || refreshToken !== tokens.refreshToken) {
     throw new Error('id-token and refresh-token cannot be edited in place')

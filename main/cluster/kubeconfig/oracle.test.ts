@@ -10,7 +10,7 @@ import { createKubeconfig } from './index.ts'
 const folder = mkdtempSync(path.join(tmpdir(), 'oracle-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const text = (clusters: string, users: string, contexts: string): string =>
+const buildConfig = (clusters: string, users: string, contexts: string): string =>
   `apiVersion: v1\nkind: Config\ncurrent-context: a\nclusters:\n${clusters}\nusers:\n${users}\ncontexts:\n${contexts}\n`
 const cluster = '- {name: c, cluster: {server: "https://c.example:6443", tls-server-name: inner.example}}'
 
@@ -29,7 +29,7 @@ it.each([
   const file = path.join(folder, 'config')
   writeFileSync(
     file,
-    text(
+    buildConfig(
       cluster,
       user,
       '- {name: a, context: {cluster: c, user: u, namespace: shop}}\n- {name: b, context: {cluster: c, user: u}}',
@@ -46,10 +46,10 @@ it.each([
     dataFolder: folder,
   })
   try {
-    const listed = kubeconfig.list.get().contexts
-    expect(listed.map(({ name }) => name)).toEqual(official.getContexts().map(({ name }) => name))
-    expect(listed.find(({ isCurrent }) => isCurrent)?.name).toBe(official.getCurrentContext())
-    for (const entry of listed) {
+    const contexts = kubeconfig.list.get().contexts
+    expect(contexts.map(({ name }) => name)).toEqual(official.getContexts().map(({ name }) => name))
+    expect(contexts.find(({ isCurrent }) => isCurrent)?.name).toBe(official.getCurrentContext())
+    for (const entry of contexts) {
       official.setCurrentContext(entry.name)
       const resolved = kubeconfig.resolve(entry.id)
       expect(resolved.server).toBe(official.getCurrentCluster()?.server)

@@ -6,7 +6,7 @@ import { decodeText } from './decode.ts'
 import { parseKubeconfig } from './parse.ts'
 import { parseSimpleYaml } from './simpleYaml.ts'
 
-const plain = `apiVersion: v1
+const basicConfig = `apiVersion: v1
 kind: Config
 current-context: a
 contexts:
@@ -26,11 +26,11 @@ users:
 const names = (text: string) => parseKubeconfig(text).contexts.map(({ name }) => name)
 
 test.each([
-  ['block style', plain],
-  ['CRLF', plain.replaceAll('\n', '\r\n')],
-  ['with a document start', `---\n${plain}`],
-  ['with comments and blank lines', plain.replaceAll('\n', '\n# c\n\n')],
-  ['JSON', JSON.stringify(parseYaml(plain), null, 2)],
+  ['block style', basicConfig],
+  ['CRLF', basicConfig.replaceAll('\n', '\r\n')],
+  ['with a document start', `---\n${basicConfig}`],
+  ['with comments and blank lines', basicConfig.replaceAll('\n', '\n# c\n\n')],
+  ['JSON', JSON.stringify(parseYaml(basicConfig), null, 2)],
   [
     'KYAML',
     `---\n{\n  apiVersion: "v1",\n  kind: "Config",\n  contexts: [{\n    name: "a",\n    context: {cluster: "c", user: "u"},\n  }],\n}\n`,
@@ -46,11 +46,11 @@ test.each([
 })
 
 test.each([
-  ['UTF-8 with a BOM', Buffer.from(`\uFEFF${plain}`)],
-  ['UTF-16LE with a BOM', Buffer.from(`\uFEFF${plain}`, 'utf16le')],
-  ['UTF-16BE with a BOM', Buffer.from(`\uFEFF${plain}`, 'utf16le').swap16()],
-  ['UTF-16LE without a BOM', Buffer.from(plain, 'utf16le')],
-  ['UTF-16BE without a BOM', Buffer.from(plain, 'utf16le').swap16()],
+  ['UTF-8 with a BOM', Buffer.from(`\uFEFF${basicConfig}`)],
+  ['UTF-16LE with a BOM', Buffer.from(`\uFEFF${basicConfig}`, 'utf16le')],
+  ['UTF-16BE with a BOM', Buffer.from(`\uFEFF${basicConfig}`, 'utf16le').swap16()],
+  ['UTF-16LE without a BOM', Buffer.from(basicConfig, 'utf16le')],
+  ['UTF-16BE without a BOM', Buffer.from(basicConfig, 'utf16le').swap16()],
 ])('decodes %s', (_name, bytes) => {
   expect(names(decodeText(bytes))).toEqual(['a'])
 })
@@ -164,7 +164,7 @@ test.each([
 })
 
 const edgeCases = [
-  plain,
+  basicConfig,
   'a:\n  b: c\n  d:\n  - e\n  - f: g\n    h: i\n',
   'a:\n- b:\n  - c\n  d: e\n',
   'a:\nb: c\n',
@@ -204,9 +204,9 @@ test.each(edgeCases)('the fast parser matches the full parser or declines: %j', 
 })
 
 test('parses kubectl output with the fast parser and records line numbers', () => {
-  expect(runSteps(parseSimpleYaml(plain))).not.toBeNull()
-  expect(parseKubeconfig(plain).users[0]).toMatchObject({ name: 'u', line: 14 })
-  expect(parseKubeconfig(`${plain}x: {}\ny: [1]\n`).users[0]).toMatchObject({ name: 'u', line: 14 })
+  expect(runSteps(parseSimpleYaml(basicConfig))).not.toBeNull()
+  expect(parseKubeconfig(basicConfig).users[0]).toMatchObject({ name: 'u', line: 14 })
+  expect(parseKubeconfig(`${basicConfig}x: {}\ny: [1]\n`).users[0]).toMatchObject({ name: 'u', line: 14 })
 })
 
 test('preserves long base64 values in every style', () => {

@@ -27,7 +27,7 @@ interface Line {
   readonly key: string | null
   /** Null if the value is on the following lines. */
   readonly value: unknown
-  readonly number: number
+  readonly lineNumber: number
 }
 
 const linePattern =
@@ -47,7 +47,14 @@ function* splitLines(text: string): Steps<Line[] | null> {
     if (value === undefined || (key === undefined && (dash === '' || value === null))) return null
     const column = indent.length
     const contentColumn = column + dash.length
-    result.push({ column, isItem: dash !== '', contentColumn, key: key ?? null, value, number: index + 1 })
+    result.push({
+      column,
+      isItem: dash !== '',
+      contentColumn,
+      key: key ?? null,
+      value,
+      lineNumber: index + 1,
+    })
   }
   return result
 }
@@ -82,7 +89,7 @@ class SimpleYamlParser {
 
   #parseMapping(column: number): unknown {
     const mapping: Record<string, unknown> = {}
-    this.lineNumbers.set(mapping, this.#lines[this.#next]?.number ?? 0)
+    this.lineNumbers.set(mapping, this.#lines[this.#next]?.lineNumber ?? 0)
     for (;;) {
       const line = this.#lines[this.#next]
       if (line === undefined || line.column < column || (line.isItem && line.column === column))

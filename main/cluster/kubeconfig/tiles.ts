@@ -18,30 +18,31 @@ export function withTiles(
     .filter(({ origin }) => origin === 'kubeconfig')
     .sort((a, b) => (a.id < b.id ? -1 : 1))
   const ordered = [...kubeconfigEntries, ...entries.filter(({ origin }) => origin !== 'kubeconfig')]
-  const optionsByEntry = new Map(entries.map(entry => [entry, getInitialsCandidates(entry)]))
-  const similar = Map.groupBy(kubeconfigEntries, entry => optionsByEntry.get(entry)?.[0])
+  const candidatesByEntry = new Map(entries.map(entry => [entry, getInitialsCandidates(entry)]))
+  const entriesByInitials = Map.groupBy(kubeconfigEntries, entry => candidatesByEntry.get(entry)?.[0])
   const lastNumbers = new Map<string, number>()
   const usedInitials = new Set<string>()
-  const uses = hues.map(() => 0)
+  const colorCounts = hues.map(() => 0)
   const tiles = new Map(
     ordered.map(entry => {
-      const options = optionsByEntry.get(entry) ?? []
-      const isAmbiguous = (similar.get(options[0])?.length ?? 0) > 1
-      let initials = options.slice(isAmbiguous ? 1 : 0).find(candidate => !usedInitials.has(candidate))
-      const [letter = ''] = options[0] ?? ''
+      const candidates = candidatesByEntry.get(entry) ?? []
+      const isAmbiguous = (entriesByInitials.get(candidates[0])?.length ?? 0) > 1
+      let initials = candidates.slice(isAmbiguous ? 1 : 0).find(candidate => !usedInitials.has(candidate))
+      const [letter = ''] = candidates[0] ?? ''
       while (initials === undefined || usedInitials.has(initials)) {
         lastNumbers.set(letter, (lastNumbers.get(letter) ?? 0) + 1)
         initials = `${letter}${lastNumbers.get(letter)}`
       }
       usedInitials.add(initials)
-      return [entry.id, { initials, color: pickColor(entry.name, uses) }]
+      return [entry.id, { initials, color: pickColor(entry.name, colorCounts) }]
     }),
   )
   // Apply user-chosen colors last, and reassign only the contexts that conflict with them.
   const reserved = new Set(entries.flatMap(({ id }) => ownValue(chosenColors, id) ?? []))
-  for (const color of reserved) uses[color] = entries.length
+  for (const color of reserved) colorCounts[color] = entries.length
   for (const [id, tile] of tiles)
-    tile.color = ownValue(chosenColors, id) ?? (reserved.has(tile.color) ? pickColor(id, uses) : tile.color)
+    tile.color =
+      ownValue(chosenColors, id) ?? (reserved.has(tile.color) ? pickColor(id, colorCounts) : tile.color)
   return entries.map(entry => ({ ...entry, ...tiles.get(entry.id) }))
 }
 
@@ -49,18 +50,18 @@ export function withTiles(
  * Picks the least used color, preferring an unused hue, and increments its count. A hash of the name breaks
  * ties.
  */
-function pickColor(name: string, uses: number[]): number {
-  const min = Math.min(...uses)
+function pickColor(name: string, colorCounts: number[]): number {
+  const min = Math.min(...colorCounts)
   // Once colors repeat, they are assigned in order.
-  const color = min === 0 ? unusedColor(name, uses) : uses.indexOf(min)
-  uses[color] = min + 1
+  const color = min === 0 ? unusedColor(name, colorCounts) : colorCounts.indexOf(min)
+  colorCounts[color] = min + 1
   return color
 }
 
-function unusedColor(name: string, uses: readonly number[]): number {
+function unusedColor(name: string, colorCounts: readonly number[]): number {
   const start = hash('sha256', name, 'buffer').readUInt32BE(0)
-  const free = hues.map((_, step) => (start + step) % hues.length).filter(color => uses[color] === 0)
-  const usedHues = hues.filter((_, color) => uses[color] !== 0)
+  const free = hues.map((_, step) => (start + step) % hues.length).filter(color => colorCounts[color] === 0)
+  const usedHues = hues.filter((_, color) => colorCounts[color] !== 0)
   return free.find(candidate => !usedHues.includes(hues[candidate] ?? '')) ?? free[0] ?? 0
 }
 

@@ -136,9 +136,9 @@ function cellText(value: unknown): string {
 
 /** Creates a store type. Callers that pass the same instance to `watches.share` share one store. */
 export function factStores<Fact>(
-  form: WatchFormat,
+  format: WatchFormat,
   extract: FactExtractor<Fact>,
   maxSize?: number,
 ): StoreFactory<FactStore<Fact>> {
-  return { format: form, create: () => new FactStore(extract, maxSize) }
+  return { format, create: () => new FactStore(extract, maxSize) }
 }

@@ -43,7 +43,7 @@ export class LiveView implements KindWatchOptions {
   #isFirst = true
   #isClosed = false
   #lastJson = ''
-  #next: unknown
+  #pendingValue: unknown
   #failure: unknown
 
   constructor(options: LiveViewOptions) {
@@ -54,14 +54,14 @@ export class LiveView implements KindWatchOptions {
   }
 
   /** Closes `input` when the view closes. */
-  own<Input extends { close(): void }>(input: Input): Input {
+  register<Input extends { close(): void }>(input: Input): Input {
     this.#inputs.push(input)
     return input
   }
 
   /** Watches a large kind until the view closes, storing one small value per object. */
   watchKind<Fact>(query: KindQuery<Fact>): KindWatch<Fact> {
-    return this.own(new KindWatch(this, query))
+    return this.register(new KindWatch(this, query))
   }
 
   /**
@@ -73,8 +73,8 @@ export class LiveView implements KindWatchOptions {
     onUpdate?: (update: Update) => void,
   ): OpenState<Update, Value> {
     const { api, watches, clock, isLazy } = this.#options
-    const watchSet = this.own(new WatchSet(api, watches, this.onChange))
-    this.own({ close: api.discovery.subscribe(this.onChange) })
+    const watchSet = this.register(new WatchSet(api, watches, this.onChange))
+    this.register({ close: api.discovery.subscribe(this.onChange) })
     this.#getValue = () => {
       const value = compute(createSources(api, watchSet, clock.now()))
       if (value instanceof Promise) return value.finally(() => watchSet.releaseUnused())
@@ -123,8 +123,8 @@ export class LiveView implements KindWatchOptions {
   #take(): unknown {
     if (this.#isDirty) this.#compute()
     if (this.#failure !== undefined) throw this.#failure
-    const value = this.#next
-    this.#next = undefined
+    const value = this.#pendingValue
+    this.#pendingValue = undefined
     return value
   }
 
@@ -163,14 +163,14 @@ export class LiveView implements KindWatchOptions {
     if (this.#isClosed) return this.#close()
     if (this.#isDirty) this.onChange()
     this.#isDirty = false
-    if (this.#next !== undefined || this.#failure !== undefined) this.#options.notify()
+    if (this.#pendingValue !== undefined || this.#failure !== undefined) this.#options.notify()
   }
 
   #store(value: unknown): boolean {
     const text = JSON.stringify(value)
     if (text === this.#lastJson) return false
     this.#lastJson = text
-    this.#next = value
+    this.#pendingValue = value
     return true
   }
 }

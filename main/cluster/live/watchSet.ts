@@ -11,14 +11,14 @@ export interface LiveQuery {
   readonly namespace?: string
   readonly labelSelector?: string
   readonly fieldSelector?: string
-  readonly form?: 'objects' | 'metadata'
+  readonly format?: 'objects' | 'metadata'
   /** If the cluster-wide list is forbidden, return the readable namespaces and set `partial`. */
   readonly allowPartial?: boolean
 }
 
 interface Entry {
   readonly watch: ObjectWatch
-  readonly listed: ListedObjects
+  readonly objects: ListedObjects
   readonly fallback: NamespaceFallback<Entry>
   release(): void
 }
@@ -39,8 +39,8 @@ export class WatchSet {
 
   /** Returns the current result, and starts a watch on first use. */
   read(query: LiveQuery): ObjectListState {
-    const { info, namespace = '', labelSelector = '', fieldSelector = '', form = 'objects' } = query
-    const key = [resourceKey(info), namespace, labelSelector, fieldSelector, form].join('|')
+    const { info, namespace = '', labelSelector = '', fieldSelector = '', format = 'objects' } = query
+    const key = [resourceKey(info), namespace, labelSelector, fieldSelector, format].join('|')
     const entry = this.#entries.get(key) ?? this.#open(query)
     this.#entries.set(key, entry)
     this.#used.add(key)
@@ -68,10 +68,10 @@ export class WatchSet {
   }
 
   #open(query: LiveQuery): Entry {
-    const { info, namespace = '', labelSelector = '', fieldSelector = '', form = 'objects' } = query
+    const { info, namespace = '', labelSelector = '', fieldSelector = '', format = 'objects' } = query
     const { group, version, resource } = info
     const target = { resource: { group, version, resource }, namespace, labelSelector, fieldSelector }
-    const watch = this.#watches.objects(this.#api, target, form)
+    const watch = this.#watches.objects(this.#api, target, format)
     const unsubscribe = watch.subscribe(this.#onChange)
     const fallback = new NamespaceFallback(namespace => this.#open({ ...query, namespace }))
     const release = (): void => {
@@ -79,16 +79,16 @@ export class WatchSet {
       unsubscribe()
       watch.release()
     }
-    return { watch, listed: new ListedObjects(watch, info), fallback, release }
+    return { watch, objects: new ListedObjects(watch, info), fallback, release }
   }
 }
 
-function getResult({ watch, listed }: Entry): ObjectListState {
+function getResult({ watch, objects }: Entry): ObjectListState {
   const phase = watch.phase.get()
   const { state, error } = loadStateOf(phase, watch.isSynced)
   if (state === 'notServed') return { state }
   // Keep serving cached objects after a lost connection, but not after the server returns an error.
   if (watch.isSynced && !('error' in phase))
-    return listed.getResult(phase.phase === 'stale' ? phase.since : null)
+    return objects.getResult(phase.phase === 'stale' ? phase.since : null)
   return error && phase.phase !== 'relisting' ? { state: 'unreadable', error } : { state: 'loading' }
 }

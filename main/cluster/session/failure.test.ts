@@ -13,7 +13,7 @@ it.each([
   ['darwin', 'EHOSTUNREACH', true],
   ['darwin', 'ECONNREFUSED', false],
   ['linux', 'EHOSTUNREACH', false],
-] as const)('on %s, %s mentions the Local Network permission: %s', (platform, code, isNamed) => {
+] as const)('on %s, %s mentions the Local Network permission: %s', (platform, code, isMentioned) => {
   const { message } = networkFailure(
     Object.assign(new Error(code), { code }),
     destination,
@@ -21,5 +21,5 @@ it.each([
     platform,
   )
   expect(message).toContain('https://lab.example')
-  expect(message.includes('Privacy & Security › Local Network')).toBe(isNamed)
+  expect(message.includes('Privacy & Security › Local Network')).toBe(isMentioned)
 })

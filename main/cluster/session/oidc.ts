@@ -16,7 +16,7 @@ const expiryMarginMs = 10_000
  * Refreshed tokens that could not be saved, keyed by file and user. The next attempt saves these instead of
  * reusing the consumed refresh token.
  */
-const unsaved = new Map<string, { readonly usedToken: string; readonly tokens: OidcTokens }>()
+const unsavedTokens = new Map<string, { readonly usedToken: string; readonly tokens: OidcTokens }>()
 
 export interface OidcOptions extends IssuerOptions {
   readonly clock: Clock
@@ -80,9 +80,10 @@ export class OidcCredential implements Credential {
   }
 
   async #refreshOnce(): Promise<void> {
-    const stale = this.#tokens.idToken
-    const isFresh = (tokens: OidcTokens): boolean => tokens.idToken !== stale && !this.#isExpired(tokens)
-    this.#tokens = this.#mask(await readOidcTokens(this.#provider))
+    const staleIdToken = this.#tokens.idToken
+    const isFresh = (tokens: OidcTokens): boolean =>
+      tokens.idToken !== staleIdToken && !this.#isExpired(tokens)
+    this.#tokens = this.#registerSecrets(await readOidcTokens(this.#provider))
     if (isFresh(this.#tokens)) return
     const { issuer, clientId } = this.#provider
     if (this.#tokens.refreshToken === '' || issuer === '' || clientId === '') {
@@ -96,22 +97,22 @@ export class OidcCredential implements Credential {
       this.#provider,
       { clock: this.#options.clock, signal },
       async stored =>
-        this.#mask(isFresh(stored) ? stored : await this.#exchange(endpoint, stored.refreshToken)),
+        this.#registerSecrets(isFresh(stored) ? stored : await this.#exchange(endpoint, stored.refreshToken)),
     )
-    unsaved.delete(this.#userKey)
+    unsavedTokens.delete(this.#userKey)
     if (this.#tokens.idToken === '') throw this.#issuer.failure('the issuer returned no id_token')
   }
 
   async #exchange(endpoint: string, usedToken: string): Promise<OidcTokens> {
-    const pending = unsaved.get(this.#userKey)
+    const pending = unsavedTokens.get(this.#userKey)
     if (pending?.usedToken === usedToken) return pending.tokens
     const { idToken, refreshToken } = await this.#issuer.refresh(endpoint, usedToken)
     const tokens = { idToken, refreshToken: refreshToken || usedToken }
-    unsaved.set(this.#userKey, { usedToken, tokens })
+    unsavedTokens.set(this.#userKey, { usedToken, tokens })
     return tokens
   }
 
-  #mask(tokens: OidcTokens): OidcTokens {
+  #registerSecrets(tokens: OidcTokens): OidcTokens {
     this.#options.onSecret?.(tokens.idToken)
     this.#options.onSecret?.(tokens.refreshToken)
     return tokens

@@ -101,10 +101,10 @@ export class OidcIssuer {
 
   async #send({ origin, pathname, search }: URL, request: Request): Promise<Response> {
     const { env, warn } = this.#options
-    const { ca: authority } = this.#provider
+    const { ca: caSource } = this.#provider
     const { id, userLabel } = this.#context
     const ca =
-      authority && (await readMaterial(authority, `idp-certificate-authority of the ${userLabel}`, { id }))
+      caSource && (await readMaterial(caSource, `idp-certificate-authority of the ${userLabel}`, { id }))
     const proxyUrl = proxyFromEnvironment(origin, env)
     const tls = {
       secureContext: createSecureContext(trustOptions(ca, warn)),

@@ -7,8 +7,8 @@ const linkPattern = /(https?:\/\/[\w~:/?#[\]@!$&()*+,;=%.|-]*[\w/=&#~-])/
 
 /** Splits a plugin's standard error into text and links, with credentials masked and colors removed. */
 export function parsePluginOutput(stderr: string): readonly OutputPart[] {
-  const plain = stripVTControlCharacters(stderr).replace(/\r+\n?/g, '\n')
-  return plain
+  const plainText = stripVTControlCharacters(stderr).replace(/\r+\n?/g, '\n')
+  return plainText
     .split(linkPattern)
     .map((text, index): OutputPart => {
       const url = index % 2 === 1 ? URL.parse(text) : null

@@ -64,7 +64,7 @@ function start(options: ProcessOptions): ChildProcess {
 function waitForExit(child: ChildProcess, options: ProcessOptions): Promise<ProcessOutcome> {
   const { promise, resolve, reject } = Promise.withResolvers<ProcessOutcome>()
   let stdout = ''
-  let grace: NodeJS.Timeout | undefined
+  let graceTimer: NodeJS.Timeout | undefined
   const finish = (): void =>
     resolve({ type: 'ended', code: child.exitCode, signal: child.signalCode ?? '', stdout })
   const abort = (): void => {
@@ -77,14 +77,14 @@ function waitForExit(child: ChildProcess, options: ProcessOptions): Promise<Proc
   child.on('error', reject).on('close', finish)
   child.on('exit', () => {
     // setImmediate lets pending reads complete when the event loop was busy.
-    grace = setTimeout(
+    graceTimer = setTimeout(
       () => setImmediate(finish),
       child.stdout?.readableEnded ? stderrGraceMs : stdoutGraceMs,
     )
   })
   options.signal.addEventListener('abort', abort, { once: true })
   return promise.finally(() => {
-    clearTimeout(grace)
+    clearTimeout(graceTimer)
     child.removeAllListeners('exit')
     options.signal.removeEventListener('abort', abort)
     // Drain the pipes instead of closing them: a surviving helper would get SIGPIPE.

@@ -106,12 +106,12 @@ class Session implements OpenedSession {
 
   knownNamespaces(): readonly string[] {
     const { defaultNamespaces, namespaces, usedNamespaces } = this.#options.settings.value.get()
-    const named = [defaultNamespaces, namespaces, usedNamespaces].flatMap(
+    const configured = [defaultNamespaces, namespaces, usedNamespaces].flatMap(
       byContext => ownValue(byContext, this.context) ?? [],
     )
     const contextNamespace =
       this.#target.type === 'socket' ? '' : this.#target.resolved.namespace || 'default'
-    return [...new Set([contextNamespace, ...named])].filter(name => name !== '')
+    return [...new Set([contextNamespace, ...configured])].filter(name => name !== '')
   }
 
   onKnownNamespacesChange(listener: (added: readonly string[]) => void): Unsubscribe {
@@ -459,9 +459,9 @@ class Session implements OpenedSession {
     this.#delays = this.#createDelays()
   }
 
-  #setPhase(phase: SessionPhase, reason?: AppErrorBody, at = this.#options.clock.now()): void {
+  #setPhase(phase: SessionPhase, reason?: AppErrorBody, timestamp = this.#options.clock.now()): void {
     const current = this.state.get()
-    const lostAt = current.phase === 'ready' ? at : current.lostAt
+    const lostAt = current.phase === 'ready' ? timestamp : current.lostAt
     this.#errorTracker.clear()
     this.state.set({
       context: this.context,

@@ -3,11 +3,11 @@ import type { Clock } from '#shared/async/index.ts'
 import type { Connection } from './connection.ts'
 
 /** Client-side timeout, because some servers ignore the request's one-second `timeoutSeconds`. */
-const checkLimitMs = 2500
+const checkTimeoutMs = 2500
 /** Time allowed for the same event to reach the main watch. */
 const checkGraceMs = 400
 /** How long a probe must stay open after an event, to rule out a proxy flushing on close. */
-const stillOpenMs = 100
+const minOpenMs = 100
 const newline = 0x0a
 
 /**
@@ -15,7 +15,7 @@ const newline = 0x0a
  * event or 410 Gone, which suggests that the main watch missed events.
  */
 export async function detectMissedEvents(check: Connection, clock: Clock): Promise<boolean> {
-  const limit = clock.after(checkLimitMs, () => check.interrupt({ type: 'ended' }))
+  const timer = clock.after(checkTimeoutMs, () => check.interrupt({ type: 'ended' }))
   try {
     for (;;) {
       const chunk = await check.next()
@@ -30,7 +30,7 @@ export async function detectMissedEvents(check: Connection, clock: Clock): Promi
     // A failed check is not evidence of a problem with the watch.
     return false
   } finally {
-    limit.cancel()
+    timer.cancel()
     check.close()
   }
 }
@@ -44,7 +44,7 @@ export async function deliversEvents(probe: Connection, clock: Clock): Promise<b
     let chunk = await probe.next()
     while (chunk.type === 'bytes' && chunk.bytes.at(-1) !== newline) chunk = await probe.next()
     if (chunk.type !== 'bytes') return false
-    clock.after(stillOpenMs, () => probe.interrupt({ type: 'ended' }))
+    clock.after(minOpenMs, () => probe.interrupt({ type: 'ended' }))
     while (chunk.type === 'bytes') chunk = await probe.next()
     return chunk.type === 'interrupted'
   } finally {

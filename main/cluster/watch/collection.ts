@@ -35,7 +35,7 @@ const streamTimeoutMs = 5000
 const watchHeaderTimeoutMs = 4000
 /** The API server itself gives up on a request after 60 seconds. */
 const requestTimeoutMs = 65_000
-const confirmJitterMs = 500
+const verifyJitterMs = 500
 const openingBrace = 0x7b
 
 /**
@@ -45,7 +45,7 @@ const openingBrace = 0x7b
 export class CollectionReader implements MonitoredStream, ProbeSource {
   readonly #api: ApiClient
   readonly #target: WatchTarget
-  readonly #kind: StoreFactory<WatchStore>
+  readonly #factory: StoreFactory<WatchStore>
   readonly isBackground: boolean
   readonly #store: WatchStore
   readonly #phases: PhaseTracker
@@ -65,8 +65,8 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   #needsVersionCheck = false
   #headerTimeoutMs = watchHeaderTimeoutMs
   /** An existing object that probe requests can watch. */
-  #sample: ObjectName | null = null
-  #sampleDeleted: AbortController | null = null
+  #probeObject: ObjectName | null = null
+  #probeAbort: AbortController | null = null
   #isStreamed = false
 
   constructor(
@@ -79,7 +79,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   ) {
     this.#api = api
     this.#target = target
-    this.#kind = kind
+    this.#factory = kind
     this.isBackground = kind.isBackground === true
     this.#store = store
     this.#phases = phases
@@ -92,14 +92,14 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
 
   get canProbe(): boolean {
     const isWatchable = this.#api.find(this.#target.resource)?.verbs.includes('watch') ?? true
-    return isWatchable && this.#sample !== null && this.version !== ''
+    return isWatchable && this.#probeObject !== null && this.version !== ''
   }
 
   async probe(signal: AbortSignal): Promise<boolean> {
-    const sample = this.#sample
+    const sample = this.#probeObject
     if (sample === null) return false
-    this.#sampleDeleted = new AbortController()
-    const combinedSignal = AbortSignal.any([signal, this.#sampleDeleted.signal])
+    this.#probeAbort = new AbortController()
+    const combinedSignal = AbortSignal.any([signal, this.#probeAbort.signal])
     return this.#open(requestTimeoutMs, combinedSignal, linked =>
       probeRequest(this.#requestOptions(linked), sample),
     )
@@ -213,10 +213,10 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     this.version = ''
     this.#received = 0
     this.#isStreamed = true
-    this.#sample = null
+    this.#probeObject = null
     this.#phases.startList()
     const countController = new AbortController()
-    if (this.#kind.format === 'table') void this.#count(countController.signal)
+    if (this.#factory.format === 'table') void this.#count(countController.signal)
     try {
       const connection = await this.#open(this.#streamTimeoutMs(), this.#stepController.signal, signal =>
         streamRequest(this.#requestOptions(signal), this.#watchSeconds()),
@@ -237,14 +237,14 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     this.#showLive(this.#fallback())
     // Delay the version check so that reconnecting watches finish their TLS handshakes first.
     const { clock, random } = this.#environment
-    const delayMs = this.#now() - this.#startedAt + random() * confirmJitterMs
+    const delayMs = this.#now() - this.#startedAt + random() * verifyJitterMs
     const timer = this.#needsVersionCheck
-      ? clock.after(delayMs, () => void this.#confirm(connection, version))
+      ? clock.after(delayMs, () => void this.#verifyVersion(connection, version))
       : null
     return this.#consume(connection).finally(() => timer?.cancel())
   }
 
-  async #confirm(connection: Connection, version: string): Promise<void> {
+  async #verifyVersion(connection: Connection, version: string): Promise<void> {
     // The new connection may pass through a different proxy.
     this.#environment.delivery.verify()
     const request = versionCheckRequest(this.#requestOptions(this.#stepController.signal), version)
@@ -265,23 +265,23 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     let version = ''
     this.version = ''
     this.#isStreamed = false
-    this.#sample = null
+    this.#probeObject = null
     this.#store.begin()
     do {
       const response = await this.#api.session.request(this.#pageRequest(token))
       this.#openedAt ??= this.#now()
       const page = decoder.page(decoder.parseJson(await response.text()))
       if (page === null) return this.#malformed('not a list')
-      if (page.unnamed > 0) return this.#malformed('the list has items without metadata')
+      if (page.unnamedCount > 0) return this.#malformed('the list has items without metadata')
       if (page.columns !== null) this.#store.setColumns(page.columns)
       for (const item of page.items) {
         this.#store.put(item)
-        if (this.#environment.slicer.isSpent()) await this.#environment.slicer.pause()
+        if (this.#environment.slicer.shouldYield()) await this.#environment.slicer.pause()
         if (this.#isClosed) return { type: 'ended' }
       }
       received += page.items.length
       if (!isQuiet) this.#phases.progress(received, totalOf(page, received))
-      this.#sample = page.items[0] ?? this.#sample
+      this.#probeObject = page.items[0] ?? this.#probeObject
       version = page.version
       token = page.continue
     } while (token !== '')
@@ -345,7 +345,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
         const outcome = this.#applyEvent(event)
         if (outcome !== null) return outcome
       }
-      if (slicer.isSpent()) await slicer.pause()
+      if (slicer.shouldYield()) await slicer.pause()
       if (this.#isClosed) return { type: 'ended' }
     }
     if (this.version === '' && this.#received > 0) this.#phases.progress(this.#received, null)
@@ -358,13 +358,13 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
         this.#store.setColumns(event.columns)
         return null
       case 'put':
-        this.#sample ??= event.item
+        this.#probeObject ??= event.item
         this.#store.put(event.item)
         return this.#advance(event.item.version)
       case 'remove':
-        if (this.#sample?.name === event.item.name) {
-          this.#sample = null
-          this.#sampleDeleted?.abort()
+        if (this.#probeObject?.name === event.item.name) {
+          this.#probeObject = null
+          this.#probeAbort?.abort()
         }
         this.#store.remove(event.item.namespace, event.item.name)
         return this.#advance(event.item.version)
@@ -447,7 +447,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   #requestOptions(signal: AbortSignal) {
-    const { format, needsRowObjects } = this.#kind
+    const { format, needsRowObjects } = this.#factory
     const hasRowObjects = needsRowObjects?.(this.#target.resource) === true
     return { target: this.#target, format, hasRowObjects, isNamespaced: this.#isNamespaced(), signal }
   }
@@ -459,8 +459,8 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
 
   #decoder(): Decoder {
     const { resource, namespace } = this.#target
-    return new Decoder(this.#kind.format, this.#target, this.#api.find(resource)?.kind ?? '', {
-      ...(this.#kind.needsRowObjects?.(resource) ? { keepsRowObjects: true } : this.#kind),
+    return new Decoder(this.#factory.format, this.#target, this.#api.find(resource)?.kind ?? '', {
+      ...(this.#factory.needsRowObjects?.(resource) ? { keepsRowObjects: true } : this.#factory),
       // Across namespaces, a name alone does not identify an object.
       allowsBareRows: namespace !== '' || !this.#isNamespaced(),
     })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { AppErrorBody, AppErrorKind } from '#shared/errors/index.ts'
 import {
   type Decision,
-  decide,
+  decideNextStep,
   firstStep,
   type Outcome,
   type ReflectorState,
@@ -178,14 +178,14 @@ const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
 ]
 
 test.each(cases)('%s', (_label, state, step, outcome, expected) => {
-  expect(summary(decide(state, step, outcome, state.failures > 0 ? 0 : 5000))).toBe(expected)
+  expect(summary(decideNextStep(state, step, outcome, state.failures > 0 ? 0 : 5000))).toBe(expected)
 })
 
 describe('backoff', () => {
   const repeat = (outcome: Outcome, openMs: number, times: number) => {
-    let decision = decide(live, 'watch', outcome, openMs)
+    let decision = decideNextStep(live, 'watch', outcome, openMs)
     for (let count = 1; count < times; count++)
-      decision = decide({ ...decision.state, hasVersion: true }, 'watch', outcome, openMs)
+      decision = decideNextStep({ ...decision.state, hasVersion: true }, 'watch', outcome, openMs)
     return decision
   }
 
@@ -210,17 +210,21 @@ describe('backoff', () => {
   })
 
   test('waits at least one second for Retry-After: 0', () => {
-    expect(decide(live, 'watch', failed('throttled', 429, { retryAfterSeconds: 0 }), 0).wait).toEqual({
-      type: 'pause',
-      milliseconds: 1000,
-    })
+    expect(decideNextStep(live, 'watch', failed('throttled', 429, { retryAfterSeconds: 0 }), 0).wait).toEqual(
+      {
+        type: 'pause',
+        milliseconds: 1000,
+      },
+    )
   })
 })
 
 test('caps the backoff at 5 seconds for server errors', () => {
   const manyFailures = { ...live, failures: 30 }
-  expect(decide(manyFailures, 'watch', failed('serverFault', 503), 0).wait).toMatchObject({
+  expect(decideNextStep(manyFailures, 'watch', failed('serverFault', 503), 0).wait).toMatchObject({
     maxDelayMs: 5000,
   })
-  expect(decide(manyFailures, 'watch', failed('unreachable'), 0).wait).not.toHaveProperty('maxDelayMs')
+  expect(decideNextStep(manyFailures, 'watch', failed('unreachable'), 0).wait).not.toHaveProperty(
+    'maxDelayMs',
+  )
 })

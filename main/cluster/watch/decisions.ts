@@ -78,7 +78,7 @@ const goneRecheckMs = 30_000
 /** A server that returns errors can recover at any time, so keep retrying often. */
 const maxServerErrorRetryMs = 5000
 
-const keep: StatusUpdate = { type: 'keep' }
+const keepStatus: StatusUpdate = { type: 'keep' }
 const noWait = { type: 'none' } as const
 
 /** Returns null if the resource cannot be listed. */
@@ -95,20 +95,25 @@ const resetRelistsAfterMs = 30_000
  * Chooses the next step.
  * @param openMs how long the previous step's connection was open
  */
-export function decide(previous: ReflectorState, step: Step, outcome: Outcome, openMs: number): Decision {
+export function decideNextStep(
+  previous: ReflectorState,
+  step: Step,
+  outcome: Outcome,
+  openMs: number,
+): Decision {
   const state = resetCounters(previous, openMs)
   switch (outcome.type) {
     case 'listed':
       return afterList(state, step)
     case 'ended':
-      return reconnect(state, openMs, keep)
+      return reconnect(state, openMs, keepStatus)
     case 'cut':
       return reconnect(state, openMs, { type: 'staleSoon', error: outcome.error })
     case 'renewed':
     case 'woken':
       return {
         state: { ...state, failures: 0 },
-        status: keep,
+        status: keepStatus,
         step: resumeStep(state),
         // Add jitter, because all watches of a context wake at the same time.
         wait: outcome.type === 'woken' ? { type: 'backoff', failures: 0 } : noWait,
@@ -164,7 +169,7 @@ function afterList(state: ReflectorState, step: Step): Decision {
   const next = { ...state, failures: 0, hasVersion: state.canWatch }
   return {
     state: next,
-    status: keep,
+    status: keepStatus,
     step: resumeStep(next),
     wait: step === 'poll' ? { type: 'poll' } : noWait,
   }
@@ -228,7 +233,7 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
   const isStarting = error.message === 'storage is (re)initializing' && !hasVersion && state.failures < 2
   return {
     state: next,
-    status: isStarting ? keep : { type: 'stale', error },
+    status: isStarting ? keepStatus : { type: 'stale', error },
     step: tryPages ? 'pages' : resumeStep(next),
     wait:
       seconds === undefined
@@ -263,5 +268,5 @@ function hold(state: ReflectorState, status: StatusUpdate, recheckMs = deniedRec
 
 function fallBackTo(step: 'pages' | 'poll', state: ReflectorState): Decision {
   const next = step === 'pages' ? { ...state, canStream: false } : { ...state, canWatch: false }
-  return { state: next, status: keep, step, wait: noWait }
+  return { state: next, status: keepStatus, step, wait: noWait }
 }

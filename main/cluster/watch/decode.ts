@@ -25,7 +25,7 @@ export interface ListPage {
   readonly columns: readonly ReceivedColumn[] | null
   readonly items: readonly ReceivedItem[]
   /** Number of entries dropped from `items` because they have no name. */
-  readonly unnamed: number
+  readonly unnamedCount: number
   readonly version: string
   /** Token of the next page; empty after the last. */
   readonly continue: string
@@ -104,7 +104,7 @@ export class Decoder {
     return {
       columns,
       items,
-      unnamed: (entries?.length ?? 0) - items.length,
+      unnamedCount: (entries?.length ?? 0) - items.length,
       version: stringOf(metadata.resourceVersion),
       continue: stringOf(metadata.continue),
       remaining: typeof metadata.remainingItemCount === 'number' ? metadata.remainingItemCount : null,

@@ -56,7 +56,7 @@ export class DeliveryMonitor {
 
   streamCompleted(): void {
     this.#hasStreamed = true
-    this.#confirm()
+    this.#markDirect()
   }
 
   streamHung(): void {
@@ -85,7 +85,7 @@ export class DeliveryMonitor {
     this.#scheduleProbe(probeTimeoutMs)
     const isDirect = await source.probe(probe.signal)
     if (probe.signal.aborted) return
-    if (isDirect) this.#confirm()
+    if (isDirect) this.#markDirect()
     // An error response does not indicate buffering, so keep watching.
     else if (this.state.get() === 'direct') this.stop()
     else this.#scheduleProbe(Math.min(probeRetryMs * 2 ** this.#failures++, probeTimeoutMs))
@@ -100,7 +100,7 @@ export class DeliveryMonitor {
     })
   }
 
-  #confirm(): void {
+  #markDirect(): void {
     this.stop()
     this.state.set('direct')
   }

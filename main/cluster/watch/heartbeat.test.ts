@@ -130,7 +130,7 @@ test('a silent server makes every watch stale and reconnects the session', async
 
 test('marks the session and quiet watches stale as of the last server response', async () => {
   const { clock, session, streams } = setUp(2)
-  const suspect = vi.spyOn(session, 'reportUnresponsive')
+  const reportSpy = vi.spyOn(session, 'reportUnresponsive')
   const phases = new PhaseTracker(clock)
   phases.setLive(undefined)
   await clock.advance(60_000)
@@ -139,7 +139,7 @@ test('marks the session and quiet watches stale as of the last server response',
   for (const stream of streams) stream.result = 'silent'
   await clock.advance(9000)
   expect(streams.map(stream => stream.lostAt)).toEqual([lostAt, lostAt])
-  expect(suspect).toHaveBeenCalledWith(expect.anything(), lostAt)
+  expect(reportSpy).toHaveBeenCalledWith(expect.anything(), lostAt)
   phases.setStalled({ kind: 'unreachable', message: '' }, lostAt)
   expect(phases.observable.get()).toMatchObject({ phase: 'stale', since: lostAt })
 })

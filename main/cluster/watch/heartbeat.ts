@@ -67,13 +67,13 @@ export class Heartbeat {
     return Math.max(this.#session.lastResponseAt, ...[...this.#streams].map(({ lastByteAt }) => lastByteAt))
   }
 
-  get #untilHeartbeatMs(): number {
+  get #heartbeatDelayMs(): number {
     return Math.max(this.#lastTrafficAt, this.#lastCheckAt) + maxSilenceMs - this.#clock.elapsed()
   }
 
   #schedule(): void {
     const clock = this.#clock
-    const delayMs = Math.max(0, Math.min(tickMs, this.#untilHeartbeatMs))
+    const delayMs = Math.max(0, Math.min(tickMs, this.#heartbeatDelayMs))
     const [elapsed, date] = [clock.elapsed(), clock.now()]
     this.#timer = clock.after(delayMs, () => {
       // On some systems `elapsed` stops during sleep, so the date is compared too.
@@ -93,7 +93,7 @@ export class Heartbeat {
 
   #tick(): void {
     const budget = getRequestBudget(this.#session, this.#clock)
-    if (this.#untilHeartbeatMs <= 0) {
+    if (this.#heartbeatDelayMs <= 0) {
       budget.spend(1)
       void this.#check()
     }

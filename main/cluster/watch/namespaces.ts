@@ -24,11 +24,11 @@ export function namespaceHandlers(
       const api = contexts.get(context)
       const watch = new ObjectWatchHandle(watches.share(api, target, backgroundStores), clock)
       const list = new Observable<NamespaceList>({ names: [], complete: false })
-      let latest = 0
+      let latestRunId = 0
       const update = async (): Promise<void> => {
-        const run = ++latest
+        const runId = ++latestRunId
         const next = await readList(api, watch)
-        if (run === latest && JSON.stringify(next) !== JSON.stringify(list.get())) list.set(next)
+        if (runId === latestRunId && JSON.stringify(next) !== JSON.stringify(list.get())) list.set(next)
       }
       watch.subscribe(() => void update())
       void update()

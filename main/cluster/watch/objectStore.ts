@@ -13,22 +13,22 @@ export class ObjectStore implements WatchStore {
   readonly changes = new ChangeLog()
   readonly #listeners = new Set<() => void>()
   /** Keys seen in the current list, or null if no list is in progress. */
-  #listed: Set<string> | null = null
+  #seenKeys: Set<string> | null = null
 
   setColumns(): void {
     // Objects have no columns.
   }
 
   begin(): void {
-    this.#listed = new Set()
+    this.#seenKeys = new Set()
   }
 
   put({ namespace, name, object }: ReceivedItem): void {
     if (object === null) return
     const key = `${namespace}/${name}`
-    this.#listed?.add(key)
+    this.#seenKeys?.add(key)
     // Polling relists unchanged objects, so skip those.
-    if (this.#listed !== null && isDeepStrictEqual(this.objects.get(key), object)) return
+    if (this.#seenKeys !== null && isDeepStrictEqual(this.objects.get(key), object)) return
     this.objects.set(key, object)
     this.changes.record(key)
     this.#notify()
@@ -43,11 +43,11 @@ export class ObjectStore implements WatchStore {
 
   commit(): void {
     for (const key of this.objects.keys()) {
-      if (this.#listed?.has(key) !== false) continue
+      if (this.#seenKeys?.has(key) !== false) continue
       this.objects.delete(key)
       this.changes.record(key)
     }
-    this.#listed = null
+    this.#seenKeys = null
     this.#notify()
   }
 

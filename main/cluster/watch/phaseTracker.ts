@@ -16,13 +16,13 @@ export class PhaseTracker {
   #received = 0
   #total: number | null = null
   /** When the rows were last known to be up to date. */
-  #currentAt: number
+  #upToDateAt: number
   /** True once the first list has completed. */
   isSynced = false
 
   constructor(clock: Clock) {
     this.#clock = clock
-    this.#currentAt = clock.now()
+    this.#upToDateAt = clock.now()
   }
 
   get observable(): ReadonlyObservable<SourcePhase> {
@@ -31,7 +31,11 @@ export class PhaseTracker {
 
   setSessionUnavailable({ phase, reason }: SessionState): void {
     if (phase === 'loginNeeded')
-      this.#set({ phase: 'loginNeeded', error: reason ?? defaultReason('loginNeeded'), ...this.#age() })
+      this.#set({
+        phase: 'loginNeeded',
+        error: reason ?? defaultReason('loginNeeded'),
+        ...this.#getSinceField(),
+      })
     else if (this.isSynced) this.#setStale(reason ?? defaultReason('unreachable'), null)
     else this.#set({ phase: 'waiting' })
   }
@@ -60,7 +64,7 @@ export class PhaseTracker {
 
   setLive(fallback: WatchFallback | undefined, partial?: AppErrorBody): void {
     this.isSynced = true
-    this.#currentAt = this.#clock.now()
+    this.#upToDateAt = this.#clock.now()
     const current = this.#phase.get()
     if (current.phase !== 'live' || current.fallback !== fallback || this.#staleTimer !== null)
       this.#set({ phase: 'live', ...(fallback && { fallback }), ...(partial && { partial }) })
@@ -68,13 +72,13 @@ export class PhaseTracker {
 
   /** Records that the rows are up to date as of now. */
   markCurrent(): void {
-    this.#currentAt = this.#clock.now()
+    this.#upToDateAt = this.#clock.now()
   }
 
   /** @param lostAt when the server last responded, if all of its watches stalled */
-  setStalled(error: AppErrorBody, lostAt = this.#currentAt): void {
+  setStalled(error: AppErrorBody, lostAt = this.#upToDateAt): void {
     if (this.#phase.get().phase !== 'live') return
-    this.#currentAt = lostAt
+    this.#upToDateAt = lostAt
     this.#setStale(error, null)
   }
 
@@ -94,7 +98,7 @@ export class PhaseTracker {
         if (this.isSynced) this.#setRelisting(update.reason)
         return
       case 'denied':
-        this.#set({ phase: 'denied', error: update.error, readableNamespaces: [], ...this.#age() })
+        this.#set({ phase: 'denied', error: update.error, readableNamespaces: [], ...this.#getSinceField() })
         return
       case 'kindGone':
         this.isSynced = false
@@ -102,7 +106,7 @@ export class PhaseTracker {
         return
       case 'loginNeeded':
       case 'failed':
-        this.#set({ phase: update.type, error: update.error, ...this.#age() })
+        this.#set({ phase: update.type, error: update.error, ...this.#getSinceField() })
         return
       default:
         assertNever(update)
@@ -126,19 +130,19 @@ export class PhaseTracker {
 
   /** Before the first list completes there are no stale rows, so report a failure. */
   #setStale(reason: AppErrorBody, retryAt: number | null): void {
-    if (this.isSynced) this.#set({ phase: 'stale', since: this.#currentAt, reason, retryAt })
+    if (this.isSynced) this.#set({ phase: 'stale', since: this.#upToDateAt, reason, retryAt })
     else this.#set({ phase: 'failed', error: reason })
   }
 
   /** When the rows were last up to date, if there are any. */
-  #age(): { readonly since?: number } {
-    return this.isSynced ? { since: this.#currentAt } : {}
+  #getSinceField(): { readonly since?: number } {
+    return this.isSynced ? { since: this.#upToDateAt } : {}
   }
 
   #setRelisting(reason: AppErrorBody | undefined): void {
     this.#set({
       phase: 'relisting',
-      since: this.#currentAt,
+      since: this.#upToDateAt,
       received: this.#received,
       total: this.#total,
       ...(reason === undefined ? {} : { reason }),

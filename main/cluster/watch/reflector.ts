@@ -4,7 +4,7 @@ import type { SessionPhase, SourcePhase } from '#shared/ipc/index.ts'
 import { CollectionReader } from './collection.ts'
 import {
   type Decision,
-  decide,
+  decideNextStep,
   firstStep,
   type Outcome,
   type ReflectorState,
@@ -45,7 +45,7 @@ export class Reflector {
   readonly #subscriptions: readonly Unsubscribe[]
   #sessionPhase: SessionPhase
   #isClosed = false
-  #wakes = 0
+  #wakeCount = 0
   #step: Step | null = null
   #stepDurationMs = 0
   /** Rechecks since the collection was last readable. */
@@ -57,7 +57,7 @@ export class Reflector {
   constructor(
     api: ApiClient,
     target: WatchTarget,
-    kind: StoreFactory<WatchStore>,
+    factory: StoreFactory<WatchStore>,
     store: WatchStore,
     environment: WatchEnvironment,
   ) {
@@ -66,7 +66,7 @@ export class Reflector {
     this.#store = store
     this.#environment = environment
     this.#phases = new PhaseTracker(environment.clock)
-    this.#reader = new CollectionReader(api, target, kind, store, this.#phases, environment)
+    this.#reader = new CollectionReader(api, target, factory, store, this.#phases, environment)
     this.#retrySignal = new WakeSignal(environment.clock)
     this.#sessionSignal = new WakeSignal(environment.clock)
     this.#sessionPhase = api.session.state.get().phase
@@ -106,18 +106,18 @@ export class Reflector {
     while (!this.#isClosed) {
       await this.#waitForSession()
       if (this.#isClosed) return
-      if (step === null) await this.#untilListable()
+      if (step === null) await this.#waitUntilListable()
       else {
-        const wakes = this.#wakes
+        const wakeCount = this.#wakeCount
         step = this.#toUsableStep(step)
         const result = await this.#perform(step)
         if (this.#isClosed) return
         const { openMs } = result
         // Ignore failures of requests that started before a wake-up.
-        const predatesWake = result.outcome.type === 'failed' && wakes !== this.#wakes
+        const predatesWake = result.outcome.type === 'failed' && wakeCount !== this.#wakeCount
         const outcome: Outcome = predatesWake ? { type: 'woken' } : result.outcome
         const hasVersion = this.#reader.version !== ''
-        const decision = decide({ ...state, hasVersion }, step, outcome, openMs)
+        const decision = decideNextStep({ ...state, hasVersion }, step, outcome, openMs)
         this.#logOutcome(step, outcome, openMs)
         await this.#applyDecision(decision)
         state = decision.state
@@ -167,11 +167,11 @@ export class Reflector {
     this.#phases.apply(status, Number.isFinite(delay) ? this.#environment.clock.now() + delay : null)
     if (status.type === 'kindGone') this.#store.clear()
     if (status.type === 'denied') void this.#findReadable(this.#api.session.knownNamespaces())
-    if (wait.type === 'hold') await this.#untilRecheck(delay)
+    if (wait.type === 'hold') await this.#waitForRecheck(delay)
     else if (delay > 0) await this.#retrySignal.wait(delay)
   }
 
-  async #untilRecheck(delayMs: number): Promise<void> {
+  async #waitForRecheck(delayMs: number): Promise<void> {
     const { isBackground } = this.#reader
     if (this.#rechecks++ < quickRechecks) return this.#retrySignal.wait(delayMs)
     const backoffMs = isBackground ? maxRecheckMs : delayMs * 2 ** (this.#rechecks - quickRechecks)
@@ -237,7 +237,7 @@ export class Reflector {
     }
   }
 
-  async #untilListable(): Promise<void> {
+  async #waitUntilListable(): Promise<void> {
     const message = `The API server does not support list or watch for ${this.#describeTarget()}.`
     const error = { kind: 'invalid', message, context: this.#api.context } as const
     this.#phases.apply({ type: 'failed', error }, null)
@@ -245,7 +245,7 @@ export class Reflector {
   }
 
   #wake(): void {
-    this.#wakes++
+    this.#wakeCount++
     this.#reader.requireVersionCheck()
     this.#reader.interrupt({ type: 'woken' }, minInterruptAgeMs)
     this.#retrySignal.notify()

@@ -7,7 +7,7 @@ import type { Steps } from '#shared/async/index.ts'
  */
 export class Slicer {
   readonly #budgetMs: number
-  #turnStarted: number | null = null
+  #sliceStartedAt: number | null = null
   readonly #waiters: (() => void)[] = []
 
   /** @param budgetMs length of a time slice */
@@ -16,16 +16,16 @@ export class Slicer {
   }
 
   /** True if the current slice is used up and the caller should `await pause()`. */
-  isSpent(): boolean {
+  shouldYield(): boolean {
     const now = performance.now()
-    if (this.#turnStarted === null) {
-      this.#turnStarted = now
+    if (this.#sliceStartedAt === null) {
+      this.#sliceStartedAt = now
       setImmediate(() => {
-        this.#turnStarted = null
+        this.#sliceStartedAt = null
       })
       return false
     }
-    return now - this.#turnStarted > this.#budgetMs
+    return now - this.#sliceStartedAt > this.#budgetMs
   }
 
   /** Resolves in a later event loop iteration. Each iteration resumes one caller. */
@@ -39,7 +39,7 @@ export class Slicer {
   /** Runs a computation, yielding whenever the time slice is used up. */
   async run<Result>(steps: Steps<Result>): Promise<Result> {
     for (;;) {
-      while (this.isSpent()) await this.pause()
+      while (this.shouldYield()) await this.pause()
       const step = steps.next()
       if (step.done) return step.value
     }

@@ -3,7 +3,7 @@
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
-import { changedPermissions, missingFrom, TooManyPermissions } from '#shared/rbac/changes.ts'
+import { changedPermissions, createGapFinder, TooManyPermissions } from '#shared/rbac/changes.ts'
 import { AccessModel, type Binding } from '#shared/rbac/model.ts'
 import { expandPermissions, scopedRules } from '#shared/rbac/permissions.ts'
 import type { Subject } from '#shared/rbac/request.ts'
@@ -90,7 +90,7 @@ function computeEffects(
         cause(rbacLabel(entry.subject), index < maxCauses ? summarizePermissions(entry[side]) : ''),
       ),
   )
-  const ownLosses = self === null ? [] : missingFrom(after)(self, before.bindingsOf(self))
+  const ownLosses = self === null ? [] : createGapFinder(after)(self, before.bindingsOf(self))
   const sources = sourceLabels(ownLosses)
   const blocked = changes.flatMap(change =>
     self === null || ownLosses.length === 0 ? [] : findUndoBlocker(change, after, self, sources),

@@ -37,13 +37,15 @@ export function accessImpact(
   const api = contexts.get(context)
   const view = new LiveView({ api, watches, clock, notify, debounceMs: 200 })
   const { onChange } = view
-  const reviews = view.own(new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }))
+  const reviews = view.register(
+    new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }),
+  )
   const reader = new RbacReader()
-  const worker = view.own(createAccessWorker<ImpactJob, ReturnType<typeof accessEffects>>())
+  const worker = view.register(createAccessWorker<ImpactJob, ReturnType<typeof accessEffects>>())
   return view.start((sources): Impact => {
     const { notes, objects } = reader.read(sourcesFor(context, sources))
     const self = currentUser(reviews)
-    reviews.settle()
+    reviews.flush()
     if (isLoading(notes) || self === undefined) return running
     const unreadable = notes.filter(({ state }) => state === 'unreadable')
     const forbidden = unreadable.filter(({ error }) => error?.reason === 'Forbidden')

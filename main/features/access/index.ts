@@ -24,7 +24,7 @@ export function createAccess(
     'access.flowSchemaName': ({ context, uid }, notify) =>
       new LiveView({ api: contexts.get(context), watches, clock, notify }).start(
         sources =>
-          itemsOf(sources.readKind(flowGroup, 'FlowSchema', { form: 'metadata' })).find(
+          itemsOf(sources.readKind(flowGroup, 'FlowSchema', { format: 'metadata' })).find(
             ({ metadata }) => metadata.uid === uid,
           )?.metadata.name ?? '',
       ),
@@ -41,7 +41,9 @@ function openAccess(
   const api = contexts.get(context)
   const view = new LiveView({ api, watches, clock, notify, debounceMs: 100 })
   const { onChange } = view
-  const reviews = view.own(new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }))
+  const reviews = view.register(
+    new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }),
+  )
   const reader = new RbacReader()
   let risks: RiskReader | undefined
   let query = initialQuery
@@ -70,7 +72,7 @@ function openAccess(
       return { sources: notes, result: `Choose at most ${maxVerbs} verbs.` }
     return { sources: notes, result: query.type === 'check' ? checkAccess(input) : whoCan(input) }
   }
-  view.own({ close: () => risks?.close() })
+  view.register({ close: () => risks?.close() })
   const compute = (live: Sources): AccessState => {
     const sources = sourcesFor(context, live)
     const resolved = buildRequests(query, sources.served.resources)
@@ -88,7 +90,7 @@ function openAccess(
       self === undefined
         ? { sources: [], result: null }
         : evaluateQuery(sources, { query, ...resolved, rbac, reviews, self })
-    reviews.settle()
+    reviews.flush()
     return { ...evaluation, query, malformed: rbac.gaps, subjects: rbac.model.subjects() }
   }
   return view.start(compute, next => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { AccessQuery, AccessReview } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo, SourceNote } from '#shared/kube/index.ts'
-import { missingFrom } from '#shared/rbac/changes.ts'
+import { createGapFinder } from '#shared/rbac/changes.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
 import { expandPermissions, minimalGrant, scopedRules } from '#shared/rbac/permissions.ts'
 import { accessRequest, identityOfSubject, requestText, userSubject } from '#shared/rbac/subjects.ts'
@@ -181,7 +181,7 @@ describe('comparing permissions', () => {
     const [ada, bob] = [identityOfSubject(userSubject('ada')), identityOfSubject(userSubject('bob'))]
     const model = new AccessModel(objects)
     const difference = (subject: typeof ada, other: typeof ada) =>
-      expandPermissions(scopedRules(missingFrom(model)(other, model.bindingsOf(subject))))
+      expandPermissions(scopedRules(createGapFinder(model)(other, model.bindingsOf(subject))))
     expect(difference(ada, bob).map(requestText)).toEqual(['delete secrets in namespace shop'])
     expect(difference(bob, ada).map(requestText)).toEqual(['* pods'])
     expect(difference(ada, ada)).toEqual([])

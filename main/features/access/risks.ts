@@ -37,13 +37,13 @@ function hasSameRelevantUses(paths: readonly EscalationPath[], a: AccountUses, b
 export class RiskReader {
   readonly #pods: KindWatch<AccountUse>
   readonly #isSnapshot: boolean
-  readonly #setup: KindWatchOptions
+  readonly #options: KindWatchOptions
   readonly #worker = createAccessWorker<EscalationJob, readonly EscalationPath[]>()
 
-  constructor(setup: KindWatchOptions, isSnapshot: boolean) {
-    this.#setup = setup
+  constructor(options: KindWatchOptions, isSnapshot: boolean) {
+    this.#options = options
     this.#isSnapshot = isSnapshot
-    this.#pods = new KindWatch(setup, { group: '', kind: 'Pod', stores: podStores })
+    this.#pods = new KindWatch(options, { group: '', kind: 'Pod', stores: podStores })
   }
 
   read(
@@ -51,14 +51,14 @@ export class RiskReader {
     rbac: Rbac,
   ): { readonly notes: readonly SourceNote[]; readonly result: RisksResult | null } {
     const { model, objects } = rbac
-    const accounts = sources.readKind('', 'ServiceAccount', { form: 'metadata' })
+    const accounts = sources.readKind('', 'ServiceAccount', { format: 'metadata' })
     const secrets = sources.readKind('', 'Secret', {
-      form: 'metadata',
+      format: 'metadata',
       fieldSelector: 'type=kubernetes.io/service-account-token',
     })
     const pods = this.#pods.source()
     // Only `sources` reports whether Pods may be missing from a snapshot.
-    const snapshotPods = this.#isSnapshot ? sources.readKind('', 'Pod', { form: 'metadata' }) : null
+    const snapshotPods = this.#isSnapshot ? sources.readKind('', 'Pod', { format: 'metadata' }) : null
     const notes: readonly SourceNote[] = [
       toStrictSourceNote('ServiceAccount', accounts),
       toStrictSourceNote('Secret', secrets),
@@ -83,9 +83,9 @@ export class RiskReader {
       tokens: isLoaded('Secret') ? tokens : null,
     }
     const { last } = this.#worker
-    const minor = knownMinor(this.#setup.api.session.state.get().serverVersion)
+    const minor = knownMinor(this.#options.api.session.state.get().serverVersion)
     if (last?.job.objects !== objects || !hasSameRelevantUses(last.result, last.job.uses, uses))
-      void this.#worker.start({ objects, uses, minor }, this.#setup.onChange)
+      void this.#worker.start({ objects, uses, minor }, this.#options.onChange)
     if (last === undefined) return { notes, result: null }
     const names = new Set(itemsOf(accounts).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`))
     const problems = bindingProblems(model, {

@@ -119,7 +119,7 @@ export function checkAccess(input: AccessQueryInput): AccessCheckResult | string
     isAllowed,
     grant: findGrant(rbac.model.bindingsOf(identity), request),
     review: reviewAccess(input, identity, request, isAllowed),
-    nearest: isAllowed ? [] : nearestGrants(rbac.model, identity, request).slice(0, maxNearest),
+    nearestGrants: isAllowed ? [] : nearestGrants(rbac.model, identity, request).slice(0, maxNearest),
     note: unboundNote(input),
     draft: minimalGrant(subject, request)
       .map(object => printYaml(object).trimEnd())

@@ -87,13 +87,16 @@ function scopeNotes({ query, request, requests }: AccessQueryInput): readonly st
 }
 
 /** `list` and `watch` also return Secret contents, so a query for `get` alone can miss readers. */
-function secretReaderNotes(input: AccessQueryInput, listed: readonly RbacSubject[]): readonly string[] {
-  const get = input.requests.find(({ request }) => request.verb === 'get')
-  if (get === undefined || resourceText(get.request) !== 'secrets') return []
+function secretReaderNotes(
+  input: AccessQueryInput,
+  shownSubjects: readonly RbacSubject[],
+): readonly string[] {
+  const getRequest = input.requests.find(({ request }) => request.verb === 'get')
+  if (getRequest === undefined || resourceText(getRequest.request) !== 'secrets') return []
   const requests = ['list', 'watch']
     .filter(verb => !input.requests.some(({ request }) => request.verb === verb))
-    .map(verb => ({ ...get, request: { ...get.request, verb } }))
-  const keys = new Set(listed.map(subjectKey))
+    .map(verb => ({ ...getRequest, request: { ...getRequest.request, verb } }))
+  const keys = new Set(shownSubjects.map(subjectKey))
   const others = allowedSubjects({ ...input, requests }).filter(
     entry => !entry.isDefault && !keys.has(subjectKey(entry)),
   )

@@ -91,7 +91,7 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       let state: ReturnType<typeof findings> | undefined
       let latest: FindingsView | undefined
       const getFindings = (): typeof latest => {
-        state ??= live.own(findings(live.api, () => queueMicrotask(live.onChange)))
+        state ??= live.register(findings(live.api, () => queueMicrotask(live.onChange)))
         latest = state.take()?.view ?? latest
         return latest
       }
@@ -103,7 +103,7 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       view(context, notify, sources => readBackend(sources, decode, backend)),
     'admission.backends': ({ context }, notify) => {
       const live = createView(context, notify)
-      const crds = live.own(new CrdSummaryWatch(live))
+      const crds = live.register(new CrdSummaryWatch(live))
       return live.start(sources => readBackends(sourcesFor(context, crds.apply(sources)), decode))
     },
     'admission.causes': ({ contexts: ids, text, namespace }, notify) => {

@@ -27,13 +27,13 @@ type OwnerIndexOptions = Omit<KindWatchOptions, 'onChange'> &
 
 /** Finds top-level owners. An object whose kind cannot be listed is its own owner. */
 export class OwnerIndex {
-  readonly #setup: OwnerIndexOptions
+  readonly #options: OwnerIndexOptions
   readonly #kinds = new Map<string, KindWatch<string>>()
   readonly #loaded = Promise.withResolvers<void>()
   #isClosed = false
 
   constructor(setup: OwnerIndexOptions) {
-    this.#setup = setup
+    this.#options = setup
   }
 
   /** Starts the metadata watches if any of the objects can have an owner, and waits for the first lists. */
@@ -46,13 +46,13 @@ export class OwnerIndex {
         .values()
         .some(kind => kind.source().state === 'loading' || kind.isFallbackLoading)
       if (!isLoading && this.#kinds.size === ownedKinds.size) this.#loaded.resolve()
-      this.#setup.onChange?.()
+      this.#options.onChange?.()
     }
-    const options = { stores, ...(namespace && { namespace }) }
+    const query = { stores, ...(namespace && { namespace }) }
     for (const [kind, group] of ownedKinds)
-      this.#kinds.set(kind, new KindWatch({ ...this.#setup, onChange }, { ...options, group, kind }))
+      this.#kinds.set(kind, new KindWatch({ ...this.#options, onChange }, { ...query, group, kind }))
     onChange()
-    const timer = this.#setup.clock.after(loadTimeoutMs, this.#loaded.resolve)
+    const timer = this.#options.clock.after(loadTimeoutMs, this.#loaded.resolve)
     await this.#loaded.promise
     timer.cancel()
   }
@@ -79,7 +79,7 @@ export class OwnerIndex {
     const key = `${object.namespace}/${object.name}`
     const store = this.#kinds.get(object.kind)?.stores.find(({ facts }) => facts.has(key))
     const [group = '', kind = '', name = ''] = store?.facts.get(key)?.split('/') ?? []
-    const info = store && this.#setup.api.findKind(group, kind)
+    const info = store && this.#options.api.findKind(group, kind)
     // Ignore Nodes, which own static Pods, and owners that could form a cycle.
     if (!info?.namespaced || kind === 'Pod' || (object.kind !== 'Pod' && ownedKinds.get(kind) === group))
       return object

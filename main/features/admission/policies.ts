@@ -32,7 +32,7 @@ export function policySnapshot(sources: Sources): PolicySnapshot {
       validating: sources.readKind(group, 'ValidatingAdmissionPolicyBinding'),
       mutating: sources.readKind(group, 'MutatingAdmissionPolicyBinding'),
     },
-    namespaces: sources.readKind('', 'Namespace', { form: 'metadata' }),
+    namespaces: sources.readKind('', 'Namespace', { format: 'metadata' }),
     served: sources.served,
     parameters: lookup => readParameters(sources, lookup),
   }
@@ -45,6 +45,6 @@ function readParameters(sources: Sources, lookup: ParamLookup): ObjectListState 
     namespace: lookup.namespace,
     labelSelector: lookup.selector === null ? '' : (selectorQuery(lookup.selector) ?? ''),
     fieldSelector: lookup.name === '' ? '' : `metadata.name=${lookup.name}`,
-    form: 'metadata',
+    format: 'metadata',
   })
 }

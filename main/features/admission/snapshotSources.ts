@@ -15,7 +15,7 @@ import {
  */
 export function toSnapshotSources(sources: Sources, isComplete = false): Sources {
   if (isComplete) return toCompleteSnapshotSources(sources)
-  const namespaces = toCompleteNamespaceList(sources.readKind('', 'Namespace', { form: 'metadata' }))
+  const namespaces = toCompleteNamespaceList(sources.readKind('', 'Namespace', { format: 'metadata' }))
   const names =
     namespaces.state === 'known' ? new Set(namespaces.items.map(({ metadata }) => metadata.name)) : null
   const markIfPartial = (
@@ -105,7 +105,7 @@ function withAutoscalingV1(resources: readonly ResourceInfo[]): readonly Resourc
 const notLoaded: ObjectListState = { state: 'loading' }
 
 function withoutSelectors({ info, namespace = '' }: LiveQuery): LiveQuery {
-  return { info, namespace, form: 'metadata' }
+  return { info, namespace, format: 'metadata' }
 }
 
 /**

@@ -24,7 +24,7 @@ export function webhookSnapshot(sources: Sources, decode: BundleDecoder): Webhoo
       mutating: sources.readKind(group, 'MutatingWebhookConfiguration'),
       validating: sources.readKind(group, 'ValidatingWebhookConfiguration'),
     },
-    namespaces: sources.readKind('', 'Namespace', { form: 'metadata' }),
+    namespaces: sources.readKind('', 'Namespace', { format: 'metadata' }),
     ...backendSources(sources, decode),
   }
 }

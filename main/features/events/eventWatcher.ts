@@ -14,17 +14,17 @@ interface Scope {
  * A cluster serves the same objects through both APIs.
  */
 export class EventWatcher {
-  readonly #setup: KindWatchOptions
+  readonly #options: KindWatchOptions
   readonly #scope: Scope
   readonly #core: KindWatch<EventSummary>
   #fallback: KindWatch<EventSummary> | null = null
 
-  constructor(setup: KindWatchOptions, scope: Scope) {
-    this.#setup = {
-      ...setup,
+  constructor(options: KindWatchOptions, scope: Scope) {
+    this.#options = {
+      ...options,
       onChange: () => {
         this.#startFallbackIfNeeded()
-        setup.onChange()
+        options.onChange()
       },
     }
     this.#scope = scope
@@ -57,7 +57,7 @@ export class EventWatcher {
 
   #watch(group: string, field: string): KindWatch<EventSummary> {
     const { namespace, uid } = this.#scope
-    return new KindWatch(this.#setup, {
+    return new KindWatch(this.#options, {
       group,
       kind: 'Event',
       stores: eventStores,

@@ -62,8 +62,11 @@ test('parses v1 and events.k8s.io events identically', () => {
 })
 
 test('defaults the times and count of a malformed event', () => {
-  expect(read({})).toMatchObject({ count: 1, first: 5000, last: 5000, reason: '', message: '' })
-  expect(read({ count: 'x', lastTimestamp: 7, involvedObject: [] })).toMatchObject({ count: 1, last: 5000 })
+  expect(read({})).toMatchObject({ count: 1, firstSeen: 5000, lastSeen: 5000, reason: '', message: '' })
+  expect(read({ count: 'x', lastTimestamp: 7, involvedObject: [] })).toMatchObject({
+    count: 1,
+    lastSeen: 5000,
+  })
 })
 
 test.each([
@@ -89,7 +92,13 @@ test('groups similar events, sorts them newest first and filters them', () => {
   ]
   const all = filterGroups(groupEvents(records), noFilter, api)
   expect(
-    all.groups.map(({ reason, count: times, events, first, last }) => [reason, times, events, first, last]),
+    all.groups.map(({ reason, count: times, events, firstSeen, lastSeen }) => [
+      reason,
+      times,
+      events,
+      firstSeen,
+      lastSeen,
+    ]),
   ).toEqual([
     ['Pulled', 1, 1, 5000, 50_000],
     ['Unhealthy', 6, 2, 1000, 40_000],

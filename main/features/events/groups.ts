@@ -40,13 +40,13 @@ export function groupEvents(events: readonly EventSummary[]): readonly Group[] {
     const key = groupKey(event)
     const group = groups.get(key)
     if (group === undefined) {
-      groups.set(key, { key, newest: event, events: 1, count: event.count, first: event.first })
+      groups.set(key, { key, newest: event, events: 1, count: event.count, first: event.firstSeen })
       continue
     }
     group.events++
     group.count += event.count
-    group.first = Math.min(group.first, event.first)
-    if (event.last > group.newest.last) group.newest = event
+    group.first = Math.min(group.first, event.firstSeen)
+    if (event.lastSeen > group.newest.lastSeen) group.newest = event
   }
   return [...groups.values()]
 }
@@ -68,7 +68,7 @@ export function filterGroups(
       allows(filter.namespaces, newest.namespace) &&
       (words.length === 0 || matchesSearch(newest, words)),
   )
-  const sorted = matching.sort((a, b) => b.newest.last - a.newest.last || (a.key < b.key ? -1 : 1))
+  const sorted = matching.sort((a, b) => b.newest.lastSeen - a.newest.lastSeen || (a.key < b.key ? -1 : 1))
   return {
     groups: sorted.slice(0, maxEventGroups).map(group => toEventGroup(group, api)),
     matching: matching.length,
@@ -101,11 +101,11 @@ function countFacets(
 }
 
 function toEventGroup({ key, newest, events, count, first }: Group, api: ApiClient): EventGroup {
-  const { type, reason, kind, namespace, name, message, source, last } = newest
+  const { type, reason, kind, namespace, name, message, source, lastSeen } = newest
   return {
     id: key,
     ...{ type, reason, kind, namespace, name, message, source },
-    ...{ events, count, first, last, subject: subjectOf(newest, api) },
+    ...{ events, count, firstSeen: first, lastSeen, subject: subjectOf(newest, api) },
   }
 }
 

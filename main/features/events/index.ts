@@ -16,7 +16,7 @@ export function createEvents({ contexts, watches, clock }: ViewDependencies): Ha
   return {
     'events.groups': ({ context, filter: initialFilter }, notify) => {
       const view = createView(context, notify)
-      const events = view.own(new EventWatcher(view, { namespace: '', uid: '' }))
+      const events = view.register(new EventWatcher(view, { namespace: '', uid: '' }))
       let filter = initialFilter
       const compute = (): EventGroups => {
         const { facts, omitted } = events
@@ -29,9 +29,9 @@ export function createEvents({ contexts, watches, clock }: ViewDependencies): Ha
     },
     'events.object': ({ context, ...scope }, notify) => {
       const view = createView(context, notify)
-      const events = view.own(new EventWatcher(view, scope))
+      const events = view.register(new EventWatcher(view, scope))
       return view.start(() => {
-        const sorted = events.facts.toSorted((a, b) => b.last - a.last || (a.id < b.id ? -1 : 1))
+        const sorted = events.facts.toSorted((a, b) => b.lastSeen - a.lastSeen || (a.id < b.id ? -1 : 1))
         return {
           source: events.source(),
           events: sorted.slice(0, maxObjectEvents).map(toRecord),
@@ -42,6 +42,16 @@ export function createEvents({ contexts, watches, clock }: ViewDependencies): Ha
   }
 }
 
-function toRecord({ id, type, reason, message, source, fieldPath, count, first, last }: EventSummary) {
-  return { id, type, reason, message, source, fieldPath, count, first, last }
+function toRecord({
+  id,
+  type,
+  reason,
+  message,
+  source,
+  fieldPath,
+  count,
+  firstSeen,
+  lastSeen,
+}: EventSummary) {
+  return { id, type, reason, message, source, fieldPath, count, firstSeen, lastSeen }
 }

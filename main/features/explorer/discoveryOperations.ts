@@ -120,10 +120,10 @@ const healthCheckPattern = /^\/(?:healthz|livez|readyz)(?:\/|$)/
  * GET operations for non-resource paths.
  * @param serverPaths the paths that the server lists at `/`
  */
-export function nonResourceOperations(listed: readonly string[]): readonly ApiOperation[] {
+export function nonResourceOperations(serverPaths: readonly string[]): readonly ApiOperation[] {
   const paths = new Set([
     ...Object.keys(nonResourcePaths),
-    ...listed.filter(path => /^\/[\w./-]*$/.test(path)),
+    ...serverPaths.filter(path => /^\/[\w./-]*$/.test(path)),
   ])
   return [...paths].map(path => ({
     id: `GET ${path}`,

@@ -84,12 +84,12 @@ export class ApiDocuments {
       if (!isAppError(error)) throw error
       if (!this.#abortController.signal.aborted) failures.push({ document, error: error.body })
     }
-    const [index, listed] = await Promise.all([
+    const [index, rootDocument] = await Promise.all([
       this.#fetchJson('/openapi/v3').catch(error => recordFailure('openapi/v3', error)),
       // Most users cannot read `/`, so fall back to the well-known paths.
       this.#fetchJson('/').catch(() => undefined),
     ])
-    this.#listedPaths = listOf(fieldsOf(listed).paths).filter(path => typeof path === 'string')
+    this.#listedPaths = listOf(fieldsOf(rootDocument).paths).filter(path => typeof path === 'string')
     const served = Object.entries(fieldsOf(fieldsOf(index).paths)).map(
       ([name, entry]) => [name, stringOf(fieldsOf(entry).serverRelativeURL)] as const,
     )

@@ -63,8 +63,8 @@ export function searchFields(schema: KindSchema, text: string): readonly SchemaF
   for (const node of walkFields(schema)) {
     const path = toDottedPath(node.path).toLowerCase()
     const name = node.name.toLowerCase()
-    const isNamed = terms.every(term => path.includes(term)) && terms.some(term => name.includes(term))
-    if (isNamed) byName.push(describeNode(schema, node))
+    const isNameMatch = terms.every(term => path.includes(term)) && terms.some(term => name.includes(term))
+    if (isNameMatch) byName.push(describeNode(schema, node))
     else if (byText.length < maxResults) {
       const field = describeNode(schema, node)
       const documentation = field.documentation.toLowerCase()

@@ -20,7 +20,7 @@ const actions: Readonly<Record<string, ApiAction>> = {
 const json = 'application/json'
 const protobuf = 'application/vnd.kubernetes.protobuf'
 const table = 'application/json;as=Table;v=v1;g=meta.k8s.io'
-const partial = (kind: string): string => `application/json;as=${kind};v=v1;g=meta.k8s.io`
+const partialMediaType = (kind: string): string => `application/json;as=${kind};v=v1;g=meta.k8s.io`
 
 /** Parses the operations in an OpenAPI v3 document. Identical parameters share one object. */
 export function parseOperations(document: unknown): readonly ApiOperation[] {
@@ -101,7 +101,7 @@ function parseRequestBody(
 ): ApiOperation['body'] {
   const content = fieldsOf(declared.content)
   const declaredTypes = Object.keys(content)
-  const isAny = declaredTypes.length === 0 || declaredTypes.includes('*/*')
+  const acceptsAnyType = declaredTypes.length === 0 || declaredTypes.includes('*/*')
   if (!takesBody(method) || (declaredTypes.length === 0 && action !== 'connect')) return null
   if (action === 'connect')
     return { contentTypes: ['text/plain', json], isRequired: false, group: '', version: '', kind: '' }
@@ -116,7 +116,11 @@ function parseRequestBody(
   return {
     // DELETE bodies are JSON only, because they are inspected before sending.
     contentTypes:
-      method === 'DELETE' ? [json] : isAny ? requestTypes(responseTypes) : sortPatchTypes(declaredTypes),
+      method === 'DELETE'
+        ? [json]
+        : acceptsAnyType
+          ? requestTypes(responseTypes)
+          : sortPatchTypes(declaredTypes),
     isRequired: declared.required === true && method !== 'DELETE',
     group: stringOf(kind.group),
     version: stringOf(kind.version),
@@ -126,8 +130,8 @@ function parseRequestBody(
 
 /** A server accepts requests in the same media types that it responds with. */
 function requestTypes(responseTypes: readonly string[]): readonly string[] {
-  const plain = responseTypes.filter(type => !type.includes(';'))
-  return ['application/yaml', json, ...plain.filter(type => ![json, 'application/yaml'].includes(type))]
+  const mediaTypes = responseTypes.filter(type => !type.includes(';'))
+  return ['application/yaml', json, ...mediaTypes.filter(type => ![json, 'application/yaml'].includes(type))]
 }
 
 function sortPatchTypes(types: readonly string[]): readonly string[] {
@@ -141,15 +145,18 @@ function getAcceptTypes(
   subresource: string,
   responseTypes: readonly string[],
 ): readonly string[] {
-  const plain = responseTypes.filter(type => !type.includes(';stream='))
+  const mediaTypes = responseTypes.filter(type => !type.includes(';stream='))
   if (action === 'connect') return ['*/*']
   // The log endpoint rejects `Accept: text/plain`, but returns text for the wildcard type.
   if (subresource === 'log') return ['*/*']
-  const first = plain.includes(json) ? [json] : []
-  const otherTypes = plain.filter(type => type !== json)
+  const first = mediaTypes.includes(json) ? [json] : []
+  const otherTypes = mediaTypes.filter(type => type !== json)
   if (subresource !== '' || !['get', 'list', 'watch'].includes(action))
-    return plain.length === 0 ? ['*/*'] : [...first, ...otherTypes]
-  const views = [table, partial(action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata')]
+    return mediaTypes.length === 0 ? ['*/*'] : [...first, ...otherTypes]
+  const views = [
+    table,
+    partialMediaType(action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata'),
+  ]
   return [...first, ...views, ...otherTypes]
 }
 

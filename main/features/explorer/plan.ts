@@ -34,7 +34,7 @@ export function toPlanRequest(request: BuiltRequest, api: ApiClient): PlanReques
     consequences: getConsequences(request),
     ...(isBulkDelete(request)
       ? {
-          typed: {
+          confirmation: {
             text: target.ref?.name ?? operation.resource,
             reason: 'This request can delete many objects.',
           },

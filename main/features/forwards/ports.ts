@@ -21,29 +21,31 @@ export interface DeclaredPort {
  */
 export function getDeclaredPorts({ service, object }: Target, podSpec: unknown): readonly DeclaredPort[] {
   if (service === null) {
-    return podPorts(podSpec ?? podSpecOf(object)).map(({ number, name, protocol, container }) => ({
-      asked: name !== '' && protocol === 'TCP' ? name : String(number),
-      remote: number,
-      name,
-      protocol,
-      container,
-      scheme: protocol === 'TCP' ? guessScheme({ name, number }) : '',
-    }))
+    return podPorts(podSpec ?? podSpecOf(object)).map(
+      ({ number: portNumber, name, protocol, container }) => ({
+        asked: name !== '' && protocol === 'TCP' ? name : String(portNumber),
+        remote: portNumber,
+        name,
+        protocol,
+        container,
+        scheme: protocol === 'TCP' ? guessScheme({ name, number: portNumber }) : '',
+      }),
+    )
   }
   return listAt(service, 'spec', 'ports').flatMap(port => {
-    const number = numberAt(port, 'port')
-    if (number === null) return []
+    const portNumber = numberAt(port, 'port')
+    if (portNumber === null) return []
     const name = textAt(port, 'name')
     const protocol = textAt(port, 'protocol') || 'TCP'
     const appProtocol = textAt(port, 'appProtocol')
     return [
       {
-        asked: String(number),
+        asked: String(portNumber),
         remote: resolveTargetPort(service, port, podSpec) ?? 0,
         name,
         protocol,
         container: '',
-        scheme: protocol === 'TCP' ? guessScheme({ name, number, appProtocol }) : '',
+        scheme: protocol === 'TCP' ? guessScheme({ name, number: portNumber, appProtocol }) : '',
       },
     ]
   })

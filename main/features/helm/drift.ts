@@ -20,7 +20,7 @@ import { maskSecrets } from './mask.ts'
 /** Lists whose order changes their meaning. */
 const orderedLists = ['args', 'command']
 /** Keyed lists that controllers and webhooks are not expected to extend. */
-const closedLists = ['subjects']
+const exactMatchLists = ['subjects']
 /** Fields whose empty value selects everything or allows nothing. */
 const meaningfulIfEmpty = /^(?!nodeSelector)(\w*[sS]elector|ingress|egress|rules|subjects)$/
 const quantityMaps = ['requests', 'limits', 'hard']
@@ -128,7 +128,7 @@ class Projection {
     if (orderedLists.includes(field)) return live
     if (field === 'finalizers') return expected.filter(item => live.includes(item))
     const { pairs, isKeyed } = pairItems(expected, live, null)
-    if (!isKeyed || closedLists.includes(field)) return this.#projectUnkeyedList(expected, live, field)
+    if (!isKeyed || exactMatchLists.includes(field)) return this.#projectUnkeyedList(expected, live, field)
     const liveIndexes = new Map(pairs.map(({ from, to }) => [from, to]))
     return expected.flatMap((item, index) => {
       const liveIndex = liveIndexes.get(index) ?? null

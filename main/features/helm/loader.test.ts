@@ -19,15 +19,15 @@ function setUp() {
 
 it('runs four loads at a time, and none after the view closes', async () => {
   const { loader, stop } = setUp()
-  const finishers: ((value: string) => void)[] = []
-  for (const key of 'abcdefgh') loader.read(key, '1', () => new Promise(resolve => finishers.push(resolve)))
-  expect(finishers).toHaveLength(4)
-  finishers[0]?.('a')
-  await expect.poll(() => finishers).toHaveLength(5)
+  const resolvers: ((value: string) => void)[] = []
+  for (const key of 'abcdefgh') loader.read(key, '1', () => new Promise(resolve => resolvers.push(resolve)))
+  expect(resolvers).toHaveLength(4)
+  resolvers[0]?.('a')
+  await expect.poll(() => resolvers).toHaveLength(5)
   stop()
-  finishers[1]?.('b')
+  resolvers[1]?.('b')
   await new Promise(setImmediate)
-  expect(finishers).toHaveLength(5)
+  expect(resolvers).toHaveLength(5)
 })
 
 it('retries after a network error', async () => {

@@ -118,15 +118,15 @@ it.each<[object, string?]>([
   [{ id: 7654321 }, `{apiVersion: x/v1, kind: Template, metadata: {name: a}, spec: ${secret('7654321')}}`],
   [{ id: 7654321 }, 'kind: Secret\ndata: {a: 7654321'],
 ])('hides the secret number in %j (manifest: %s)', (config, manifest = '') => {
-  const plain = createRelease('', { config: { ...config, other: 1 } })
+  const baseline = createRelease('', { config: { ...config, other: 1 } })
   for (const release of [
     createRelease(manifest, { config }),
     createRelease('', { config, hooks: [{ manifest }] }),
   ]) {
     const outputs = [
       getReleaseContent(release, false),
-      diffReleases(plain, release, false),
-      diffReleases(release, plain, false),
+      diffReleases(baseline, release, false),
+      diffReleases(release, baseline, false),
     ]
     expect(JSON.stringify(outputs)).not.toContain('7654321')
   }

@@ -29,8 +29,8 @@ export function watchResources(
 ): OpenState<unknown, HelmResources> {
   const { api, run, clock } = options
   const view = new LiveView({ ...options, debounceMs: 150 })
-  const manifests = view.own(new Loader<ManifestObjects>(clock, view.onChange))
-  const states = view.own(new Loader<LiveState>(clock, view.onChange))
+  const manifests = view.register(new Loader<ManifestObjects>(clock, view.onChange))
+  const states = view.register(new Loader<LiveState>(clock, view.onChange))
 
   const loadState = async (manifest: KubeObject, ref: ObjectRef, signal: AbortSignal): Promise<LiveState> => {
     const { apiVersion, kind } = manifest
@@ -51,7 +51,7 @@ export function watchResources(
     const { name } = metadata
     const ref = info && toRef(info, namespace, name)
     const getState = (): LiveState => {
-      const list = sources.readKind(group, kind, { namespace, form: 'metadata' })
+      const list = sources.readKind(group, kind, { namespace, format: 'metadata' })
       if (list.state === 'loading') return loading
       if (list.state === 'unreadable') return unknown(list.error.message)
       if (list.state === 'notServed' && options.isSnapshot)

@@ -80,7 +80,7 @@ export interface RevisionReader {
 }
 
 export function createRevisionReader(options: HelmViewOptions, view: LiveView): RevisionReader {
-  const loader = view.own(new Loader<HelmDetails>(options.clock, view.onChange))
+  const loader = view.register(new Loader<HelmDetails>(options.clock, view.onChange))
   const withDetails = ({ object, ...stored }: StoredRevision, sources: Sources): HelmRevision => {
     const version = `${object.metadata.uid} ${object.metadata.resourceVersion}`
     const loaded = loader.read(refKey(stored.storage), version, signal =>
@@ -106,7 +106,12 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
   }
   return {
     read(sources, { namespace = '', name, hasStatus = () => true }) {
-      const query = { namespace, labelSelector: 'owner=helm', allowPartial: true, form: 'metadata' } as const
+      const query = {
+        namespace,
+        labelSelector: 'owner=helm',
+        allowPartial: true,
+        format: 'metadata',
+      } as const
       const lists = storageKinds.map(kind => sources.readKind('', kind, query))
       const all = lists
         .flatMap(itemsOf)

@@ -16,11 +16,13 @@ const isSecretName = (name: string): boolean =>
 /** Shows booleans, numbers and null, unless the key looks sensitive or the value is in `secretValues`. */
 export function createValueMask(secretValues: readonly string[]): Mask {
   const exactValues = new Set(secretValues.map(text => text.trim()))
-  const numbers = [...new Set(secretValues.join(' ').match(/\d[\d.e+]{2,}/g))].join(' ')
+  const secretNumbers = [...new Set(secretValues.join(' ').match(/\d[\d.e+]{2,}/g))].join(' ')
   const isEmbedded = (value: number): boolean =>
     String(value).length >= minEmbeddedLength &&
     // Go templates print large numbers as 1.234567e+06.
-    [String(value), value.toExponential().replace(/\+(\d)$/, '+0$1')].some(text => numbers.includes(text))
+    [String(value), value.toExponential().replace(/\+(\d)$/, '+0$1')].some(text =>
+      secretNumbers.includes(text),
+    )
   const mask: Mask = (value, previous) => {
     if (isMapping(value)) {
       const isSecret = ['name', 'key', 'kind'].some(field => isSecretName(textAt(value, field)))
@@ -31,9 +33,9 @@ export function createValueMask(secretValues: readonly string[]): Mask {
     // A list with text is hidden as a whole, because it can be a command line such as [--pin, 1234].
     if (Array.isArray(value) && value.every(item => typeof item !== 'string'))
       return value.map((item, index) => mask(item, listOf(previous)[index]))
-    const isPlain =
+    const isSafe =
       typeof value === 'number' ? !isEmbedded(Math.abs(value)) : typeof value === 'boolean' || value === null
-    return isPlain && !exactValues.has(String(value)) ? value : maskValues(value, previous)
+    return isSafe && !exactValues.has(String(value)) ? value : maskValues(value, previous)
   }
   return mask
 }

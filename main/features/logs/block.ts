@@ -31,10 +31,10 @@ export class Block {
   lines = 0
   readonly levels = new Uint32Array(logLevels.length + 1)
   #bytes: Buffer
-  #used = 0
-  readonly #ends = new Uint32Array(blockLines)
+  #usedBytes = 0
+  readonly #endOffsets = new Uint32Array(blockLines)
   readonly #sources = new Uint32Array(blockLines)
-  readonly #prefixes = new Uint8Array(blockLines)
+  readonly #prefixLengths = new Uint8Array(blockLines)
   readonly #codes = new Uint8Array(blockLines)
 
   constructor(first: number, capacity: number) {
@@ -54,15 +54,15 @@ export class Block {
   }
 
   hasRoom(length: number): boolean {
-    return this.count < blockLines && this.#used + length <= this.#bytes.length
+    return this.count < blockLines && this.#usedBytes + length <= this.#bytes.length
   }
 
-  addLine(source: number, bytes: Uint8Array, prefix: number, code: number): void {
-    this.#bytes.set(bytes, this.#used)
-    this.#used += bytes.length
+  addLine(source: number, bytes: Uint8Array, prefixLength: number, code: number): void {
+    this.#bytes.set(bytes, this.#usedBytes)
+    this.#usedBytes += bytes.length
     this.lines++
     this.levels[code] = (this.levels[code] ?? 0) + 1
-    this.#addEntry(source, prefix, code)
+    this.#addEntry(source, prefixLength, code)
   }
 
   addMark(source: number): void {
@@ -71,43 +71,46 @@ export class Block {
 
   /** Shrinks the buffer to release unused space. */
   seal(): void {
-    if (this.#used > this.#bytes.length * 0.9) return
-    const bytes = Buffer.allocUnsafeSlow(this.#used)
-    this.#bytes.copy(bytes, 0, 0, this.#used)
+    if (this.#usedBytes > this.#bytes.length * 0.9) return
+    const bytes = Buffer.allocUnsafeSlow(this.#usedBytes)
+    this.#bytes.copy(bytes, 0, 0, this.#usedBytes)
     this.#bytes = bytes
   }
 
-  source(number: number): number {
-    return this.#sources[number - this.first] ?? 0
+  source(seq: number): number {
+    return this.#sources[seq - this.first] ?? 0
   }
 
-  code(number: number): number {
-    return this.#codes[number - this.first] ?? 0
+  code(seq: number): number {
+    return this.#codes[seq - this.first] ?? 0
   }
 
   /** Returns the line without its timestamp. */
-  text(number: number): Buffer {
-    const index = number - this.first
-    return this.#bytes.subarray(this.#startOffset(index) + (this.#prefixes[index] ?? 0), this.#ends[index])
+  text(seq: number): Buffer {
+    const index = seq - this.first
+    return this.#bytes.subarray(
+      this.#startOffset(index) + (this.#prefixLengths[index] ?? 0),
+      this.#endOffsets[index],
+    )
   }
 
   /** Returns the line's timestamp prefix, or an empty string. */
-  time(number: number): string {
-    const index = number - this.first
+  time(seq: number): string {
+    const index = seq - this.first
     const begin = this.#startOffset(index)
-    const length = this.#prefixes[index] ?? 0
+    const length = this.#prefixLengths[index] ?? 0
     // The prefix includes a trailing space.
     return this.#bytes.toString('latin1', begin, begin + length).trimEnd()
   }
 
   #startOffset(index: number): number {
-    return index === 0 ? 0 : (this.#ends[index - 1] ?? 0)
+    return index === 0 ? 0 : (this.#endOffsets[index - 1] ?? 0)
   }
 
-  #addEntry(source: number, prefix: number, code: number): void {
-    this.#ends[this.count] = this.#used
+  #addEntry(source: number, prefixLength: number, code: number): void {
+    this.#endOffsets[this.count] = this.#usedBytes
     this.#sources[this.count] = source
-    this.#prefixes[this.count] = prefix
+    this.#prefixLengths[this.count] = prefixLength
     this.#codes[this.count] = code
     this.count++
   }

@@ -4,19 +4,19 @@ import { detectLevel } from '#shared/logs/levels.ts'
 import { levelCode } from './block.ts'
 
 /** Bytes to scan for a log level. In JSON, the level can be far from the start. */
-const levelBytes = 400
-const jsonLevelBytes = 16_384
+const levelScanBytes = 400
+const jsonLevelScanBytes = 16_384
 const openBrace = 0x7b
 const esc = 0x1b
 
 /** Filters and searches ignore the rest of a longer line. */
 export const maxSearchBytes = 64 * 1024
 
-export function detectLevelCode(bytes: Uint8Array, prefix: number): number {
-  const maxBytes = bytes[prefix] === openBrace ? jsonLevelBytes : levelBytes
-  const end = Math.min(bytes.length, prefix + maxBytes)
-  const text = asBuffer(bytes).toString('latin1', prefix, end)
-  const isPlain = bytes[prefix] !== esc && !text.includes('\u001b')
+export function detectLevelCode(bytes: Uint8Array, prefixLength: number): number {
+  const maxBytes = bytes[prefixLength] === openBrace ? jsonLevelScanBytes : levelScanBytes
+  const end = Math.min(bytes.length, prefixLength + maxBytes)
+  const text = asBuffer(bytes).toString('latin1', prefixLength, end)
+  const isPlain = bytes[prefixLength] !== esc && !text.includes('\u001b')
   return levelCode(detectLevel(isPlain ? text : parseAnsiLine(text, end < bytes.length).text))
 }
 

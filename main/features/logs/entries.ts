@@ -16,7 +16,7 @@ const parseBytesPerFrame = 512 * 1024
 export interface EntryOptions {
   readonly isContext: boolean
   /** Whether an entry matches the search. Null if there is no search. */
-  readonly isMatch: ((number: number, visibleText: string) => boolean) | null
+  readonly isMatch: ((seq: number, visibleText: string) => boolean) | null
 }
 
 /** Cached rendering of a line. */
@@ -59,43 +59,43 @@ export class EntryRenderer {
     return this.#isComplete
   }
 
-  render(number: number, options: EntryOptions): LogEntry {
-    const block = this.#store.block(number)
-    if (block.code(number) !== markCode) return this.#toLogLine(block, number, options)
-    const { source, text, tone } = this.#store.markAt(number) ?? {
+  render(seq: number, options: EntryOptions): LogEntry {
+    const block = this.#store.block(seq)
+    if (block.code(seq) !== markCode) return this.#toLogLine(block, seq, options)
+    const { source, text, tone } = this.#store.markAt(seq) ?? {
       source: null,
       text: '',
       tone: 'unknown',
     }
-    return { type: 'mark', number, source, text, tone }
+    return { type: 'mark', seq, source, text, tone }
   }
 
-  #toLogLine(block: Block, number: number, { isContext, isMatch }: EntryOptions): PodLogLine {
-    const bytes = block.text(number)
+  #toLogLine(block: Block, seq: number, { isContext, isMatch }: EntryOptions): PodLogLine {
+    const bytes = block.text(seq)
     const maxLength = this.#lengthLeft > 0 ? maxLineLength : shortLineLength
-    const line = this.#getRenderedLine(number, bytes, maxLength)
+    const line = this.#getRenderedLine(seq, bytes, maxLength)
     const text = truncate(line.visible.text, maxLength)
     this.#lengthLeft -= text.length
     const fields = maxLength === maxLineLength ? this.#getFields(line, bytes) : null
     return {
       type: 'line',
-      number,
-      source: block.source(number),
-      time: block.time(number),
+      seq,
+      source: block.source(seq),
+      time: block.time(seq),
       text,
       spans: truncateSpans(line.visible.spans, text.length),
-      level: levelName(block.code(number)),
+      level: levelName(block.code(seq)),
       fields,
-      truncatedLength: this.#getFullLength(line, bytes) - text.length + this.#store.truncatedBytesAt(number),
-      isHit: !isContext && isMatch?.(number, text) === true,
+      truncatedLength: this.#getFullLength(line, bytes) - text.length + this.#store.truncatedBytesAt(seq),
+      isHit: !isContext && isMatch?.(seq, text) === true,
       isContext,
     }
   }
 
-  #getRenderedLine(number: number, bytes: Buffer, maxLength: number): RenderedLine {
-    const cached = this.#previousFrame.get(number)
+  #getRenderedLine(seq: number, bytes: Buffer, maxLength: number): RenderedLine {
+    const cached = this.#previousFrame.get(seq)
     const line = cached !== undefined && cached.maxLength >= maxLength ? cached : renderLine(bytes, maxLength)
-    this.#currentFrame.set(number, line)
+    this.#currentFrame.set(seq, line)
     return line
   }
 

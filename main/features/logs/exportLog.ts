@@ -30,24 +30,24 @@ export async function* exportLog(
 ): AsyncGenerator<string> {
   const { store } = session
   const snapshot = store.snapshot()
-  const numbers = options.isFiltered ? session.view.all() : null
+  const seqs = options.isFiltered ? session.view.all() : null
   const marks = collectMarks(session, snapshot)
   const names = options.hasSources ? session.sourceNames() : null
   let text =
     snapshot.dropped === 0
       ? ''
       : `# ${pluralize(snapshot.dropped, 'earlier line was', 'earlier lines were')} dropped because the log buffer was full.\n`
-  for (const { block, number } of iterateEntries(snapshot, numbers)) {
-    if (block.code(number) === markCode) text += `# ${marks.get(number) ?? ''}\n`
+  for (const { block, seq } of iterateEntries(snapshot, seqs)) {
+    if (block.code(seq) === markCode) text += `# ${marks.get(seq) ?? ''}\n`
     else {
-      text += `${formatLine(block, number, options.hasTimes, names)}\n`
+      text += `${formatLine(block, seq, options.hasTimes, names)}\n`
       counter.lines++
     }
     if (text.length > chunkLength) {
       yield text
       text = ''
     }
-    if (slicer.isSpent()) await slicer.pause()
+    if (slicer.shouldYield()) await slicer.pause()
     signal.throwIfAborted()
   }
   yield text
@@ -58,52 +58,52 @@ function collectMarks({ store }: LogSession, { blocks, end }: StoreSnapshot): Re
   const marks = new Map<number, string>()
   for (const block of blocks) {
     if (block.lines === block.count) continue
-    for (let number = block.first; number < Math.min(end, block.end); number++)
-      if (block.code(number) === markCode) marks.set(number, store.markAt(number)?.text ?? '')
+    for (let seq = block.first; seq < Math.min(end, block.end); seq++)
+      if (block.code(seq) === markCode) marks.set(seq, store.markAt(seq)?.text ?? '')
   }
   return marks
 }
 
 function* iterateEntries(
   { blocks, end }: StoreSnapshot,
-  numbers: readonly number[] | null,
-): Generator<{ readonly block: Block; readonly number: number }> {
+  seqs: readonly number[] | null,
+): Generator<{ readonly block: Block; readonly seq: number }> {
   let index = 0
   for (const block of blocks) {
     const last = Math.min(end, block.end)
-    if (numbers === null) {
-      for (let number = block.first; number < last; number++) yield { block, number }
+    if (seqs === null) {
+      for (let seq = block.first; seq < last; seq++) yield { block, seq }
       continue
     }
-    for (; index < numbers.length; index++) {
-      const number = numbers[index] ?? end
-      if (number >= last) break
-      if (number >= block.first) yield { block, number }
+    for (; index < seqs.length; index++) {
+      const seq = seqs[index] ?? end
+      if (seq >= last) break
+      if (seq >= block.first) yield { block, seq }
     }
   }
 }
 
 function formatLine(
   block: Block,
-  number: number,
+  seq: number,
   hasTime: boolean,
   names: ReadonlyMap<number, string> | null,
 ): string {
-  const { text } = decodeLine(block.text(number), maxLineBytes)
-  const name = names === null ? '' : `${names.get(block.source(number)) ?? '-'} `
-  return hasTime ? `${block.time(number)} ${name}${text}` : `${name}${text}`
+  const { text } = decodeLine(block.text(seq), maxLineBytes)
+  const name = names === null ? '' : `${names.get(block.source(seq)) ?? '-'} `
+  return hasTime ? `${block.time(seq)} ${name}${text}` : `${name}${text}`
 }
 
 /** Returns as many whole lines as fit in `maxTextLength`. */
 export function getClipboardText(session: LogSession, start: number, count: number): string {
   const lines: string[] = []
   let length = 0
-  for (const number of session.view.range(start, count)) {
-    const block = session.store.block(number)
+  for (const seq of session.view.range(start, count)) {
+    const block = session.store.block(seq)
     const line =
-      block.code(number) === markCode
-        ? `# ${session.store.markAt(number)?.text ?? ''}`
-        : decodeLine(block.text(number), maxLineBytes).text
+      block.code(seq) === markCode
+        ? `# ${session.store.markAt(seq)?.text ?? ''}`
+        : decodeLine(block.text(seq), maxLineBytes).text
     length += line.length + 1
     if (length > maxTextLength && lines.length > 0) break
     lines.push(line.slice(0, maxTextLength))
@@ -112,9 +112,9 @@ export function getClipboardText(session: LogSession, start: number, count: numb
 }
 
 /** Returns null if the line has been evicted. */
-export function getFullLine({ store }: LogSession, number: number): string | null {
-  if (number < store.first || number >= store.end) return null
-  const block = store.block(number)
-  if (block.code(number) === markCode) return store.markAt(number)?.text ?? null
-  return decodeLine(block.text(number), maxLineBytes).text.slice(0, maxTextLength)
+export function getFullLine({ store }: LogSession, seq: number): string | null {
+  if (seq < store.first || seq >= store.end) return null
+  const block = store.block(seq)
+  if (block.code(seq) === markCode) return store.markAt(seq)?.text ?? null
+  return decodeLine(block.text(seq), maxLineBytes).text.slice(0, maxTextLength)
 }

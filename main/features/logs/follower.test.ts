@@ -14,13 +14,13 @@ import type { ContainerRecord } from './pods.ts'
 
 /** Serves one container's log like a kubelet. */
 class FakeKubeletLog {
-  lines: { readonly at: number; readonly text: string }[] = []
+  lines: { readonly time: number; readonly text: string }[] = []
   previous: readonly string[] | null = null
   /** Overrides the responses to the next requests. */
   readonly queuedResponses: ((response: ServerResponse) => void)[] = []
   readonly queries: URLSearchParams[] = []
-  readonly #open = new Set<ServerResponse>()
-  #last = 0
+  readonly #openResponses = new Set<ServerResponse>()
+  #lastTime = 0
 
   serve(url: string, response: ServerResponse): boolean {
     const { pathname, searchParams } = new URL(url, 'http://x')
@@ -36,25 +36,25 @@ class FakeKubeletLog {
   write(...texts: readonly string[]): void {
     for (const text of texts) {
       // Keep timestamps unique, like a node's nanosecond timestamps.
-      this.#last = Math.max(Date.now(), this.#last + 1)
-      const line = { at: this.#last, text: withTimestamp(this.#last, text) }
+      this.#lastTime = Math.max(Date.now(), this.#lastTime + 1)
+      const line = { time: this.#lastTime, text: withTimestamp(this.#lastTime, text) }
       this.lines.push(line)
-      for (const response of this.#open) response.write(line.text)
+      for (const response of this.#openResponses) response.write(line.text)
     }
   }
 
   /** Ends all streams normally, as when the container exits. */
   end(): void {
-    for (const response of this.#open) response.end()
-    this.#open.clear()
+    for (const response of this.#openResponses) response.end()
+    this.#openResponses.clear()
   }
 
   disconnect(): void {
-    for (const response of this.#open) response.destroy()
+    for (const response of this.#openResponses) response.destroy()
   }
 
   get followers(): number {
-    return this.#open.size
+    return this.#openResponses.size
   }
 
   #send(query: URLSearchParams, response: ServerResponse): void {
@@ -64,18 +64,18 @@ class FakeKubeletLog {
       tail === null ? this.lines : this.lines.slice(Math.max(0, this.lines.length - Number(tail)))
     response.writeHead(200, { 'content-type': 'text/plain' })
     response.flushHeaders()
-    for (const { at, text } of selected) if (at >= since) response.write(text)
+    for (const { time, text } of selected) if (time >= since) response.write(text)
     if (query.get('follow') !== 'true') {
       response.end()
       return
     }
-    this.#open.add(response)
-    response.on('close', () => this.#open.delete(response))
+    this.#openResponses.add(response)
+    response.on('close', () => this.#openResponses.delete(response))
   }
 }
 
-const withTimestamp = (at: number, text: string): string =>
-  `${new Date(at).toISOString().slice(0, -1)}000000Z ${text}\n`
+const withTimestamp = (time: number, text: string): string =>
+  `${new Date(time).toISOString().slice(0, -1)}000000Z ${text}\n`
 
 const running: ContainerRecord = {
   name: 'app',
@@ -136,7 +136,7 @@ function follow(record = running, options: Partial<LogOptions> = {}): Follower {
     isNewPod: false,
     tail: null,
     sink: {
-      onLine: (bytes, time) => lines.push(bytes.toString('utf8', time.prefix)),
+      onLine: (bytes, time) => lines.push(bytes.toString('utf8', time.prefixLength)),
       onMark: text => marks.push(text),
       onPhase: (next, error) => {
         phase = next
@@ -171,16 +171,16 @@ describe('after a disconnect', () => {
   })
 
   it('emits a partially received line once, in full', async () => {
-    const at = Date.now()
-    const fullLine = withTimestamp(at, 'a long line')
+    const time = Date.now()
+    const fullLine = withTimestamp(time, 'a long line')
     log.queuedResponses.push(response => {
       response.writeHead(200)
-      response.write(withTimestamp(at, 'first') + fullLine.slice(0, 35))
+      response.write(withTimestamp(time, 'first') + fullLine.slice(0, 35))
       setTimeout(() => response.destroy(), 30)
     })
     log.lines = [
-      { at, text: withTimestamp(at, 'first') },
-      { at, text: fullLine },
+      { time, text: withTimestamp(time, 'first') },
+      { time, text: fullLine },
     ]
     follow()
     await waitForLines('first', 'a long line')

@@ -128,7 +128,7 @@ export class Follower {
         this.#setPhase('ended')
         return null
       }
-      if (record.run !== null) return { uid: this.#uid, number: record.run }
+      if (record.run !== null) return { uid: this.#uid, restartCount: record.run }
       this.#setPhase('waiting', waitingError(this.#options.source, record.waitingReason))
       await this.#waitForChange()
     }
@@ -173,8 +173,8 @@ export class Follower {
     for (let tries = 0; tries < maxDrainAttempts && !this.#isClosed; tries++) {
       const record = this.#record
       if (record === null) break
-      const isSame = this.#uid === run.uid && record.run === run.number
-      const isPrevious = this.#uid === run.uid && record.run === run.number + 1
+      const isSame = this.#uid === run.uid && record.run === run.restartCount
+      const isPrevious = this.#uid === run.uid && record.run === run.restartCount + 1
       if (!isSame && !isPrevious) break
       const result = await this.#read(
         { ...this.#getResumeQuery(initialQuery), previous: isPrevious || undefined },
@@ -203,10 +203,10 @@ export class Follower {
         this.#setPhase('ended')
         return false
       }
-      const isNewRun = this.#uid !== run.uid || (record.run !== null && record.run !== run.number)
+      const isNewRun = this.#uid !== run.uid || (record.run !== null && record.run !== run.restartCount)
       if (isNewRun) {
         const isRecreated = this.#uid !== run.uid
-        const missedRuns = (record.run ?? 0) - run.number - 1
+        const missedRuns = (record.run ?? 0) - run.restartCount - 1
         this.#addMark(
           isRecreated
             ? `Pod ${source.pod} was recreated.`
@@ -238,7 +238,7 @@ export class Follower {
 
   #isRunning(run: Run): boolean {
     const record = this.#record
-    return record?.isRunning === true && record.run === run.number && this.#uid === run.uid
+    return record?.isRunning === true && record.run === run.restartCount && this.#uid === run.uid
   }
 
   #getResumeQuery(initialQuery: LogQuery): LogQuery {
@@ -277,7 +277,8 @@ export class Follower {
   #handleLine(bytes: Buffer, truncatedBytes: number, input: TailInput | null): void {
     const { source, sink } = this.#options
     const time = this.#times.read(bytes)
-    const warning = time.prefix === 0 ? describeInlineError(bytes.toString('utf8', 0, 1000), source) : null
+    const warning =
+      time.prefixLength === 0 ? describeInlineError(bytes.toString('utf8', 0, 1000), source) : null
     if (warning !== null) {
       this.#addMark(warning, 'warning')
       return
@@ -361,7 +362,7 @@ export class Follower {
 /** One run of a container, identified by Pod UID and restart count. */
 interface Run {
   readonly uid: string
-  readonly number: number
+  readonly restartCount: number
 }
 
 function toInitialQuery({ tail, sinceSeconds }: LogOptions): LogQuery {

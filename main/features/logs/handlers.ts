@@ -25,7 +25,7 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
   // Logs use a shorter time slice, because rendering runs in the same event loop iteration.
   const slicer = new Slicer(4)
   const dependencies = { ...options, random, limits, slicer }
-  const find = (id: string): LogSession => {
+  const getSession = (id: string): LogSession => {
     const session = sessions.get(id)
     if (session !== undefined) return session
     throw appError('gone', 'This log session has closed. Open the logs again.')
@@ -45,21 +45,22 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
         },
       }
     },
-    'logs.find': ({ session, from, isBackward }, signal) => find(session).view.find(from, isBackward, signal),
-    'logs.line': async ({ session, number }) => {
-      const line = getFullLine(find(session), number)
+    'logs.find': ({ session, from, isBackward }, signal) =>
+      getSession(session).view.find(from, isBackward, signal),
+    'logs.line': async ({ session, lineNumber }) => {
+      const line = getFullLine(getSession(session), lineNumber)
       if (line !== null) return line
       throw appError('gone', 'This line was dropped because the log buffer is full.')
     },
     'logs.save': async ({ session: id, path, ...exportOptions }, signal) => {
-      const session = find(id)
+      const session = getSession(id)
       const counter = { lines: 0 }
       const name = fileName(session.title, options.clock.now())
       const chunks = exportLog(session, exportOptions, { slicer, signal, counter })
       const saved = await saveText({ requestedPath: path, name, home: options.home }, chunks)
       return { ...saved, lines: counter.lines }
     },
-    'logs.copy': async ({ session, start, count }) => getClipboardText(find(session), start, count),
+    'logs.copy': async ({ session, start, count }) => getClipboardText(getSession(session), start, count),
   }
   return {
     handlers,
@@ -72,9 +73,9 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
 
 function fileName(title: string, now: number): string {
   const timestamp = new Date(now).toISOString().slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
-  const safe = title
+  const safeTitle = title
     .replaceAll(/[^A-Za-z0-9.-]+/g, '-')
     .replace(/^[-.]+/, '')
     .slice(0, 80)
-  return `${safe || 'pods'}-${timestamp}`
+  return `${safeTitle || 'pods'}-${timestamp}`
 }

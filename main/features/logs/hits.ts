@@ -41,14 +41,14 @@ export class SearchHits {
   }
 
   /** Falls back to the visible text if the entry has not been searched yet. */
-  has(number: number, visibleText: string): boolean {
-    if (number >= this.#position) return this.#matches(visibleText)
-    const index = this.#list.lowerBound(number)
-    return index < this.#list.length && this.#list.at(index) === number
+  has(seq: number, visibleText: string): boolean {
+    if (seq >= this.#position) return this.#matches(visibleText)
+    const index = this.#list.lowerBound(seq)
+    return index < this.#list.length && this.#list.at(index) === seq
   }
 
-  countBelow(number: number): number {
-    return this.#list.lowerBound(number)
+  countBelow(seq: number): number {
+    return this.#list.lowerBound(seq)
   }
 
   /** Returns the nearest match starting at `from`, or null. Waits for the search to cover that range. */
@@ -97,14 +97,14 @@ export class SearchHits {
     const end = this.#selection.position
     const stride = new Stride()
     for (let index = this.#selection.lowerBound(this.#position); index < this.#selection.length; index++) {
-      const number = this.#selection.at(index)
-      const block = this.#store.block(number)
-      this.#position = number + 1
+      const seq = this.#selection.at(index)
+      const block = this.#store.block(seq)
+      this.#position = seq + 1
       // Context lines do not count as matches.
-      const isLine = block.code(number) !== markCode && !this.#selection.isContext(index)
-      const bytes = block.text(number)
-      if (isLine && this.#matches(toSearchText(bytes))) this.#list.push(number)
-      if (stride.tick(bytes.length) && this.#slicer.isSpent()) return
+      const isLine = block.code(seq) !== markCode && !this.#selection.isContext(index)
+      const bytes = block.text(seq)
+      if (isLine && this.#matches(toSearchText(bytes))) this.#list.push(seq)
+      if (stride.shouldCheckClock(bytes.length) && this.#slicer.shouldYield()) return
     }
     this.#position = end
   }

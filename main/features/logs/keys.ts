@@ -8,7 +8,7 @@ const initialSampleSize = 200
 const maxTrackedKeys = 1000
 const maxTopKeys = 50
 const maxKeyLength = 200
-const parseLimits = { members: 100, length: 1, total: 100_000 }
+const parseLimits = { maxFields: 100, maxLength: 1, maxTotal: 100_000 }
 /** Longer lines are not sampled. */
 const maxLineBytes = 32 * 1024
 
@@ -19,11 +19,11 @@ export class LineKeys {
   #cachedTop: readonly string[] | null = []
 
   /** @param prefixLength length of the timestamp at the start of `bytes` */
-  sample(bytes: Buffer, prefix: number): void {
-    if (bytes[prefix] !== openBrace || bytes.length > maxLineBytes) return
+  sample(bytes: Buffer, prefixLength: number): void {
+    if (bytes[prefixLength] !== openBrace || bytes.length > maxLineBytes) return
     this.#lines++
     if (this.#lines > initialSampleSize && this.#lines % sampleInterval !== 0) return
-    for (const key of Object.keys(jsonFields(bytes.toString('utf8', prefix), parseLimits) ?? {})) {
+    for (const key of Object.keys(jsonFields(bytes.toString('utf8', prefixLength), parseLimits) ?? {})) {
       const count = this.#counts.get(key)
       if (key.length > maxKeyLength || (count === undefined && this.#counts.size >= maxTrackedKeys)) continue
       this.#counts.set(key, (count ?? 0) + 1)

@@ -62,11 +62,11 @@ export class LineStore {
    * @param bytes the line, including its timestamp; it is copied
    * @param prefixLength length of the timestamp and the space after it
    */
-  addLine(source: number, bytes: Uint8Array, prefix: number, truncatedBytes = 0): void {
+  addLine(source: number, bytes: Uint8Array, prefixLength: number, truncatedBytes = 0): void {
     const block = this.#getWritableBlock(bytes.length)
     if (truncatedBytes > 0) this.#truncatedBytes.set(block.end, truncatedBytes)
-    const code = detectLevelCode(bytes, prefix)
-    block.addLine(source, bytes, prefix, code)
+    const code = detectLevelCode(bytes, prefixLength)
+    block.addLine(source, bytes, prefixLength, code)
     this.levels[code] = (this.levels[code] ?? 0) + 1
     this.#lines++
     this.totalLines++
@@ -80,25 +80,25 @@ export class LineStore {
   }
 
   /** Returns null if the entry is not a marker or has been evicted. */
-  markAt(number: number): MarkContent | null {
-    return this.#marks.get(number) ?? null
+  markAt(seq: number): MarkContent | null {
+    return this.#marks.get(seq) ?? null
   }
 
-  truncatedBytesAt(number: number): number {
-    return this.#truncatedBytes.get(number) ?? 0
+  truncatedBytesAt(seq: number): number {
+    return this.#truncatedBytes.get(seq) ?? 0
   }
 
   /** Returns the block that contains a buffered entry. */
-  block(number: number): Block {
+  block(seq: number): Block {
     let low = 0
     let high = this.#blocks.length - 1
     while (low < high) {
       const middle = (low + high + 1) >>> 1
-      if ((this.#blocks[middle]?.first ?? 0) <= number) low = middle
+      if ((this.#blocks[middle]?.first ?? 0) <= seq) low = middle
       else high = middle - 1
     }
     const found = this.#blocks[low]
-    if (found === undefined) throw new RangeError(`no entry ${number}`)
+    if (found === undefined) throw new RangeError(`no entry ${seq}`)
     return found
   }
 
@@ -143,9 +143,9 @@ export interface StoreSnapshot {
 }
 
 /** Relies on the keys being inserted in ascending order. */
-function deleteKeysBelow(numbers: Map<number, unknown>, first: number): void {
-  for (const number of numbers.keys()) {
-    if (number >= first) return
-    numbers.delete(number)
+function deleteKeysBelow(map: Map<number, unknown>, first: number): void {
+  for (const seq of map.keys()) {
+    if (seq >= first) return
+    map.delete(seq)
   }
 }

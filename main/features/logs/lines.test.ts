@@ -81,8 +81,8 @@ describe('TimestampParser', () => {
     ['2026-01-02T03:04:05.1+02:00 text', 28, '2026-01-02T01:04:05Z', 100_000_000],
     ['2026-01-02T03:04:05.000000001-05:30 x', 36, '2026-01-02T08:34:05Z', 1],
     ['2026-01-02T03:04:05.5Z ', 23, '2026-01-02T03:04:05Z', 500_000_000],
-  ])('%s', (line, prefix, time, nanosecond) =>
-    expect(read(line)).toEqual({ prefix, second: Date.parse(time) / 1000, nanosecond }),
+  ])('%s', (line, prefixLength, time, nanosecond) =>
+    expect(read(line)).toEqual({ prefixLength, second: Date.parse(time) / 1000, nanosecond }),
   )
 
   it.each([
@@ -92,18 +92,18 @@ describe('TimestampParser', () => {
     '2026-01-02T03:04:05.1 x',
     '2026-01-02T0x:04:05Z x',
     '2026-01-02T03:04:05Zx',
-  ])('finds no timestamp in %j', line => expect(read(line).prefix).toBe(0))
+  ])('finds no timestamp in %j', line => expect(read(line).prefixLength).toBe(0))
 })
 
 describe('LineStore', () => {
-  const put = (store: LineStore, text: string, source = 0): void =>
+  const addLine = (store: LineStore, text: string, source = 0): void =>
     store.addLine(source, Buffer.from(text), 0)
 
   it('stores lines and markers in one sequence', () => {
     const store = new LineStore()
     store.addLine(3, Buffer.from('2026-01-02T03:04:05Z [error] a'), 21)
     store.addMark({ source: null, text: 'a gap', tone: 'warning' })
-    put(store, 'info: b')
+    addLine(store, 'info: b')
     const block = store.block(0)
     expect([block.text(0).toString(), block.time(0), block.source(0)]).toEqual([
       '[error] a',
@@ -116,7 +116,7 @@ describe('LineStore', () => {
 
   it('evicts the oldest blocks at the byte limit and counts dropped lines', () => {
     const store = new LineStore({ bytes: 4 * 1024 * 1024, lines: 1_000_000 })
-    for (let line = 0; line < 100_000; line++) put(store, `line ${line} ${'x'.repeat(100)}`)
+    for (let line = 0; line < 100_000; line++) addLine(store, `line ${line} ${'x'.repeat(100)}`)
     expect(store.bytes).toBeLessThanOrEqual(4 * 1024 * 1024)
     expect(store.lines + store.dropped).toBe(100_000)
     expect(store.dropped).toBeGreaterThan(50_000)
@@ -128,17 +128,17 @@ describe('LineStore', () => {
 
   it('enforces the line limit and stores a line of the maximum length', () => {
     const store = new LineStore({ bytes: 64 * 1024 * 1024, lines: 10_000 })
-    for (let line = 0; line < 30_000; line++) put(store, 'x')
+    for (let line = 0; line < 30_000; line++) addLine(store, 'x')
     expect(store.lines).toBeLessThanOrEqual(10_000)
-    put(store, 'y'.repeat(1024 * 1024))
+    addLine(store, 'y'.repeat(1024 * 1024))
     expect(store.block(30_000).text(30_000)).toHaveLength(1024 * 1024)
   })
 
   it('keeps a snapshot readable after eviction', () => {
     const store = new LineStore({ bytes: 64 * 1024 * 1024, lines: 5000 })
-    for (let line = 0; line < 5000; line++) put(store, `line ${line}`)
+    for (let line = 0; line < 5000; line++) addLine(store, `line ${line}`)
     const { blocks, first } = store.snapshot()
-    for (let line = 0; line < 20_000; line++) put(store, 'later')
+    for (let line = 0; line < 20_000; line++) addLine(store, 'later')
     expect(store.first).toBeGreaterThan(first)
     expect(blocks[0]?.text(first).toString()).toBe(`line ${first}`)
   })

@@ -13,12 +13,12 @@ export class NumberList {
     return this.#length
   }
 
-  push(number: number): void {
+  push(value: number): void {
     const position = this.#offset + this.#length
     const chunk = Math.floor(position / chunkLength)
     if (chunk === this.#chunks.length) this.#chunks.push(new Float64Array(chunkLength))
     const last = this.#chunks[chunk]
-    if (last !== undefined) last[position % chunkLength] = number
+    if (last !== undefined) last[position % chunkLength] = value
     this.#length++
   }
 
@@ -28,13 +28,13 @@ export class NumberList {
   }
 
   /** Returns the index of the first element that is at least `value`. */
-  lowerBound(number: number): number {
-    return bisect(this.#length, index => this.at(index) >= number)
+  lowerBound(value: number): number {
+    return bisect(this.#length, index => this.at(index) >= value)
   }
 
   /** Removes the elements below `value` and returns how many were removed. */
-  dropBelow(number: number): number {
-    const count = this.lowerBound(number)
+  dropBelow(value: number): number {
+    const count = this.lowerBound(value)
     this.#offset += count
     this.#length -= count
     const chunks = Math.floor(this.#offset / chunkLength)

@@ -44,7 +44,7 @@ export function toPodRecord(pod: KubeObject): PodRecord {
   const isFinished =
     metadata.deletionTimestamp !== undefined || /^(Succeeded|Failed)$/.test(stringOf(status.phase))
   const policy = isFinished ? 'Never' : stringOf(spec.restartPolicy) || 'Always'
-  const unscheduled = unscheduledText(status)
+  const pendingReason = unscheduledText(status)
   const toRecords = (
     containers: unknown,
     statuses: unknown,
@@ -57,7 +57,7 @@ export function toPodRecord(pod: KubeObject): PodRecord {
         statusByName.get(stringOf(container.name)) ?? {},
         kind,
         policy,
-        unscheduled,
+        pendingReason,
       ),
     )
   }
@@ -79,7 +79,7 @@ function toContainerRecord(
   status: Fields,
   kind: LogSource['kind'],
   podPolicy: string,
-  unscheduled: string,
+  pendingReason: string,
 ): ContainerRecord {
   const state = fieldsOf(status.state)
   const lastTermination = parseTermination(fieldsOf(status.lastState).terminated)
@@ -98,7 +98,7 @@ function toContainerRecord(
       kind !== 'ephemeral' &&
       willRestart(podPolicy, containerPolicy, kind === 'init' && !isSidecar, termination),
     termination,
-    waitingReason: waitingText(state.waiting) || (hasStarted ? '' : unscheduled),
+    waitingReason: waitingText(state.waiting) || (hasStarted ? '' : pendingReason),
   }
 }
 

@@ -71,7 +71,7 @@ async function readBody(
   for await (const chunk of response.body) {
     splitter.push(chunk, onLine)
     await pause()
-    if (slicer.isSpent()) await slicer.pause()
+    if (slicer.shouldYield()) await slicer.pause()
     if (signal.aborted) return { type: 'closed' }
   }
   if (flushPartialLine) splitter.flush(onLine)

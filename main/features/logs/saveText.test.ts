@@ -80,7 +80,7 @@ it('cleans up after cancellation', async () => {
   const counter = { lines: 0 }
   const slicer = new Slicer()
   // Abort partway through the write.
-  slicer.isSpent = () => {
+  slicer.shouldYield = () => {
     if (counter.lines === 100) controller.abort()
     return false
   }

@@ -93,8 +93,8 @@ function resolveSavePath(input: string, home: string): string {
 }
 
 async function findUnusedName(folder: string, name: string): Promise<string> {
-  for (let number = 1; number < 1000; number++) {
-    const file = path.join(folder, number === 1 ? `${name}.log` : `${name}-${number}.log`)
+  for (let suffix = 1; suffix < 1000; suffix++) {
+    const file = path.join(folder, suffix === 1 ? `${name}.log` : `${name}-${suffix}.log`)
     if (!(await exists(file))) return file
   }
   return path.join(folder, `${name}-${randomUUID().slice(0, 8)}.log`)

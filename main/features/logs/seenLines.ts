@@ -80,7 +80,7 @@ export class SeenLines {
     }
     const isGap = !this.#hasOverlap
     this.#hasOverlap = true
-    if (time.prefix > 0) {
+    if (time.prefixLength > 0) {
       this.#first ??= time
       this.#isInRun = true
       this.#storeHash(hash, time.second)
@@ -133,7 +133,7 @@ export class SeenLines {
 }
 
 function isBefore(a: LineTime, b: LineTime): boolean {
-  if (a.prefix === 0) return false
+  if (a.prefixLength === 0) return false
   return a.second < b.second || (a.second === b.second && a.nanosecond < b.nanosecond)
 }
 

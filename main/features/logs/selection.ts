@@ -20,7 +20,7 @@ export interface Selection {
   /** Whether the entry is included only as context for a nearby match. */
   isContext(index: number): boolean
   /** Returns the index of the first entry whose sequence number is at least `seq`. */
-  lowerBound(number: number): number
+  lowerBound(seq: number): number
   /** Catches up after lines are added to or evicted from the store. */
   advance(): void
   close(): void
@@ -67,8 +67,8 @@ class UnfilteredSelection implements Selection {
     return false
   }
 
-  lowerBound(number: number): number {
-    return Math.max(0, number - this.#store.first)
+  lowerBound(seq: number): number {
+    return Math.max(0, seq - this.#store.first)
   }
 
   advance(): void {
@@ -119,8 +119,8 @@ class FilteredSelection implements Selection {
     return this.#list.at(index) % 2 === 1
   }
 
-  lowerBound(number: number): number {
-    return this.#list.lowerBound(number * 2)
+  lowerBound(seq: number): number {
+    return this.#list.lowerBound(seq * 2)
   }
 
   advance(): void {
@@ -152,9 +152,9 @@ class FilteredSelection implements Selection {
       const block = this.#store.block(this.#position)
       const { end } = block
       while (this.#position < end) {
-        const number = this.#position++
-        this.#filterEntry(block, number)
-        if (stride.tick(block.text(number).length) && this.#slicer.isSpent()) return
+        const seq = this.#position++
+        this.#filterEntry(block, seq)
+        if (stride.shouldCheckClock(block.text(seq).length) && this.#slicer.shouldYield()) return
       }
     }
   }
@@ -167,23 +167,23 @@ class FilteredSelection implements Selection {
     this.#context.dropBefore(first)
   }
 
-  #filterEntry(block: Block, number: number): void {
+  #filterEntry(block: Block, seq: number): void {
     const { hidden } = this.#filter
-    if (hidden.size > 0 && hidden.has(block.source(number))) return
-    if (block.code(number) === markCode) {
-      this.#context.dropBefore(number)
-      this.#list.push(number * 2)
-    } else if (this.#matches(block, number)) {
+    if (hidden.size > 0 && hidden.has(block.source(seq))) return
+    if (block.code(seq) === markCode) {
+      this.#context.dropBefore(seq)
+      this.#list.push(seq * 2)
+    } else if (this.#matches(block, seq)) {
       for (const before of this.#context.addMatch()) this.#list.push(before * 2 + 1)
-      this.#list.push(number * 2)
-    } else if (this.#context.addNonMatch(number)) this.#list.push(number * 2 + 1)
+      this.#list.push(seq * 2)
+    } else if (this.#context.addNonMatch(seq)) this.#list.push(seq * 2 + 1)
   }
 
-  #matches(block: Block, number: number): boolean {
+  #matches(block: Block, seq: number): boolean {
     const { levels, matchesText, matchesFields } = this.#filter
-    if (levels !== null && !levels.has(levelName(block.code(number)))) return false
+    if (levels !== null && !levels.has(levelName(block.code(seq)))) return false
     if (matchesText === null && matchesFields === null) return true
-    const text = toSearchText(block.text(number))
+    const text = toSearchText(block.text(seq))
     return (matchesText === null || matchesText(text)) && (matchesFields === null || matchesFields(text))
   }
 }

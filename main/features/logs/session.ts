@@ -115,7 +115,7 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
         ...{ api, clock, random, slicer, onBug },
         options: isSnapshot(context) ? { ...options, follow: false } : options,
         onLine: (source, { bytes, time, truncatedBytes }) =>
-          this.#addLine(source, bytes, time.prefix, truncatedBytes),
+          this.#addLine(source, bytes, time.prefixLength, truncatedBytes),
         onMark: mark => {
           this.store.addMark(mark)
           this.#advance()
@@ -144,9 +144,9 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     return [...openErrors, ...(this.#targets?.problems ?? []), ...(this.#sources?.problems ?? [])]
   }
 
-  #addLine(source: number, bytes: Buffer, prefix: number, truncatedBytes: number): void {
-    this.store.addLine(source, bytes, prefix, truncatedBytes)
-    this.#keys.sample(bytes, prefix)
+  #addLine(source: number, bytes: Buffer, prefixLength: number, truncatedBytes: number): void {
+    this.store.addLine(source, bytes, prefixLength, truncatedBytes)
+    this.#keys.sample(bytes, prefixLength)
     this.#newLines++
     this.#advance()
   }

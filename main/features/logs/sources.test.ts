@@ -54,7 +54,7 @@ const lines: [number, string][] = []
 const marks: string[] = []
 /** Initial log content by Pod name. */
 const logs = new Map<string, string>()
-const open = new Set<ServerResponse>()
+const openResponses = new Set<ServerResponse>()
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'sources-'))
@@ -71,8 +71,8 @@ beforeEach(async () => {
     for (const line of logs.get(name)?.match(/.+\n/g) ?? []) if (line >= since) response.write(line)
     if (!url.includes('follow=true')) response.end()
     else {
-      open.add(response)
-      response.on('close', () => open.delete(response))
+      openResponses.add(response)
+      response.on('close', () => openResponses.delete(response))
     }
     return true
   }
@@ -97,7 +97,7 @@ function createSources(overrides: Partial<LogOptions> = {}): void {
     random: () => 0,
     slicer: new Slicer(),
     options: { ...options, ...overrides },
-    onLine: (source, { bytes, time }) => lines.push([source, bytes.toString('utf8', time.prefix)]),
+    onLine: (source, { bytes, time }) => lines.push([source, bytes.toString('utf8', time.prefixLength)]),
     onMark: ({ text }) => marks.push(text),
     onChange: () => undefined,
     onBug: error => expect.unreachable(String(error)),
@@ -118,7 +118,7 @@ const lineAt = (second: number, text: string): string =>
   `2026-01-02T03:04:${String(second).padStart(2, '0')}.000000001Z ${text}\n`
 
 describe('containers', () => {
-  const full = pod('web', {
+  const multiContainerPod = pod('web', {
     containers: ['app', 'proxy'],
     spec: {
       initContainers: [{ name: 'prepare' }, { name: 'mesh', restartPolicy: 'Always' }],
@@ -143,7 +143,7 @@ describe('containers', () => {
     ['follows only the named containers', { containers: ['prepare', 'app'] }, ['web/prepare', 'web/app']],
   ])('%s', (_label, overrides, expected) => {
     createSources(overrides)
-    syncPods(full)
+    syncPods(multiContainerPod)
     expect(names()).toEqual(expected)
   })
 })
@@ -155,8 +155,8 @@ it('merges initial lines by timestamp and emits later lines as they arrive', asy
   createSources()
   syncPods(pod('one'), pod('two'), pod('gone'))
   await waitFor(() => expect(lines.map(([, text]) => text)).toEqual(['a', 'b', 'c', 'd', 'e', 'f']))
-  await waitFor(() => expect(open.size).toBe(2))
-  const [first] = open
+  await waitFor(() => expect(openResponses.size).toBe(2))
+  const [first] = openResponses
   first?.write(lineAt(2, 'late'))
   await waitFor(() => expect(lines.at(-1)?.[1]).toBe('late'))
   expect(sources.list.map(({ pod: name, phase, lines: count }) => [name, phase, count])).toEqual([
@@ -172,11 +172,11 @@ it('announces new and recreated Pods and reads them from the start', async () =>
   syncPods(pod('one'))
   await waitFor(() => expect(lines).toHaveLength(1))
   syncPods(pod('one'), pod('two'))
-  await waitFor(() => expect(open.size).toBe(2))
+  await waitFor(() => expect(openResponses.size).toBe(2))
   expect(marks).toEqual(['Now following Pod two.'])
   expect(server.requests.at(-1)?.url).not.toContain('tailLines')
   syncPods(pod('one'))
-  for (const response of [...open]) response.end()
+  for (const response of [...openResponses]) response.end()
   await waitFor(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('ended'))
   const recreated = pod('two')
   sources.sync([toPodRecord(pod('one')), { ...toPodRecord(recreated), uid: 'another' } satisfies PodRecord])
@@ -189,12 +189,12 @@ it('follows at most 100 containers and adds the rest as slots become free', asyn
   const pods = Array.from({ length: 130 }, (_, index) => pod(`p${String(index).padStart(3, '0')}`))
   createSources({ tail: 0 })
   syncPods(...pods)
-  await waitFor(() => expect(open.size).toBe(100))
+  await waitFor(() => expect(openResponses.size).toBe(100))
   expect(sources.problems[0]?.message).toBe(
     'Showing logs from 100 containers; 30 more are not shown. Choose a Pod, a container or a narrower selector.',
   )
   syncPods(...pods.slice(40))
-  for (const response of [...open].slice(0, 40)) response.end()
+  for (const response of [...openResponses].slice(0, 40)) response.end()
   await waitFor(() => expect(sources.problems).toEqual([]))
-  await waitFor(() => expect(open.size).toBe(90))
+  await waitFor(() => expect(openResponses.size).toBe(90))
 })

@@ -7,7 +7,7 @@ export class Stride {
   #bytes = 0
 
   /** Counts a line of `length` bytes and returns true when the clock should be checked. */
-  tick(length: number): boolean {
+  shouldCheckClock(length: number): boolean {
     this.#lines++
     this.#bytes += length
     if (this.#lines < linesPerCheck && this.#bytes < bytesPerCheck) return false

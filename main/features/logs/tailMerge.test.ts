@@ -8,7 +8,7 @@ const pushLine = (input: TailInput, time: number, length = 1): void =>
   input.push({
     bytes: Buffer.alloc(length),
     truncatedBytes: 0,
-    time: { prefix: 0, second: time, nanosecond: 0 },
+    time: { prefixLength: 0, second: time, nanosecond: 0 },
   })
 
 /** Pushes lines until the input is full and returns their count. */

@@ -59,7 +59,7 @@ export class TailMerge {
       const pending = open.filter(input => input.isEmpty && now - input.lastActivityAt < idleTimeoutMs)
       if (pending.length > 0 || open.every(input => input.isEmpty)) await this.#waitForInput()
       else this.#emitBatch(open)
-      if (this.#slicer.isSpent()) await this.#slicer.pause()
+      if (this.#slicer.shouldYield()) await this.#slicer.pause()
     }
   }
 

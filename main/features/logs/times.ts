@@ -4,13 +4,13 @@ const maxTimestampLength = 48
 /** A line's timestamp, from the node's clock. */
 export interface LineTime {
   /** Length of the timestamp and the space after it, or 0 if the line has none. */
-  readonly prefix: number
+  readonly prefixLength: number
   /** Whole seconds since the epoch. */
   readonly second: number
   readonly nanosecond: number
 }
 
-const noTimestamp: LineTime = { prefix: 0, second: 0, nanosecond: 0 }
+const noTimestamp: LineTime = { prefixLength: 0, second: 0, nanosecond: 0 }
 
 /** Parses log timestamps. Caches the current hour, which consecutive lines usually share. */
 export class TimestampParser {
@@ -59,7 +59,7 @@ export class TimestampParser {
     // An empty line may have no space after the timestamp.
     const isTerminated = index === bytes.length || bytes[index] === 0x20
     if (!isTerminated || index > maxTimestampLength || !Number.isFinite(offset)) return noTimestamp
-    return { prefix: index === bytes.length ? index : index + 1, second: second - offset, nanosecond }
+    return { prefixLength: index === bytes.length ? index : index + 1, second: second - offset, nanosecond }
   }
 }
 

@@ -30,15 +30,15 @@ const search = (text: string) => ({ text, isPattern: false, isCaseSensitive: fal
 class CountingSlicer extends Slicer {
   checks = 0
 
-  override isSpent(): boolean {
+  override shouldYield(): boolean {
     this.checks++
-    return super.isSpent()
+    return super.shouldYield()
   }
 }
 
 /** Pauses immediately and never resumes. */
 class BlockedSlicer extends Slicer {
-  override isSpent(): boolean {
+  override shouldYield(): boolean {
     return true
   }
 
@@ -52,28 +52,28 @@ function setUp(limits = { bytes: 64 * 1024 * 1024, lines: 500_000 }) {
   const slicer = new CountingSlicer()
   const onChange = vi.fn()
   const view = new LinesView(store, createView(), slicer, onChange)
-  const put = (text: string, source = 0): void => store.addLine(source, Buffer.from(text), 0)
+  const addLine = (text: string, source = 0): void => store.addLine(source, Buffer.from(text), 0)
   const texts = (): readonly string[] => view.render().entries.map(({ text }) => text)
   const waitForTotal = (total: number) =>
     vi.waitFor(() => expect(view.render().total).toBe(total), { timeout: 20_000 })
-  return { store, view, slicer, onChange, put, texts, waitForTotal }
+  return { store, view, slicer, onChange, put: addLine, texts, waitForTotal }
 }
 
 describe('a filter', () => {
   it('matches by text, level, field and source, and keeps markers', async () => {
-    const { store, view, put, texts, waitForTotal } = setUp()
+    const { store, view, put: addLine, texts, waitForTotal } = setUp()
     view.update(createView({}, { text: 'keep' }))
-    put('keep 1')
-    put('drop')
+    addLine('keep 1')
+    addLine('drop')
     store.addMark({ source: 0, text: 'a gap', tone: 'warning' })
-    put('keep 2', 1)
+    addLine('keep 2', 1)
     view.advance()
     await waitForTotal(3)
     expect(texts()).toEqual(['keep 1', 'a gap', 'keep 2'])
     view.update(createView({}, { hidden: [1] }))
     await waitForTotal(3)
     expect(texts()).toEqual(['keep 1', 'drop', 'a gap'])
-    put('{"level":"error","a":{"b":"c"}}')
+    addLine('{"level":"error","a":{"b":"c"}}')
     view.update(createView({}, { levels: ['error'] }))
     await waitForTotal(2)
     view.update(createView({}, { fields: [{ key: 'a.b', how: 'is', value: 'c' }] }))
@@ -83,8 +83,8 @@ describe('a filter', () => {
   })
 
   it('includes context lines around matches', async () => {
-    const { view, put, waitForTotal } = setUp()
-    for (let line = 0; line < 100; line++) put(`line ${line}`)
+    const { view, put: addLine, waitForTotal } = setUp()
+    for (let line = 0; line < 100; line++) addLine(`line ${line}`)
     view.update(createView({}, { text: 'line 50', around: 2 }))
     await waitForTotal(5)
     expect(
@@ -99,8 +99,8 @@ describe('a filter', () => {
   })
 
   it('yields to the event loop and can be replaced while running', async () => {
-    const { view, slicer, put, waitForTotal } = setUp()
-    for (let line = 0; line < 200_000; line++) put(`request ${line} took ${line % 300} ms`)
+    const { view, slicer, put: addLine, waitForTotal } = setUp()
+    for (let line = 0; line < 200_000; line++) addLine(`request ${line} took ${line % 300} ms`)
     let turns = 0
     let isDone = false
     const countTurn = (): void => {
@@ -121,16 +121,16 @@ describe('a filter', () => {
     ['a filter', createView({}, { text: 'x+y', isPattern: true })],
     ['a search', createView({ search: search('nothing') })],
   ])('%s checks the time budget after each long line', async (_label, request) => {
-    const { view, slicer, put } = setUp()
-    for (let line = 0; line < 100; line++) put('x'.repeat(64_000))
+    const { view, slicer, put: addLine } = setUp()
+    for (let line = 0; line < 100; line++) addLine('x'.repeat(64_000))
     view.update(request)
     await vi.waitFor(() => expect(slicer.checks).toBeGreaterThanOrEqual(100), { timeout: 20_000 })
     view.close()
   })
 
   it('rejects an invalid pattern without changing the view', async () => {
-    const { view, put, texts } = setUp()
-    put('a')
+    const { view, put: addLine, texts } = setUp()
+    addLine('a')
     expect(() => view.update(createView({}, { text: '(', isPattern: true }))).toThrow(
       'Invalid regular expression',
     )
@@ -140,37 +140,37 @@ describe('a filter', () => {
 
 describe('a window', () => {
   it('follows the end, or stays on the same lines during eviction', async () => {
-    const { store, view, put, texts } = setUp({ bytes: 64 * 1024 * 1024, lines: 10_000 })
-    for (let line = 0; line < 9000; line++) put(`line ${line}`)
+    const { store, view, put: addLine, texts } = setUp({ bytes: 64 * 1024 * 1024, lines: 10_000 })
+    for (let line = 0; line < 9000; line++) addLine(`line ${line}`)
     expect(texts().at(-1)).toBe('line 8999')
     view.update(createView({ window: { start: 5000, count: 3 } }))
     expect(texts()).toEqual(['line 5000', 'line 5001', 'line 5002'])
-    for (let line = 9000; line < 13_000; line++) put(`line ${line}`)
+    for (let line = 9000; line < 13_000; line++) addLine(`line ${line}`)
     view.advance()
     expect(store.dropped).toBeGreaterThan(0)
     expect(texts()).toEqual(['line 5000', 'line 5001', 'line 5002'])
     expect(view.render().start).toBe(5000 - store.dropped)
-    for (let line = 13_000; line < 30_000; line++) put(`line ${line}`)
+    for (let line = 13_000; line < 30_000; line++) addLine(`line ${line}`)
     view.advance()
     expect(view.render().start).toBe(0)
   })
 
   it('freezes while paused and counts new lines', () => {
-    const { view, put, texts } = setUp()
-    for (let line = 0; line < 20; line++) put(`line ${line}`)
+    const { view, put: addLine, texts } = setUp()
+    for (let line = 0; line < 20; line++) addLine(`line ${line}`)
     view.update(createView({ isPaused: true }))
-    for (let line = 20; line < 30; line++) put(`line ${line}`)
+    for (let line = 20; line < 30; line++) addLine(`line ${line}`)
     view.advance()
-    expect([texts().at(-1), view.render().behind, view.render().total]).toEqual(['line 19', 10, 20])
+    expect([texts().at(-1), view.render().pausedLines, view.render().total]).toEqual(['line 19', 10, 20])
     view.update(createView())
-    expect([texts().at(-1), view.render().behind]).toEqual(['line 29', 0])
+    expect([texts().at(-1), view.render().pausedLines]).toEqual(['line 29', 0])
   })
 })
 
 describe('a search', () => {
   it('counts matches and finds them in both directions', async () => {
-    const { view, put } = setUp()
-    for (let line = 0; line < 1000; line++) put(`line ${line}${line % 100 === 50 ? ' here' : ''}`)
+    const { view, put: addLine } = setUp()
+    for (let line = 0; line < 1000; line++) addLine(`line ${line}${line % 100 === 50 ? ' here' : ''}`)
     view.update(createView({ search: search('HERE') }))
     await expect.poll(() => view.render().hits).toBe(10)
     const signal = new AbortController().signal
@@ -190,8 +190,8 @@ describe('a search', () => {
   })
 
   it('stops immediately on abort', async () => {
-    const { store, put } = setUp()
-    for (let line = 0; line < 1000; line++) put(`line ${line}`)
+    const { store, put: addLine } = setUp()
+    for (let line = 0; line < 1000; line++) addLine(`line ${line}`)
     const view = new LinesView(
       store,
       createView({ search: search('line 999') }),
@@ -206,8 +206,8 @@ describe('a search', () => {
   })
 
   it('waits for lines that have not been searched yet', async () => {
-    const { view, put } = setUp()
-    for (let line = 0; line < 100_000; line++) put(`line ${line}`)
+    const { view, put: addLine } = setUp()
+    for (let line = 0; line < 100_000; line++) addLine(`line ${line}`)
     view.update(createView({ search: search('line 99999') }))
     expect(await view.find(-1, false, new AbortController().signal)).toBe(99_999)
   })
@@ -218,8 +218,8 @@ describe('long lines', () => {
   const wide = { window: { start: 'end' as const, count: 40 } }
 
   it('are parsed across several frames', async () => {
-    const { view, onChange, put } = setUp()
-    for (let line = 0; line < 40; line++) put(longLine(line))
+    const { view, onChange, put: addLine } = setUp()
+    for (let line = 0; line < 40; line++) addLine(longLine(line))
     view.update(createView(wide))
     const countParsed = (): number =>
       view.render().entries.filter(entry => entry.type === 'line' && entry.fields !== null).length
@@ -241,8 +241,8 @@ describe('long lines', () => {
   })
 
   it('match on text beyond the displayed part', async () => {
-    const { view, put } = setUp()
-    for (let line = 0; line < 40; line++) put(longLine(line))
+    const { view, put: addLine } = setUp()
+    for (let line = 0; line < 40; line++) addLine(longLine(line))
     view.update(createView({ ...wide, search: search('here') }))
     await vi.waitFor(() => expect(view.render().hits).toBe(40), { timeout: 20_000 })
     expect(view.render().entries.every(entry => entry.type === 'line' && entry.isHit)).toBe(true)
@@ -250,9 +250,9 @@ describe('long lines', () => {
 
   it('are all parsed while a search is active', async () => {
     const measure = async (length: number): Promise<number> => {
-      const { view, put } = setUp()
+      const { view, put: addLine } = setUp()
       const request = { text: '(x+)+y', isPattern: true, isCaseSensitive: true }
-      for (let line = 0; line < 60; line++) put(JSON.stringify({ text: 'x'.repeat(length) }))
+      for (let line = 0; line < 60; line++) addLine(JSON.stringify({ text: 'x'.repeat(length) }))
       view.update(createView({ window: { start: 'end', count: 60 }, search: request }))
       const isFullyParsed = () =>
         view.render().entries.every(entry => entry.type === 'line' && entry.fields !== null)
@@ -285,17 +285,17 @@ describe('a line', () => {
   })
 
   it('keeps its colors when truncated and exposes JSON fields', () => {
-    const { put, view } = setUp()
-    put(`\u001b[31m${'r'.repeat(5000)}`)
-    put('{"level":"warn","a":{"b":1}}')
+    const { put: addLine, view } = setUp()
+    addLine(`\u001b[31m${'r'.repeat(5000)}`)
+    addLine('{"level":"warn","a":{"b":1}}')
     const [first, second] = view.render().entries
     expect(first).toMatchObject({ spans: [{ length: 4000, color: 1 }], truncatedLength: 1000 })
     expect(second).toMatchObject({ level: 'warn', fields: { level: 'warn', 'a.b': '1' } })
   })
 
   it('is shortened to keep a frame of 500 long lines small', () => {
-    const { view, put } = setUp()
-    for (let line = 0; line < 500; line++) put(JSON.stringify({ text: 'x'.repeat(20_000) }))
+    const { view, put: addLine } = setUp()
+    for (let line = 0; line < 500; line++) addLine(JSON.stringify({ text: 'x'.repeat(20_000) }))
     view.update(createView({ window: { start: 'end', count: 500 } }))
     expect(JSON.stringify(view.render()).length).toBeLessThan(2_000_000)
   })

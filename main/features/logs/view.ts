@@ -6,7 +6,7 @@ import { SearchHits } from './hits.ts'
 import type { LineStore } from './lineStore.ts'
 import { createSelection, type Selection } from './selection.ts'
 
-export type ViewFrame = Pick<PodLogFrame, 'start' | 'entries' | 'total' | 'pending' | 'hits' | 'behind'>
+export type ViewFrame = Pick<PodLogFrame, 'start' | 'entries' | 'total' | 'pending' | 'hits' | 'pausedLines'>
 
 /** A window onto the filtered lines of a store. Pausing freezes its end. */
 export class LinesView {
@@ -22,7 +22,7 @@ export class LinesView {
   #isFrameScheduled = false
   #isClosed = false
   /** While paused: the first hidden sequence number and the total line count at that time. */
-  #pausedAt: { readonly number: number; readonly lines: number } | null = null
+  #pausedAt: { readonly seq: number; readonly lines: number } | null = null
 
   /** @throws AppError `invalid` for an invalid pattern */
   constructor(store: LineStore, view: LogView, slicer: Slicer, onChange: () => void) {
@@ -70,8 +70,7 @@ export class LinesView {
     const start = Math.max(0, Math.min(requestedStart, total - count))
     this.#renderer.beginFrame()
     const hits = this.#hits
-    const isMatch =
-      hits === null ? null : (number: number, visibleText: string) => hits.has(number, visibleText)
+    const isMatch = hits === null ? null : (seq: number, visibleText: string) => hits.has(seq, visibleText)
     const entries = Array.from({ length: Math.min(count, total - start) }, (_, index) =>
       this.#renderer.render(this.#selection.at(start + index), {
         isContext: this.#selection.isContext(start + index),
@@ -86,7 +85,7 @@ export class LinesView {
       total,
       ...(pending > 0 ? { pending } : {}),
       hits: hits === null ? null : hits.countBelow(this.#visibleEnd),
-      behind: this.#pausedAt === null ? 0 : this.#store.totalLines - this.#pausedAt.lines,
+      pausedLines: this.#pausedAt === null ? 0 : this.#store.totalLines - this.#pausedAt.lines,
     }
   }
 
@@ -106,9 +105,9 @@ export class LinesView {
     const total = this.#total
     if (this.#hits === null || total === 0 || from >= total) return null
     const startIndex = from >= 0 ? from : isBackward ? total - 1 : 0
-    const number = await this.#hits.find(this.#selection.at(startIndex), this.#visibleEnd, isBackward, signal)
-    if (number === null) return null
-    const index = this.#selection.lowerBound(number)
+    const seq = await this.#hits.find(this.#selection.at(startIndex), this.#visibleEnd, isBackward, signal)
+    if (seq === null) return null
+    const index = this.#selection.lowerBound(seq)
     return index < this.#total ? index : null
   }
 
@@ -120,14 +119,12 @@ export class LinesView {
 
   /** The first sequence number hidden by pausing. */
   get #visibleEnd(): number {
-    return this.#pausedAt?.number ?? Number.POSITIVE_INFINITY
+    return this.#pausedAt?.seq ?? Number.POSITIVE_INFINITY
   }
 
   get #total(): number {
     const { length } = this.#selection
-    return this.#pausedAt === null
-      ? length
-      : Math.min(length, this.#selection.lowerBound(this.#pausedAt.number))
+    return this.#pausedAt === null ? length : Math.min(length, this.#selection.lowerBound(this.#pausedAt.seq))
   }
 
   /** Requests another frame to finish deferred parsing. */
@@ -155,7 +152,7 @@ export class LinesView {
   #updateWindow({ window, isPaused }: LogView): void {
     if (window.start !== 'end') this.#start = window.start + this.#selection.evictedCount
     if (!isPaused) this.#pausedAt = null
-    else this.#pausedAt ??= { number: this.#store.end, lines: this.#store.totalLines }
+    else this.#pausedAt ??= { seq: this.#store.end, lines: this.#store.totalLines }
   }
 }
 

@@ -89,10 +89,10 @@ export function computeNetworkChanges(
 /** Groups connections by source or target, whichever the changed policies probably select. */
 function buildEffect(
   side: 'gained' | 'lost',
-  all: readonly ConnectionChange[],
+  changes: readonly ConnectionChange[],
   namespaces: ReadonlySet<string | undefined>,
 ): NetworkEffect {
-  const connections = all.filter(connection => connection[side].length > 0)
+  const connections = changes.filter(connection => connection[side].length > 0)
   const isInChangedNamespace = (peer: PeerRef): boolean =>
     'namespace' in peer && namespaces.has(peer.namespace)
   const isEgress = ({ from, to }: ConnectionChange): boolean =>
@@ -106,12 +106,12 @@ function buildEffect(
     const [source = '', ports] = key.split('\n')
     const others = group.map(change => (isEgress(change) ? change.to : change.from))
     const workloads = others.flatMap(peer => ('cidr' in peer ? [] : peer))
-    const blocks = others.flatMap(peer => ('cidr' in peer ? peer.cidr : []))
-    const ends = [
+    const cidrs = others.flatMap(peer => ('cidr' in peer ? peer.cidr : []))
+    const peerLabels = [
       ...(workloads.length > 0 ? [pluralize(workloads.length, 'workload')] : []),
-      ...(blocks.length > 3 ? [pluralize(blocks.length, 'address block')] : blocks),
+      ...(cidrs.length > 3 ? [pluralize(cidrs.length, 'address block')] : cidrs),
     ]
-    const message = `${ports}, ${source.startsWith('From') ? 'to' : 'from'} ${ends.join(' and ')}`
+    const message = `${ports}, ${source.startsWith('From') ? 'to' : 'from'} ${peerLabels.join(' and ')}`
     return { source, message, count: workloads.length, examples: workloads.slice(0, maxExamples) }
   })
   return {

@@ -28,10 +28,10 @@ export function networkImpact(
     [before, after].some(object => object !== null && isNetworkPolicy(object)),
   )
   const changes = [...policies, ...planned.changes.filter(isRelabeling)]
-  const unknown = planned.unknown
+  const dryRunGaps = planned.unknown
     .filter(step => policyKinds.some(({ kind }) => kind === step.kind))
     .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
-  if (changes.length + unknown.length === 0) return null
+  if (changes.length + dryRunGaps.length === 0) return null
   const api = options.contexts.get(context)
   const toImpactObject = ({ apiVersion, kind, namespace, name }: NetworkRef): ImpactObject | [] => {
     const info = api.findKind(parseApiVersion(apiVersion).group, kind)
@@ -41,7 +41,7 @@ export function networkImpact(
   return mapState(stream, (state): Impact => {
     const { effects = [], gaps = [], workloads = 0 }: Partial<NetworkChanges> = state.result ?? {}
     const unreadable = sourceGaps(state.sources.filter(source => source.state !== 'loading'))
-    const allGaps = [...unknown, ...unreadable, ...gaps]
+    const allGaps = [...dryRunGaps, ...unreadable, ...gaps]
     // Most label changes have nothing to do with the network.
     const isUnrelated = policies.length + effects.length + allGaps.length === 0
     return {

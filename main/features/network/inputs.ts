@@ -61,7 +61,7 @@ export class NetworkReader {
   read(sources: Sources): { readonly notes: readonly SourceNote[]; readonly inputs: NetworkInputs | null } {
     const notes: SourceNote[] = []
     const read = ({ group, kind }: KindName, form: 'objects' | 'metadata'): readonly KubeObject[] => {
-      const result = sources.readKind(group, kind, { form, allowPartial: true })
+      const result = sources.readKind(group, kind, { format: form, allowPartial: true })
       if (result.state !== 'notServed') notes.push(toStrictSourceNote(kind, result))
       return itemsOf(result).map(({ metadata: { name, namespace = '', labels = {} }, spec, apiVersion }) => ({
         apiVersion: form === 'objects' ? apiVersion : `${group}/v1`.replace(/^\//, ''),

@@ -15,7 +15,9 @@ export function findPeers(model: NetworkModel, id: string, isComplete: boolean):
     policy === undefined
       ? matches.some(({ peer }) => peer === workload)
       : workload.endpoints.some(endpoint =>
-          [...model.selecting('ingress', endpoint), ...model.selecting('egress', endpoint)].includes(policy),
+          [...model.policiesFor('ingress', endpoint), ...model.policiesFor('egress', endpoint)].includes(
+            policy,
+          ),
         )
   const subjects = model.workloads.filter(isSubject)
   if (subjects.length === 0)

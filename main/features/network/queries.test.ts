@@ -10,10 +10,10 @@ import { createQueryHandler } from './queries.ts'
 
 const read = (file: string) =>
   readFileSync(join(import.meta.dirname, `../../../test/cases/${file}.yaml`), 'utf8')
-const input = (name: string) => read(`engines/network/${name}`)
+const readCase = (name: string) => read(`engines/network/${name}`)
 
 function load(documents: readonly string[], unreadable: readonly string[] = []) {
-  const objects = [input('base'), ...documents].flatMap(text =>
+  const objects = [readCase('base'), ...documents].flatMap(text =>
     parseAllDocuments(text).map(item => item.toJS() as KubeObject),
   )
   const workloads = objects.filter(item => kindInfo(kindOf(item)).podTemplate).map(workloadFacts)
@@ -27,14 +27,17 @@ const workload = (kind: string, namespace: string, template: string) =>
   `{apiVersion: apps/v1, kind: ${kind}, metadata: {name: set, namespace: ${namespace}}, spec: {replicas: 2, template: ${template}}}`
 const daemonSet = workload('DaemonSet', 'ops', '{spec: {hostNetwork: true}}')
 const variants: Record<string, readonly string[]> = {
-  otherNode: [input('node').replaceAll('1.10', '1.11')],
+  otherNode: [readCase('node').replaceAll('1.10', '1.11')],
   daemonSet: [daemonSet],
   replicas: [workload('Deployment', 'shop', '{metadata: {labels: {app: db}}}')],
   service: [service('db')],
-  finishedBackend: [input('finished').replaceAll('app: client', 'app: old'), service('old')],
+  finishedBackend: [readCase('finished').replaceAll('app: client', 'app: old'), service('old')],
   statefulSet: [
     workload('StatefulSet', 'shop', '{}'),
-    input('job').replace('batch.kubernetes.io/job-name: import', 'statefulset.kubernetes.io/pod-name: set-1'),
+    readCase('job').replace(
+      'batch.kubernetes.io/job-name: import',
+      'statefulset.kubernetes.io/pod-name: set-1',
+    ),
   ],
 }
 
@@ -58,7 +61,7 @@ it.each([
   ['headless', 'client', 'moved', '5432', 'is a DNS alias'],
   ['cloud-policy', 'client', 'db', '5432', 'unknown'],
 ])('%s: from %s to %s on port %s: %s', (name, from, to, port, expected) => {
-  const { check } = load(variants[name] ?? [input(name)])({ check: { from, to, port } })
+  const { check } = load(variants[name] ?? [readCase(name)])({ check: { from, to, port } })
   expect(typeof check === 'string' ? check : check?.verdict).toContain(expected)
 })
 
@@ -69,10 +72,10 @@ it('shows a host network DaemonSet as partly allowed in both matrices', () => {
 })
 
 it('reports unknown if a policy kind cannot be read', () => {
-  const store = workload('StatefulSet', 'data', '{}')
+  const statefulSet = workload('StatefulSet', 'data', '{}')
   const query = { matrix: true, cell: { from: 'shop', to: 'data' }, peersOf: 'set' }
-  expect(load([store, read('reliability/admin-policy')])(query).matrix?.cells[1]?.[0]?.none).toBe(2)
-  const { matrix, cell, peers } = load([store], ['AdminNetworkPolicy'])(query)
+  expect(load([statefulSet, read('reliability/admin-policy')])(query).matrix?.cells[1]?.[0]?.none).toBe(2)
+  const { matrix, cell, peers } = load([statefulSet], ['AdminNetworkPolicy'])(query)
   expect(matrix?.cells[1]?.[0]).toEqual({ all: 0, some: 0, none: 0, unknown: 2 })
   expect(cell?.cells.flat().map(index => cell.outcomes[index]?.reach)).toEqual(['unknown', 'unknown'])
   expect(peers).toMatchObject({ sources: [{ isUncertain: true }, { isUncertain: true }] })

@@ -90,21 +90,21 @@ function buildWorkloadMatrix(model: NetworkModel, cell: Query['cell'], isComplet
       : model.workloads.filter(({ ref }) => ref.namespace === namespace),
   )
   const outcomes: WorkloadMatrix['outcomes'][number][] = []
-  const unknown = outcomes.push({ reach: 'unknown', ports: '' }) - 1
-  const sameNode = outcomes.push({ reach: 'some', ports: 'Only on the same node' }) - 1
-  const samePod = outcomes.push({ reach: 'some', ports: 'Only from each Pod to itself' }) - 1
-  const allowed = outcomes.push({ reach: 'all', ports: '' }) - 1
+  const unknownIndex = outcomes.push({ reach: 'unknown', ports: '' }) - 1
+  const sameNodeIndex = outcomes.push({ reach: 'some', ports: 'Only on the same node' }) - 1
+  const samePodIndex = outcomes.push({ reach: 'some', ports: 'Only from each Pod to itself' }) - 1
+  const allowedIndex = outcomes.push({ reach: 'all', ports: '' }) - 1
   const indexes = new Map<ReturnType<NetworkModel['connection']>, number>()
   const cells = sources.map(source =>
     targets.map(target => {
-      if (!isComplete) return unknown
-      if (source === target && source.ref?.kind === 'Pod') return allowed
+      if (!isComplete) return unknownIndex
+      if (source === target && source.ref?.kind === 'Pod') return allowedIndex
       const outcome = model.connection(source, target)
       const index = indexes.get(outcome) ?? outcomes.length
       indexes.set(outcome, index)
       outcomes[index] ??= { reach: reachOf(outcome), ports: formatPorts(toPorts(outcome.allowed)) }
       if (outcomes[index].reach !== 'none') return index
-      return source === target ? samePod : sharesNode(source, target) ? sameNode : index
+      return source === target ? samePodIndex : sharesNode(source, target) ? sameNodeIndex : index
     }),
   )
   return { from: sources.map(peerId), to: targets.map(peerId), cells, outcomes }

@@ -45,7 +45,7 @@ async function approvalWarning(target: Target): Promise<Consequence> {
   const usages = listAt(object, 'spec', 'usages').join(', ')
   const identity = parseRequestedIdentity(textAt(object, 'spec', 'request'))
   const names = identity.join(', ') || 'unknown (the CSR cannot be parsed)'
-  const isMaster = identity.includes('O=system:masters')
-  const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} requests a certificate from signer ${textAt(object, 'spec', 'signerName')}. Key usages: ${usages}. Subject and SANs: ${names}.${isMaster ? ' The group system:masters has full access and bypasses RBAC.' : ''} The certificate cannot be revoked before it expires.`
-  return consequence(isMaster ? 'danger' : 'warning', text, [target])
+  const isSuperuser = identity.includes('O=system:masters')
+  const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} requests a certificate from signer ${textAt(object, 'spec', 'signerName')}. Key usages: ${usages}. Subject and SANs: ${names}.${isSuperuser ? ' The group system:masters has full access and bypasses RBAC.' : ''} The certificate cannot be revoked before it expires.`
+  return consequence(isSuperuser ? 'danger' : 'warning', text, [target])
 }

@@ -67,15 +67,15 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
     checkChange(target, set)
     const title = `${describeChange(keys, set)} of ${formatObjectName(target.kind, target.ref)}`
     const values = decodeValues(target)
-    const [stale] =
+    const [staleKey] =
       Object.entries(expected).find(
         ([key, bytes]) =>
           Object.hasOwn(set, key) && base64(bytes) !== base64(values.get(key) ?? new Uint8Array()),
       ) ?? []
-    if (stale !== undefined)
+    if (staleKey !== undefined)
       throw operationError(
         'ChangedMeanwhile',
-        `Another client changed the key ${stale} after you opened it. Copy your new value, revert your edit, then open the key again.`,
+        `Another client changed the key ${staleKey} after you opened it. Copy your new value, revert your edit, then open the key again.`,
       )
     const change = target.kind === 'Secret' ? secretPatch(set) : configPatch(target, set)
     const buildPatch = ({ metadata: { resourceVersion } }: KubeObject) => ({

@@ -28,7 +28,7 @@ export interface Listing {
   readonly total: number
   /** False if the limit was reached or the list failed (see `listError`). */
   readonly isComplete: boolean
-  readonly unreadable: string | null
+  readonly listError: string | null
 }
 
 const pageSize = 500
@@ -42,7 +42,7 @@ export async function listIfReadable(
 ): Promise<Listing> {
   const info = ctx.api.findKind(group, kind)
   return info === null
-    ? { found: [], total: 0, isComplete: true, unreadable: null }
+    ? { found: [], total: 0, isComplete: true, listError: null }
     : listKind(ctx, info, options)
 }
 
@@ -74,10 +74,10 @@ export async function listKind(
       total += page.items.length
       token = page.continue
     }
-    return { found, total, isComplete, unreadable: null }
+    return { found, total, isComplete, listError: null }
   } catch (error) {
     if (!isAppError(error) || ctx.signal.aborted) throw error
-    return { found, total: found.length, isComplete: false, unreadable: error.body.message }
+    return { found, total: found.length, isComplete: false, listError: error.body.message }
   }
 }
 
@@ -95,7 +95,7 @@ function mergeListings(lists: readonly Listing[]): Listing {
     found: lists.flatMap(({ found }) => found),
     total: lists.reduce((sum, { total }) => sum + total, 0),
     isComplete: lists.every(({ isComplete }) => isComplete),
-    unreadable: lists.find(({ unreadable }) => unreadable !== null)?.unreadable ?? null,
+    listError: lists.find(({ listError }) => listError !== null)?.listError ?? null,
   }
 }
 

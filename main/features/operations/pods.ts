@@ -16,15 +16,15 @@ import {
 import { operationError, requireOperation, type Target } from './targets.ts'
 
 /** Evicts Pods through the Eviction API, which respects PodDisruptionBudgets. */
-export const planEvict: Planner<'evict'> = async (ctx, targets, { grace }) => {
+export const planEvict: Planner<'evict'> = async (ctx, targets, { grace: graceSeconds }) => {
   requireOperation(ctx, 'evict', 'Only Pods can be evicted.')
-  const plan = forEachTarget(ctx, targets, 'evict', target => createEvictionRequest(target, grace))
+  const plan = forEachTarget(ctx, targets, 'evict', target => createEvictionRequest(target, graceSeconds))
   const pdbs = await loadPdbs(ctx, targets.found)
   const evaluated = targets.found.map(target => ({ target, verdict: evaluateEviction(target, pdbs) }))
   return {
     ...plan,
     consequences: [
-      ...(grace === 0 ? [zeroGracePeriodWarning()] : []),
+      ...(graceSeconds === 0 ? [zeroGracePeriodWarning()] : []),
       ...unmanagedPodWarnings(targets.found),
       ...evaluated.flatMap(({ target, verdict }) => pdbWarnings(target, verdict)),
     ].slice(0, 100),
@@ -57,11 +57,11 @@ export function unmanagedPodWarnings(pods: readonly Target[]) {
 }
 
 /** The UID precondition prevents evicting a replacement Pod with the same name. */
-export function createEvictionRequest({ ref, kind, object }: Target, grace: number): PlannedRequest {
+export function createEvictionRequest({ ref, kind, object }: Target, graceSeconds: number): PlannedRequest {
   const metadata = { name: ref.name, namespace: ref.namespace }
   const deleteOptions = {
     ...(object.metadata.uid === undefined ? {} : { preconditions: { uid: object.metadata.uid } }),
-    ...(grace < 0 ? {} : { gracePeriodSeconds: grace }),
+    ...(graceSeconds < 0 ? {} : { gracePeriodSeconds: graceSeconds }),
   }
   const body: V1Eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata, deleteOptions }
   const overrides = { noUndoReason: 'An eviction cannot be undone.', isAlwaysSent: true }

@@ -39,11 +39,11 @@ export async function listRevisions(
   const { revisionKind } = kindInfo(ctx.info)
   if (revisionKind === undefined)
     throw operationError('WrongKind', 'Only Deployments, StatefulSets and DaemonSets have revisions.')
-  const { found, unreadable } = await listIfReadable(ctx, revisionKind, {
+  const { found, listError } = await listIfReadable(ctx, revisionKind, {
     namespace: target.ref.namespace,
     labelSelector: printLabelSelector(selectorAt(target.object, 'spec', 'selector') ?? []),
   })
-  if (unreadable !== null) throw operationError('Unreadable', `Cannot list revisions. ${unreadable}`)
+  if (listError !== null) throw operationError('Unreadable', `Cannot list revisions. ${listError}`)
   const owned = found.filter(({ object }) => isOwnedBy(object, target.object))
   const revisions = owned.flatMap(({ object }) => parseRevision(object, target.object))
   revisions.sort((a, b) => b.revision - a.revision)

@@ -33,8 +33,8 @@ export function controlPlaneView(
 ): OpenState<unknown, ControlPlane> {
   const view = new LiveView({ api, watches, clock, notify, debounceMs, isLazy: true })
   const services = view.watchKind(apiServices)
-  const conversions = view.own(new CrdSummaryWatch(view))
-  const health = view.own(new ServerHealth(api, clock, view.onChange))
+  const conversions = view.register(new CrdSummaryWatch(view))
+  const health = view.register(new ServerHealth(api, clock, view.onChange))
   return view.start(() => ({
     takenAt: takenAt(api.context),
     server: health.server,

@@ -50,7 +50,7 @@ export class ServerHealth {
   }
 
   /** The endpoints share most checks, so alternate between them while both pass. */
-  get #due(): readonly HealthReport[] {
+  get #dueReports(): readonly HealthReport[] {
     const oldestFirst = this.reports.toSorted((a, b) => a.checkedAt - b.checkedAt)
     return oldestFirst.every(({ state }) => state === 'good') ? oldestFirst.slice(0, 1) : oldestFirst
   }
@@ -59,10 +59,10 @@ export class ServerHealth {
     if (this.#isPolling) return
     this.#isPolling = true
     this.#timer?.cancel()
-    const due = includeVersion ? this.reports : this.#due
+    const dueReports = includeVersion ? this.reports : this.#dueReports
     const [server, ...reports] = await Promise.all([
       includeVersion || this.server.error?.kind === 'unreachable' ? this.#fetchVersion() : this.server,
-      ...this.reports.map(report => (due.includes(report) ? this.#fetchReport(report.path) : report)),
+      ...this.reports.map(report => (dueReports.includes(report) ? this.#fetchReport(report.path) : report)),
     ])
     this.#isPolling = false
     if (this.#abort.signal.aborted) return
@@ -71,7 +71,7 @@ export class ServerHealth {
     this.#onChange()
     this.#timer = getRequestBudget(this.#api.session, this.#clock).after(
       pollIntervalMs,
-      this.#due.length,
+      this.#dueReports.length,
       () => {
         if (this.#api.session.state.get().phase === 'ready') void this.#poll()
       },

@@ -12,7 +12,7 @@ import type { Discovery, Overview, SourcePhase } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import { createOverview } from './index.ts'
 
-const info = (group: string, resource: string, kind: string, namespaced = true): ResourceInfo => ({
+const createResource = (group: string, resource: string, kind: string, namespaced = true): ResourceInfo => ({
   group,
   version: 'v1',
   resource,
@@ -27,11 +27,11 @@ const info = (group: string, resource: string, kind: string, namespaced = true):
 })
 
 const kinds = [
-  info('', 'pods', 'Pod'),
-  info('apps', 'deployments', 'Deployment'),
-  info('', 'nodes', 'Node', false),
-  info('', 'persistentvolumeclaims', 'PersistentVolumeClaim'),
-  info('apiregistration.k8s.io', 'apiservices', 'APIService', false),
+  createResource('', 'pods', 'Pod'),
+  createResource('apps', 'deployments', 'Deployment'),
+  createResource('', 'nodes', 'Node', false),
+  createResource('', 'persistentvolumeclaims', 'PersistentVolumeClaim'),
+  createResource('apiregistration.k8s.io', 'apiservices', 'APIService', false),
 ]
 
 interface FakeWatch {
@@ -119,18 +119,18 @@ function createItem(overrides: Partial<ReceivedItem>): ReceivedItem {
 /** A clock whose timers run on demand. */
 class ManualClock implements Clock {
   time = 1_800_000_000_000
-  readonly timers = new Set<{ at: number; run: () => void }>()
+  readonly timers = new Set<{ dueAt: number; run: () => void }>()
   now = () => this.time
   elapsed = () => this.time
   after(ms: number, run: () => void) {
-    const timer = { at: this.time + ms, run }
+    const timer = { dueAt: this.time + ms, run }
     this.timers.add(timer)
     return { cancel: () => void this.timers.delete(timer) }
   }
   advance(ms: number): void {
     for (let step = 0; step < ms; step += 10) {
       this.time += 10
-      for (const timer of [...this.timers].filter(item => item.at <= this.time)) {
+      for (const timer of [...this.timers].filter(item => item.dueAt <= this.time)) {
         this.timers.delete(timer)
         timer.run()
       }
@@ -166,15 +166,15 @@ function setup(responses: Readonly<Record<string, string | Error>> = {}) {
     getCertificates: () => null,
     takenAt: () => null,
   })
-  let notified = 0
-  const view = handlers['overview.view']({ context: 'test' }, () => notified++)
+  let notifyCount = 0
+  const view = handlers['overview.view']({ context: 'test' }, () => notifyCount++)
   const nextValue = (): Overview => {
     clock.advance(600)
     const value = view.take()
     if (value === undefined) throw new Error('expected a new value')
     return value
   }
-  return { clock, watches, discovery, handlers, view, nextValue, notified: () => notified }
+  return { clock, watches, discovery, handlers, view, nextValue, notifyCount: () => notifyCount }
 }
 
 const podColumns = ['Name', 'Ready', 'Status', 'Restarts', 'Age']
@@ -235,17 +235,17 @@ test('counts Deployments by health and lists those scaled to zero separately', (
 })
 
 test('sends at most two values a second after the first two seconds', () => {
-  const { clock, watches, view, notified } = setup()
+  const { clock, watches, view, notifyCount } = setup()
   watches.emitRows('pods', podColumns, [['a', '1/1', 'Running']])
   clock.advance(2000)
-  const before = notified()
+  const before = notifyCount()
   for (let step = 0; step < 100; step++) {
     watches.get('pods').store.put(createItem({ name: `p${step}`, cells: [`p${step}`, '1/1', 'Running'] }))
     clock.advance(50)
     view.take()
   }
-  expect(notified() - before).toBeLessThanOrEqual(10)
-  expect(notified() - before).toBeGreaterThanOrEqual(9)
+  expect(notifyCount() - before).toBeLessThanOrEqual(10)
+  expect(notifyCount() - before).toBeGreaterThanOrEqual(9)
 })
 
 test('reports node status, roles and pressure as kubectl prints them', () => {
@@ -307,7 +307,7 @@ test('reports a forbidden list and falls back to readable namespaces', () => {
 test('reports an unserved kind and watches it once it is served', () => {
   const { watches, discovery, nextValue } = setup()
   expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.source.state).toBe('notServed')
-  discovery.set({ ...discovery.get(), resources: [...kinds, info('batch', 'jobs', 'Job')] })
+  discovery.set({ ...discovery.get(), resources: [...kinds, createResource('batch', 'jobs', 'Job')] })
   watches.emitRows('jobs', ['Name', 'Status'], [['a', 'Failed']])
   expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.tallies).toEqual([
     { state: 'Failed', count: 1, tone: 'bad', filter: 'status=Failed is:degraded' },
@@ -372,12 +372,12 @@ test('tolerates malformed objects', () => {
 })
 
 test('sends objects that arrive just after the first value without the full debounce', () => {
-  const { clock, watches, notified } = setup()
+  const { clock, watches, notifyCount } = setup()
   clock.advance(100)
-  const before = notified()
+  const before = notifyCount()
   watches.emitRows('pods', podColumns, [['a', '1/1', 'Running']])
   clock.advance(60)
   watches.get('pods').store.put(createItem({ name: 'b', cells: ['b', '1/1', 'Running'] }))
   clock.advance(60)
-  expect(notified() - before).toBe(2)
+  expect(notifyCount() - before).toBe(2)
 })

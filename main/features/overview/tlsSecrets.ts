@@ -42,7 +42,7 @@ export async function listTlsCertificates(
   items.sort((a, b) => a.notAfter - b.notAfter)
   return {
     items,
-    read: readCount,
+    secretCount: readCount,
     undecodable: undecodable.slice(0, maxUndecodableNames),
     isComplete: token === '',
   }

@@ -35,25 +35,25 @@ export async function* listMetadata(
     })
     const chunks: Uint8Array[] = []
     for await (const chunk of response.body) chunks.push(chunk)
-    if (slicer.isSpent()) await slicer.pause()
+    if (slicer.shouldYield()) await slicer.pause()
     const body = Buffer.concat(chunks)
     if (isProtobuf(body)) pageSize = protobufPageSize
     const page = isProtobuf(body) ? decodeMetadataList(body) : decodeJsonList(body)
     const entries: ObjectEntry[] = []
     for (const entry of page.entries) {
       if (entry.name !== '') entries.push(entry)
-      if (entries.length % 64 === 0 && slicer.isSpent()) await slicer.pause()
+      if (entries.length % 64 === 0 && slicer.shouldYield()) await slicer.pause()
     }
     signal.throwIfAborted()
     yield entries
-    if (token !== '' && page.continue === token) throw notAList()
+    if (token !== '' && page.continue === token) throw invalidListError()
     token = page.continue
   } while (token !== '')
 }
 
 function decodeJsonList(body: Buffer): MetadataPage {
   const list = tryParseJson(body.toString('utf8'))
-  if (!textAt(list, 'kind').endsWith('List') && !Array.isArray(at(list, 'items'))) throw notAList()
+  if (!textAt(list, 'kind').endsWith('List') && !Array.isArray(at(list, 'items'))) throw invalidListError()
   return {
     entries: listAt(list, 'items').map(item => ({
       name: textAt(item, 'metadata', 'name'),
@@ -64,6 +64,6 @@ function decodeJsonList(body: Buffer): MetadataPage {
   }
 }
 
-function notAList(): AppError {
+function invalidListError(): AppError {
   return appError('serverFault', 'The API server response is not a valid list.')
 }

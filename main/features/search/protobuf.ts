@@ -47,7 +47,7 @@ function* decodeEntries(list: Message): Generator<ObjectEntry> {
       else if (part.field === 3) namespace = part.text()
       else if (part.field === 11) pairs.push(part)
     }
-    const labelText = pairs[0]?.textThrough(pairs.at(-1)) ?? ''
+    const labelText = pairs[0]?.rawTextUntil(pairs.at(-1)) ?? ''
     const labels =
       labelSets.get(labelText) ??
       Object.fromEntries(pairs.map(pair => [pair.find(1).text(), intern(pair.find(2).text())]))
@@ -95,7 +95,7 @@ class Message {
   }
 
   /** The raw bytes from here to the end of a later field, for comparison. */
-  textThrough(last: Message = this): string {
+  rawTextUntil(last: Message = this): string {
     return this.#bytes.toString('latin1', this.#position, last.#end)
   }
 

@@ -37,7 +37,7 @@ export async function rankMatches(
   let total = 0
   for (const [sourceOrder, { context, groups }] of sources.entries()) {
     for (const group of groups) {
-      if (slicer.isSpent()) await slicer.pause()
+      if (slicer.shouldYield()) await slicer.pause()
       const score = createMatcher(query, group.names)
       for (const entry of group.entries) {
         const match = score(entry)

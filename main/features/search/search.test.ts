@@ -11,21 +11,21 @@ import { createSearch, parseQuery } from './index.ts'
 import { idleReleaseMs } from './indexCache.ts'
 import { decodeMetadataList } from './protobuf.ts'
 
-const info = (kind: string, group = '', shortNames: string[] = []): ResourceInfo => ({
+const createResource = (kind: string, group = '', shortNames: string[] = []): ResourceInfo => ({
   ...{ group, version: 'v1', resource: `${kind.toLowerCase()}s`, kind, singular: '', shortNames },
   ...{ categories: [], namespaced: true, verbs: ['list'], preferred: true, subresources: [] },
 })
 const object = (name: string, labels = {}, namespace = 'shop') => ({ metadata: { name, namespace, labels } })
 const builtIn = [
-  info('Pod'),
-  info('ReplicaSet', 'apps'),
-  info('Deployment', 'apps', ['deploy']),
-  info('Secret'),
+  createResource('Pod'),
+  createResource('ReplicaSet', 'apps'),
+  createResource('Deployment', 'apps', ['deploy']),
+  createResource('Secret'),
 ]
 
 type List = readonly object[] | Error | Promise<readonly object[]>
 
-function setup(lists: Record<string, List>, resources = [...builtIn, info('Event')]) {
+function setup(lists: Record<string, List>, resources = [...builtIn, createResource('Event')]) {
   const state = new Observable<SessionState>({ context: 'a', phase: 'ready', since: 0 })
   const sessions = new Observable([state.get()])
   const requests: ApiRequest[] = []
@@ -55,17 +55,17 @@ function setup(lists: Record<string, List>, resources = [...builtIn, info('Event
     const values: SearchResults[] = []
     const params = { text, limit, context: 'a', namespaces: [], kind: null }
     const stream = handlers['search.objects'](params, () => values.push(stream.take() as SearchResults))
-    const until = async (pending: number): Promise<SearchResults> => {
+    const waitForPending = async (pending: number): Promise<SearchResults> => {
       await expect.poll(() => values.at(-1)?.pending, { interval: 5, timeout: 20_000 }).toBe(pending)
       return values.at(-1) as SearchResults
     }
-    return { stream, values, until }
+    return { stream, values, until: waitForPending }
   }
   return { open, requests, load, state, idleTimers }
 }
 
 const names = ({ hits }: SearchResults) => hits.map(({ kind, name }) => `${kind} ${name}`)
-const never = new Promise<readonly object[]>(() => undefined)
+const neverResolves = new Promise<readonly object[]>(() => undefined)
 const shop = {
   pods: [object('web-1-a', { app: 'web' }), object('web'), object('my-web', { app: 'other' }, 'lab')],
   replicasets: [object('web-1', { app: 'web' })],
@@ -110,8 +110,8 @@ describe('matching', () => {
 describe('the index', () => {
   it('sends no requests until the query is valid, then reuses the index', async () => {
     const { open, requests } = setup(shop)
-    const { stream, until, values } = open(' ')
-    await until(0)
+    const { stream, until: waitForPending, values } = open(' ')
+    await waitForPending(0)
     stream.update('app in (')
     await expect.poll(() => values.at(-1)?.error).toMatch(/^Invalid label selector/)
     expect(requests).toEqual([])
@@ -131,13 +131,13 @@ describe('the index', () => {
   })
 
   it('limits concurrency and cancels its requests when the search closes', async () => {
-    const kinds = Array.from({ length: 40 }, (_, index) => info(`Kind${index}`))
+    const kinds = Array.from({ length: 40 }, (_, index) => createResource(`Kind${index}`))
     const { open, load, requests } = setup(
-      Object.fromEntries(kinds.map(kind => [kind.resource, never])),
+      Object.fromEntries(kinds.map(kind => [kind.resource, neverResolves])),
       kinds,
     )
-    const { stream, until } = open('web')
-    await until(40)
+    const { stream, until: waitForPending } = open('web')
+    await waitForPending(40)
     stream.close()
     expect(load.peak).toBe(6)
     expect(requests.every(({ signal }) => signal?.aborted)).toBe(true)
@@ -145,17 +145,17 @@ describe('the index', () => {
 
   it('reports the best match as final only when no loading kind can outrank it', async () => {
     expect(
-      await setup({ ...shop, pods: never })
+      await setup({ ...shop, pods: neverResolves })
         .open('web')
         .until(1),
     ).toMatchObject({ isBestFinal: true })
     expect(
-      await setup({ ...shop, deployments: never })
+      await setup({ ...shop, deployments: neverResolves })
         .open('web')
         .until(1),
     ).toMatchObject({ isBestFinal: false })
     expect(
-      await setup({ ...shop, pods: never })
+      await setup({ ...shop, pods: neverResolves })
         .open('we')
         .until(1),
     ).toMatchObject({ isBestFinal: false })
@@ -174,7 +174,7 @@ describe('the index', () => {
     if (event === 'it is idle') for (const run of idleTimers) run()
     if (event === 'the context closes')
       for (const phase of ['closed', 'ready'] as const) state.set({ ...state.get(), phase })
-    lists.pods = never
+    lists.pods = neverResolves
     expect(await open('web').until(1)).toMatchObject({ total: cached, isBestFinal: false })
   })
 
@@ -196,11 +196,12 @@ describe('the index', () => {
 })
 
 describe('protobuf', () => {
-  const field = (number: number, ...parts: (string | Buffer)[]): Buffer => {
+  const field = (fieldNumber: number, ...parts: (string | Buffer)[]): Buffer => {
     const body = Buffer.concat(parts.map(part => Buffer.from(part)))
-    return Buffer.concat([Buffer.from([number * 8 + 2, body.length]), body])
+    return Buffer.concat([Buffer.from([fieldNumber * 8 + 2, body.length]), body])
   }
-  const pair = (number: number, key: string, value: string) => field(number, field(1, key), field(2, value))
+  const pair = (fieldNumber: number, key: string, value: string) =>
+    field(fieldNumber, field(1, key), field(2, value))
   const generation = Buffer.from([7 * 8, 0x80, 0x01])
   const items = [
     field(

@@ -107,9 +107,9 @@ export class LiveTerminal {
   }
 
   /** Describes what remains in the cluster after the terminal ends. An empty string clears it. */
-  setLeftBehind(leftBehind: string): void {
+  setLeftover(leftover: string): void {
     const { leftover: _before, ...rest } = this.#terminal
-    this.#set(leftBehind === '' ? rest : { ...rest, leftover: leftBehind })
+    this.#set(leftover === '' ? rest : { ...rest, leftover })
   }
 
   close(): void {

@@ -10,14 +10,14 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe.skipIf(process.platform === 'win32')('shell launcher', () => {
   it.each([
-    { there: ['bash', 'ash'], best: 'bash' },
-    { there: ['bash'], best: 'bash' },
-    { there: ['ash'], best: 'ash' },
-    { there: [], best: 'sh' },
-  ])('picks $best when sh and $installed are installed', ({ there, best }) => {
+    { installed: ['bash', 'ash'], best: 'bash' },
+    { installed: ['bash'], best: 'bash' },
+    { installed: ['ash'], best: 'ash' },
+    { installed: [], best: 'sh' },
+  ])('picks $best when sh and $installed are installed', ({ installed, best }) => {
     const path = mkdtempSync(join(folder, 'path-'))
     // The fake shells print their names. The real sh runs the launcher.
-    for (const name of there)
+    for (const name of installed)
       writeFileSync(join(path, name), `#!/bin/sh\necho ran ${name}\n`, { mode: 0o755 })
     symlinkSync('/bin/sh', join(path, 'sh'))
     const [, ...args] = getShellCommands(false, true)[0] ?? []

@@ -41,7 +41,7 @@ export function createTransfers(options: TransfersOptions): Transfers {
         return null
       },
       'transfers.remove': async ({ id }) => {
-        registry.forget(id)
+        registry.remove(id)
         return null
       },
     },

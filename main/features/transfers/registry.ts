@@ -63,7 +63,7 @@ export class TransferRegistry {
   }
 
   /** @throws AppError `gone`, or `invalid` if the transfer is still running */
-  forget(id: string): void {
+  remove(id: string): void {
     if (this.#find(id).state.phase === 'running')
       throw appError('invalid', 'This transfer is in progress. Cancel it first.')
     this.#transfers.delete(id)

@@ -29,7 +29,7 @@ export class RunningTransfer {
   readonly #options: TransferOptions
   readonly #abortController = new AbortController()
   readonly #skipped: { readonly path: string; readonly reason: string }[] = []
-  readonly #samples: { readonly at: number; readonly bytes: number }[] = []
+  readonly #samples: { readonly time: number; readonly bytes: number }[] = []
   #state: Transfer
   #bytes = 0
   #totalBytes: number | null = null
@@ -100,16 +100,16 @@ export class RunningTransfer {
   #tick(): void {
     this.#timer = this.#options.clock.after(progressIntervalMs, () => this.#tick())
     const now = this.#options.clock.elapsed()
-    this.#samples.push({ at: now, bytes: this.#bytes })
-    while (this.#samples.length > 2 && (this.#samples[0]?.at ?? now) < now - rateWindowMs)
+    this.#samples.push({ time: now, bytes: this.#bytes })
+    while (this.#samples.length > 2 && (this.#samples[0]?.time ?? now) < now - rateWindowMs)
       this.#samples.shift()
     this.#publish({ bytesPerSecond: this.#rate() })
   }
 
   #rate(): number {
     const [first, last] = [this.#samples[0], this.#samples.at(-1)]
-    if (first === undefined || last === undefined || last.at === first.at) return 0
-    return Math.round((1000 * (last.bytes - first.bytes)) / (last.at - first.at))
+    if (first === undefined || last === undefined || last.time === first.time) return 0
+    return Math.round((1000 * (last.bytes - first.bytes)) / (last.time - first.time))
   }
 
   #end(outcome: Pick<Transfer, 'phase' | 'reason'>): void {

@@ -25,8 +25,8 @@ export function watchClusterUsage(setup: UsageSetup): OpenState<unknown, Cluster
   const nodes = view.watchKind({ group: '', kind: 'Node', stores: nodeResourceStores })
   const quotas = view.watchKind({ group: '', kind: 'ResourceQuota', stores: quotaResourceStores })
   const subscriptions = [
-    view.own(feed.subscribe([{ kind: 'pods', namespace: '' }], view.onChange)),
-    view.own(feed.subscribe([{ kind: 'nodes', namespace: '' }], view.onChange)),
+    view.register(feed.subscribe([{ kind: 'pods', namespace: '' }], view.onChange)),
+    view.register(feed.subscribe([{ kind: 'nodes', namespace: '' }], view.onChange)),
   ]
   return view.start(() => {
     const source = pods.source()

@@ -127,12 +127,16 @@ test('refreshes cached sort values when a poll completes', async () => {
 test('keeps the last values and their time when the server fails', async () => {
   const subscription = subscribe()
   await clock.advance(100)
-  const { at } = subscription.state()
+  const { sampledAt } = subscription.state()
   respond = () => {
     throw new AppError({ kind: 'serverFault', message: 'it is down' })
   }
   await clock.advance(40_000)
-  expect(subscription.state()).toMatchObject({ state: 'failing', at, error: { message: 'it is down' } })
+  expect(subscription.state()).toMatchObject({
+    state: 'failing',
+    sampledAt,
+    error: { message: 'it is down' },
+  })
   expect(feed.pods.items.get('shop/web')?.latest.cpu).toBe(10)
 })
 

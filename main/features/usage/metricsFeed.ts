@@ -135,16 +135,20 @@ export class MetricsFeed {
   }
 
   #state(entries: readonly ScopeEntry[]): MetricsState {
-    const defaults = { error: null, at: 0, namespaces: [] }
+    const defaults = { error: null, sampledAt: 0, namespaces: [] }
     const unavailable = this.#getUnavailableState(entries[0]?.scope.kind ?? 'pods')
     if (unavailable !== null)
-      return { ...defaults, ...unavailable, at: Math.max(0, ...entries.map(({ updatedAt }) => updatedAt)) }
+      return {
+        ...defaults,
+        ...unavailable,
+        sampledAt: Math.max(0, ...entries.map(({ updatedAt }) => updatedAt)),
+      }
     const covering = entries.map(entry => this.#getCoveringEntry(entry))
     const findByState = (state: ScopeEntry['state']) => covering.find(entry => entry.state === state)
     const entry = findByState('failing') ?? findByState('denied') ?? findByState('loading') ?? covering[0]
     if (entry === undefined) return { ...defaults, state: 'loading' }
     const namespaces = entry.state === 'live' ? (entry.fallback?.namespaces ?? []) : []
-    return { state: entry.state, error: entry.error, at: entry.updatedAt, namespaces }
+    return { state: entry.state, error: entry.error, sampledAt: entry.updatedAt, namespaces }
   }
 
   /** Returns null if the metrics API is available. */
@@ -229,9 +233,9 @@ export class MetricsFeed {
   async #allowedNamespaces(): Promise<readonly string[]> {
     const resource = this.#resource('pods')
     if (resource === null) return []
-    const named = this.#api.session.knownNamespaces().slice(0, maxFallbackNamespaces)
+    const candidates = this.#api.session.knownNamespaces().slice(0, maxFallbackNamespaces)
     try {
-      return await this.#api.allowedNamespaces('list', resource, named)
+      return await this.#api.allowedNamespaces('list', resource, candidates)
     } catch (error) {
       if (isAppError(error)) return []
       throw error
@@ -255,7 +259,7 @@ export class MetricsFeed {
     const items = kind === 'pods' ? this.pods : this.nodes
     for (const item of Array.isArray(body?.items) ? body.items : []) {
       items.record(tick, item)
-      if (this.#slicer.isSpent()) await this.#slicer.pause()
+      if (this.#slicer.shouldYield()) await this.#slicer.pause()
     }
     items.prune(namespace)
   }

@@ -29,7 +29,7 @@ export function watchObjectUsage(params: Params, setup: UsageSetup): OpenState<u
   const subject = subjectOf(params)
   const watches = startWatches(params, subject, view)
   const feeds = getScopes(params, subject).map(scope =>
-    view.own(setup.feed.subscribe([scope], view.onChange)),
+    view.register(setup.feed.subscribe([scope], view.onChange)),
   )
   return view.start(() =>
     computeUsage(params, subject, watches, worstMetricsState(feeds.map(feed => feed.state())), setup),
@@ -118,7 +118,7 @@ function computeUsage(
     podList: list.slice(0, maxPods).map(({ pod, history }) => toPodUsage(pod, history)),
     totalPods: facts.length,
     times,
-    series: lines,
+    lines,
   }
 }
 

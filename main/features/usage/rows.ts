@@ -43,17 +43,17 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
   }
 
   take(): RowsUsage | undefined {
-    const isFresh = this.#needsFullUpdate
-    const missing = this.#visibleKeys.filter(key => isFresh || !this.#sentKeys.has(key))
-    if (!isFresh && missing.length === 0) return undefined
+    const isReset = this.#needsFullUpdate
+    const unsentKeys = this.#visibleKeys.filter(key => isReset || !this.#sentKeys.has(key))
+    if (!isReset && unsentKeys.length === 0) return undefined
     this.#needsFullUpdate = false
-    this.#sentKeys = new Set(isFresh ? missing : [...this.#sentKeys, ...missing])
+    this.#sentKeys = new Set(isReset ? unsentKeys : [...this.#sentKeys, ...unsentKeys])
     const rows: Record<string, RowUsage> = {}
-    for (const key of missing) {
+    for (const key of unsentKeys) {
       const row = this.#row(key)
       if (row !== null) rows[key] = row
     }
-    return { metrics: this.#subscription.state(), isReset: isFresh, rows }
+    return { metrics: this.#subscription.state(), isReset, rows }
   }
 
   update({ rows }: UpdateOf<Contract['usage.rows']>): void {

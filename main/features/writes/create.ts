@@ -158,7 +158,7 @@ function runHandlers({ deps: { settings }, plans, drafts, runs }: Services) {
     },
     'writes.planRetry': async ({ run }, signal) => planRetry(runs.find(run), plans, drafts, signal),
     'writes.removeRun': async ({ id }) => {
-      runs.forget(id)
+      runs.remove(id)
       return null
     },
     'writes.response': async ({ run, step }) => runs.find(run).takeResponse(step),

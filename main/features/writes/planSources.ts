@@ -12,20 +12,22 @@ export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges
   return {
     ...sources,
     readKind(group, kind, options = {}) {
-      const all = sources.readKind(group, kind, options)
-      const partial = getListError(all)
-      if (partial === null || !options.allowPartial || options.namespace) return all
+      const clusterWide = sources.readKind(group, kind, options)
+      const listError = getListError(clusterWide)
+      if (listError === null || !options.allowPartial || options.namespace) return clusterWide
       const info = sources.served.resources.find(
         resource => resource.group === group && resource.kind === kind,
       )
-      if (!info?.namespaced) return all
+      if (!info?.namespaced) return clusterWide
       const parts = namespaces.map(namespace => sources.readKind(group, kind, { ...options, namespace }))
       if (parts.some(({ state }) => state === 'loading')) return { state: 'loading' }
-      const known = [all, ...parts].filter(part => part.state === 'known')
-      if (known.length === 0) return all
-      const others = itemsOf(all).filter(({ metadata }) => !namespaces.includes(metadata.namespace ?? ''))
+      const known = [clusterWide, ...parts].filter(part => part.state === 'known')
+      if (known.length === 0) return clusterWide
+      const others = itemsOf(clusterWide).filter(
+        ({ metadata }) => !namespaces.includes(metadata.namespace ?? ''),
+      )
       const staleSince = known.find(part => part.staleSince !== null)?.staleSince ?? null
-      return { state: 'known', items: [...others, ...parts.flatMap(itemsOf)], staleSince, partial }
+      return { state: 'known', items: [...others, ...parts.flatMap(itemsOf)], staleSince, partial: listError }
     },
   }
 }

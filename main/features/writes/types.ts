@@ -93,7 +93,7 @@ export interface PlanRequest {
    * Text that the user must type to confirm. Any confirmation required by the settings is added
    * automatically.
    */
-  readonly typed?: Plan['confirmation']
+  readonly confirmation?: Plan['confirmation']
   /** Overrides how steps are sent. Must honor its abort signal. */
   readonly execute?: Executor
   /** Rebuilds the requests for some origins from live state. Omitted if they do not depend on it. */

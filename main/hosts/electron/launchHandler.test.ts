@@ -37,11 +37,11 @@ const launch = async (...steps: readonly { links?: readonly string[]; paths?: re
   }
   // Wait for the batch to flush.
   await expect.poll(() => pendingTimers === 0 && requests.length + errors.length > 0).toBe(true)
-  return { asked: requests, refused: errors }
+  return { requests, errors }
 }
 
 it('batches files into one request per file type', async () => {
-  const { asked: requests, refused: errors } = await launch(
+  const { requests, errors } = await launch(
     { paths: ['a.yaml'] },
     { paths: ['config'] },
     { paths: ['b.yaml', 'dump'] },
@@ -58,12 +58,12 @@ it('batches files into one request per file type', async () => {
 })
 
 it('deduplicates paths', async () => {
-  const { asked: requests } = await launch({ paths: ['a.yaml', 'a.yaml'] })
+  const { requests } = await launch({ paths: ['a.yaml', 'a.yaml'] })
   expect(requests).toMatchObject([{ paths: [join(folder, 'a.yaml')] }])
 })
 
 it('reports a missing file and opens the rest', async () => {
-  const { asked: requests, refused: errors } = await launch({ paths: ['none.yaml', 'a.yaml'] })
+  const { requests, errors } = await launch({ paths: ['none.yaml', 'a.yaml'] })
   expect(requests).toHaveLength(1)
   expect(errors).toEqual([`Cannot open “${join(folder, 'none.yaml')}”: file not found.`])
 })
@@ -72,14 +72,14 @@ it.each([
   ['links', { links: Array.from({ length: 50 }, (_, index) => `gatehouse://evil/${index}`) }],
   ['files', { paths: Array.from({ length: 50 }, (_, index) => `none-${index}`) }],
 ])('reports 50 invalid %s in one error', async (_name, targets) => {
-  const { refused: errors } = await launch(targets)
+  const { errors } = await launch(targets)
   expect(errors).toHaveLength(1)
   expect(errors[0]?.split('\n')).toHaveLength(6)
   expect(errors[0]).toContain('45 more files or links could not be opened.')
 })
 
 it('converts a valid link to a route and reports an invalid link', async () => {
-  const { asked: requests, refused: errors } = await launch({
+  const { requests, errors } = await launch({
     links: ['gatehouse://c/prod', 'gatehouse://evil'],
   })
   expect(requests).toEqual([{ type: 'link', route: '#/c/prod' }])

@@ -49,10 +49,10 @@ export class LaunchHandler {
     this.#paths = []
     this.#timer = null
     const kinds = await Promise.all(paths.map(classifyPath))
-    for (const as of ['kubeconfig', 'objects'] as const) {
-      const matchingPaths = paths.filter((_path, index) => kinds[index] === as)
+    for (const contentType of ['kubeconfig', 'objects'] as const) {
+      const matchingPaths = paths.filter((_path, index) => kinds[index] === contentType)
       if (matchingPaths.length > 0)
-        this.#options.onRequest({ type: 'files', paths: matchingPaths, contentType: as })
+        this.#options.onRequest({ type: 'files', paths: matchingPaths, contentType })
     }
     for (const [index, kind] of kinds.entries()) {
       if (kind instanceof Error)

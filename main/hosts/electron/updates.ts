@@ -53,13 +53,13 @@ export class Updates {
       return
     }
     this.#isBusy = true
-    let showsErrors = isManual
+    let shouldShowErrors = isManual
     try {
       const updater = await loadUpdater()
       const result = await updater.checkForUpdates()
       if (result === null) throw new Error('This type of installation does not support updates.')
       if (result.isUpdateAvailable) {
-        showsErrors = true
+        shouldShowErrors = true
         await offerUpdate(updater, result.updateInfo.version)
       } else if (isManual)
         await showMessage({ type: 'info', message: `Gatehouse ${app.getVersion()} is up to date` })
@@ -67,7 +67,7 @@ export class Updates {
       const [reason = ''] = errorMessage(error).split('\n')
       this.#log.error('update failed', { reason })
       const detail = `${reason.slice(0, 400)}\n\nTry again later, or install the latest release manually.`
-      if (showsErrors) await showMessage({ type: 'error', message: 'Update failed', detail })
+      if (shouldShowErrors) await showMessage({ type: 'error', message: 'Update failed', detail })
     } finally {
       this.#isBusy = false
     }

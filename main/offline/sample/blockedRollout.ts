@@ -59,10 +59,10 @@ export function addBlockedRollout(
   builder.add(blockedSet, failedCreateEvent(blockedSet, message, startedAt, builder.now))
 }
 
-const replicaFailureCondition = (at: number, message: string): object => ({
+const replicaFailureCondition = (time: number, message: string): object => ({
   type: 'ReplicaFailure',
   status: 'True',
-  lastTransitionTime: toTimestamp(at),
+  lastTransitionTime: toTimestamp(time),
   reason: 'FailedCreate',
   message,
 })
@@ -120,8 +120,8 @@ function failedCreateEvent(set: KubeObject, message: string, startedAt: number, 
     reason: 'FailedCreate',
     message: `Error creating: ${message}`,
     component: 'replicaset-controller',
-    first: startedAt,
-    last: now - 2 * minutes,
+    firstSeen: startedAt,
+    lastSeen: now - 2 * minutes,
     count: 14,
   })
 }

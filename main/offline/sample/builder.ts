@@ -1,5 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import { applied, type Managers } from './managedFields.ts'
+import { type Managers, withManagedFields } from './managedFields.ts'
 import { makeObject, stableSuffix } from './objects.ts'
 
 export const nodeNames = ['mill-a1', 'mill-a2', 'mill-b1'] as const
@@ -24,7 +24,7 @@ export class SampleBuilder {
 
   /** Adds an object with typical managedFields. */
   apply(object: KubeObject, managers?: Managers): void {
-    this.add(applied(object, managers))
+    this.add(withManagedFields(object, managers))
   }
 
   /** Adds a new object that Argo CD manages. */
@@ -68,9 +68,9 @@ export class SampleBuilder {
   }
 
   allocatePodIp(node: string): string {
-    const number = (this.#podsOnNode.get(node) ?? 10) + 1
-    this.#podsOnNode.set(node, number)
-    return `10.42.${nodeNames.indexOf(node as (typeof nodeNames)[number]) + 1}.${number}`
+    const lastOctet = (this.#podsOnNode.get(node) ?? 10) + 1
+    this.#podsOnNode.set(node, lastOctet)
+    return `10.42.${nodeNames.indexOf(node as (typeof nodeNames)[number]) + 1}.${lastOctet}`
   }
 }
 
@@ -80,6 +80,6 @@ export function nodeAddress(node: string): string {
 
 /** Returns a deterministic cluster IP for a Service. */
 export function clusterAddress(namespace: string, name: string): string {
-  const number = stableSuffix(2, 'service', namespace, name)
-  return `10.96.${number.charCodeAt(0) + 20}.${number.charCodeAt(1) + 60}`
+  const suffix = stableSuffix(2, 'service', namespace, name)
+  return `10.96.${suffix.charCodeAt(0) + 20}.${suffix.charCodeAt(1) + 60}`
 }

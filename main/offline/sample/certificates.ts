@@ -36,8 +36,8 @@ const extendedKeyUsage = oid('551d25')
 const serverAuth = oid('2b06010505070301')
 
 /** RFC 5280 requires UTCTime through 2049 and GeneralizedTime afterwards. */
-function time(at: number): Buffer {
-  const digits = new Date(at).toISOString().replace(/[-:T]/g, '').slice(0, 14)
+function encodeTime(epochMs: number): Buffer {
+  const digits = new Date(epochMs).toISOString().replace(/[-:T]/g, '').slice(0, 14)
   return digits < '2050'
     ? tagged(0x17, Buffer.from(`${digits.slice(2)}Z`))
     : tagged(0x18, Buffer.from(`${digits}Z`))
@@ -91,7 +91,7 @@ export function createCertificate(request: CertificateRequest): string {
     tagged(0x02, serial),
     ed25519,
     distinguishedName(issuer),
-    sequence(time(notBefore), time(notAfter)),
+    sequence(encodeTime(notBefore), encodeTime(notAfter)),
     distinguishedName(name),
     publicKey,
     extensions(request),

@@ -222,5 +222,5 @@ function addCertificate(
       ],
     },
   })
-  builder.apply(object, { controller: 'cert-manager-certificates-readiness', statusAt: issued + minutes })
+  builder.apply(object, { controller: 'cert-manager-certificates-readiness', statusTime: issued + minutes })
 }

@@ -43,7 +43,7 @@ export function addEnginePolicies(builder: SampleBuilder): void {
   const datasets = makeObject('ConfigMap', 'labs', 'datasets', builder.ago(60 * days), {
     data: { orders: 's3://labs/orders' },
   })
-  builder.apply(datasets, { at: builder.ago(60 * days) })
+  builder.apply(datasets, { time: builder.ago(60 * days) })
   addKyvernoPolicies(add, toTimestamp(created))
   addGatekeeperPolicies(add, toTimestamp(builder.ago(minutes)))
   const owner = { policy: 'require-owner', source: 'KyvernoValidatingPolicy' }
@@ -221,5 +221,5 @@ function addReport(
     results: [{ ...result, scored: true, timestamp: { seconds: scanned / 1000, nanos: 0 } }],
     summary: { pass: 0, fail: 0, warn: 0, error: 0, skip: 0, [result.result ?? '']: 1 },
   })
-  builder.apply(report, { manager: 'reports-controller', at: scanned })
+  builder.apply(report, { manager: 'reports-controller', time: scanned })
 }

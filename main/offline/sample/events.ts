@@ -10,18 +10,18 @@ export interface EventOptions {
   readonly host?: string
   readonly fieldPath?: string
   /** Milliseconds since the epoch. */
-  readonly first: number
-  readonly last?: number
+  readonly firstSeen: number
+  readonly lastSeen?: number
   readonly count?: number
 }
 
 /** Creates an Event with a deterministic name. */
 export function makeEvent(options: EventOptions): KubeObject {
   const { involvedObject, reason, message, component, host, fieldPath } = options
-  const { type = 'Normal', first, last = first, count = 1 } = options
+  const { type = 'Normal', firstSeen, lastSeen = firstSeen, count = 1 } = options
   const { name, namespace = 'default', uid, resourceVersion } = involvedObject.metadata
-  const suffix = stableSuffix(16, uid ?? '', reason, message.slice(0, 24), String(first))
-  return makeObject('Event', namespace, `${name}.${suffix}`, first, {
+  const suffix = stableSuffix(16, uid ?? '', reason, message.slice(0, 24), String(firstSeen))
+  return makeObject('Event', namespace, `${name}.${suffix}`, firstSeen, {
     involvedObject: {
       kind: involvedObject.kind,
       ...(involvedObject.metadata.namespace === undefined ? {} : { namespace }),
@@ -33,8 +33,8 @@ export function makeEvent(options: EventOptions): KubeObject {
     reason,
     message,
     source: { component, ...(host === undefined ? {} : { host }) },
-    firstTimestamp: toTimestamp(first),
-    lastTimestamp: toTimestamp(last),
+    firstTimestamp: toTimestamp(firstSeen),
+    lastTimestamp: toTimestamp(lastSeen),
     count,
     type,
     eventTime: null,

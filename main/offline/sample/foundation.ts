@@ -1,5 +1,5 @@
 import { nodeAddress, nodeNames, type SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
+import { withManagedFields } from './managedFields.ts'
 import { addService } from './networking.ts'
 import { days, hours, makeObject, minutes, toTimestamp } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
@@ -52,7 +52,7 @@ function addNamespaces(builder: SampleBuilder): void {
     spec: { hard: quota.hard },
     status: quota,
   })
-  builder.apply(object, { controller: 'kube-controller-manager', statusAt: builder.ago(3 * hours) })
+  builder.apply(object, { controller: 'kube-controller-manager', statusTime: builder.ago(3 * hours) })
 }
 
 function nodeConditions(builder: SampleBuilder, created: number): readonly object[] {
@@ -123,7 +123,7 @@ function addNode(builder: SampleBuilder, name: string): void {
     spec: { podCIDR, podCIDRs: [podCIDR], ...taints },
     status,
   })
-  builder.apply(node, { manager: 'kubelet', controller: 'kubelet', statusAt: builder.ago(2 * minutes) })
+  builder.apply(node, { manager: 'kubelet', controller: 'kubelet', statusTime: builder.ago(2 * minutes) })
   builder.add(nodeLease(builder.now, node.metadata.name, created, node.metadata.uid ?? ''))
 }
 
@@ -140,7 +140,7 @@ function nodeLease(now: number, name: string, created: number, uid: string): Ret
     ...lease,
     metadata: { ...lease.metadata, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] },
   }
-  return applied(owned, { manager: 'kubelet', at: now })
+  return withManagedFields(owned, { manager: 'kubelet', time: now })
 }
 
 function addStorageClasses(builder: SampleBuilder): void {

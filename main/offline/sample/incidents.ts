@@ -20,7 +20,9 @@ export function addIncidents(builder: SampleBuilder): void {
   for (const pod of builder.pods('platform', { 'app.kubernetes.io/name': 'image-verifier' })) {
     const message = 'Error: ImagePullBackOff'
     const event = { ...fromKubelet(pod, 'image-verifier'), reason: 'Failed', message, count: 218 }
-    builder.add(makeEvent({ ...event, type: 'Warning', first: now - 55 * minutes, last: now - 4 * minutes }))
+    builder.add(
+      makeEvent({ ...event, type: 'Warning', firstSeen: now - 55 * minutes, lastSeen: now - 4 * minutes }),
+    )
   }
   const find = (kind: string, name: string): KubeObject | undefined =>
     builder.objects.find(object => object.kind === kind && object.metadata.name === name)
@@ -32,7 +34,7 @@ export function addIncidents(builder: SampleBuilder): void {
         reason: 'SuccessfulRescale',
         message: 'New size: 3; reason: All metrics below target',
         component: 'horizontal-pod-autoscaler',
-        first: now - 31 * minutes,
+        firstSeen: now - 31 * minutes,
       }),
     )
   const gateway = builder.objects.find(
@@ -49,21 +51,31 @@ export function addIncidents(builder: SampleBuilder): void {
         reason: 'FailedCreate',
         message: `Error creating: Internal error occurred: failed calling webhook "signatures.images.lanternfish.example": failed to call webhook: Post "https://image-verifier.platform.svc:443/verify?timeout=15s": no endpoints available for service "image-verifier"`,
         component: 'replicaset-controller',
-        first: now - 48 * minutes,
-        last: now - 17 * minutes,
+        firstSeen: now - 48 * minutes,
+        lastSeen: now - 17 * minutes,
         count: 9,
       }),
     )
 }
 
-export function backOffEvent(pod: KubeObject, first: number, last: number, count: number): KubeObject {
+export function backOffEvent(
+  pod: KubeObject,
+  firstSeen: number,
+  lastSeen: number,
+  count: number,
+): KubeObject {
   const { name, namespace = '', uid = '' } = pod.metadata
   const message = `Back-off restarting failed container fraud-check in pod ${name}_${namespace}(${uid})`
   const source = fromKubelet(pod, 'fraud-check')
-  return makeEvent({ ...source, type: 'Warning', reason: 'BackOff', message, first, last, count })
+  return makeEvent({ ...source, type: 'Warning', reason: 'BackOff', message, firstSeen, lastSeen, count })
 }
 
-export function startedEvent(pod: KubeObject, first: number, last: number, count: number): KubeObject {
+export function startedEvent(
+  pod: KubeObject,
+  firstSeen: number,
+  lastSeen: number,
+  count: number,
+): KubeObject {
   const source = fromKubelet(pod, 'fraud-check')
-  return makeEvent({ ...source, reason: 'Started', message: 'Container started', first, last, count })
+  return makeEvent({ ...source, reason: 'Started', message: 'Container started', firstSeen, lastSeen, count })
 }

@@ -36,7 +36,7 @@ export function addCronJob(builder: SampleBuilder, options: CronJobOptions): Kub
       : { lastScheduleTime: toTimestamp(last), lastSuccessfulTime: toTimestamp(last + durationMs) }
   const labels = appLabels(options)
   const cron = makeObject('CronJob', namespace, name, created, { labels, generation: 2, spec, status })
-  builder.apply(cron, { controller: 'kube-controller-manager', statusAt: last + durationMs })
+  builder.apply(cron, { controller: 'kube-controller-manager', statusTime: last + durationMs })
   for (const run of runs) addJob(builder, cron, options, builder.ago(run), podTemplate, container)
   return cron
 }
@@ -92,7 +92,7 @@ function addJob(
       uncountedTerminatedPods: {},
     },
   })
-  builder.apply(job, { manager, controller: manager, statusAt: started + durationMs })
+  builder.apply(job, { manager, controller: manager, statusTime: started + durationMs })
   const pod = { name: podName(job, 0), created: started, owner: job, labels, spec: template.spec, container }
   builder.add(makePod(builder, { ...pod, state: { type: 'completed', durationMs } }))
 }

@@ -1,7 +1,7 @@
 /** Generates a sample container's log lines. Deterministic for a given random sequence. */
 export interface LogProfile {
   /** Milliseconds between entries. */
-  readonly period: number
+  readonly intervalMs: number
   readonly startup: (ctx: LogContext) => readonly string[]
   /** Lines written once per interval. */
   readonly recurring: (ctx: LogContext) => readonly string[]
@@ -51,7 +51,7 @@ const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 
 /** nginx access logs with occasional errors. */
 const nginx: LogProfile = {
-  period: 1500,
+  intervalMs: 1500,
   startup: ({ now }) => [
     '/docker-entrypoint.sh: Configuration complete; ready for start up',
     `${nginxTime(now)} [notice] 1#1: nginx/1.29.3`,
@@ -74,14 +74,14 @@ const nginx: LogProfile = {
 const nginxTime = (now: number): string => iso(now).slice(0, 19).replaceAll('-', '/').replace('T', ' ')
 
 function klogLine(ctx: LogContext, letter: 'I' | 'W' | 'E', file: string, text: string): string {
-  const at = iso(ctx.now)
-  const head = `${letter}${at.slice(5, 7)}${at.slice(8, 10)} ${at.slice(11, 23)}000`
+  const timestamp = iso(ctx.now)
+  const head = `${letter}${timestamp.slice(5, 7)}${timestamp.slice(8, 10)} ${timestamp.slice(11, 23)}000`
   return `${head}       1 ${file}] ${text}`
 }
 
 /** klog output of a Kubernetes controller. */
 const klog: LogProfile = {
-  period: 7000,
+  intervalMs: 7000,
   startup: ctx => [
     klogLine(ctx, 'I', 'main.go:71', '"Starting" version="v1.36.3" goVersion="go1.26.1"'),
     klogLine(ctx, 'I', 'shared_informer.go:350', '"Waiting for caches to sync" controller="config"'),
@@ -123,7 +123,7 @@ const klog: LogProfile = {
 
 /** pino JSON lines, with numeric levels. */
 const pino: LogProfile = {
-  period: 2500,
+  intervalMs: 2500,
   startup: ctx => [pinoLine(ctx, 30, 'server listening', { port: 8080 })],
   recurring: ctx => {
     const req = { id: randomHex(ctx, 12), method: pick(ctx, ['GET', 'POST', 'PUT']), url: '/api/cart/items' }
@@ -152,7 +152,7 @@ function pinoLine({ now, pod }: LogContext, level: number, msg: string, fields: 
 
 /** zap JSON lines, with string levels. */
 const zap: LogProfile = {
-  period: 3500,
+  intervalMs: 3500,
   startup: ctx => [zapLine(ctx, 'info', 'catalog/main.go:41', 'listening', { addr: ':8080' })],
   recurring: ctx => {
     const product = pick(ctx, products)
@@ -203,7 +203,7 @@ const javaLine = ({ now }: LogContext, level: string, logger: string, text: stri
 
 /** A Java service with occasional stack traces. */
 const java: LogProfile = {
-  period: 5000,
+  intervalMs: 5000,
   startup: ctx => [
     javaLine(ctx, 'INFO', 'search.SearchApplication', 'Starting SearchApplication using Java 21.0.9'),
     javaLine(ctx, 'INFO', 'search.SearchApplication', 'Started SearchApplication in 6.214 seconds'),
@@ -232,7 +232,7 @@ const java: LogProfile = {
 }
 
 const logfmt: LogProfile = {
-  period: 2000,
+  intervalMs: 2000,
   startup: ({ now }) => [`time=${iso(now)} level=INFO msg="gateway ready" port=8443 version=4.1.1`],
   recurring: ctx => {
     const payment = `pay_${randomHex(ctx, 10)}`
@@ -259,7 +259,7 @@ const logfmt: LogProfile = {
 
 /** PostgreSQL-style checkpoint logs. */
 const database: LogProfile = {
-  period: 12_000,
+  intervalMs: 12_000,
   startup: ({ now }) => [
     `${iso(now).replace('T', ' ').replace('Z', '')} UTC [1] LOG:  starting ledger 8.3.1, 64-bit`,
     `${iso(now).replace('T', ' ').replace('Z', '')} UTC [1] LOG:  database system is ready to accept connections`,
@@ -281,7 +281,7 @@ const colors: Readonly<Record<string, number>> = { info: 32, warn: 33, error: 31
 
 /** Output with ANSI colors. */
 const colored: LogProfile = {
-  period: 6000,
+  intervalMs: 6000,
   startup: ({ now }) => [
     `\u001b[1mLog Agent v3.2.0\u001b[0m`,
     `[${iso(now)}] [\u001b[32m info\u001b[0m] [engine] started (pid=1)`,
@@ -300,7 +300,7 @@ const colored: LogProfile = {
 
 /** CoreDNS query logs. */
 const dns: LogProfile = {
-  period: 9000,
+  intervalMs: 9000,
   startup: () => [
     '.:53',
     '[INFO] plugin/reload: Running configuration SHA512 = 5a9c1f',
@@ -320,7 +320,7 @@ const dns: LogProfile = {
 
 /** Progress output that overwrites its line with carriage returns. */
 const job: LogProfile = {
-  period: 1000,
+  intervalMs: 1000,
   startup: () => ['\u001b[36m==>\u001b[0m reading the queue'],
   recurring: ctx => [
     [0, 25, 50, 75, 100]
@@ -331,7 +331,7 @@ const job: LogProfile = {
 
 /** Always crashes at startup because its model file is missing. */
 const failing: LogProfile = {
-  period: 600,
+  intervalMs: 600,
   startup: ctx => [
     javaLine(ctx, 'INFO', 'fraud.FraudCheck', 'Starting FraudCheck v0.22.0'),
     javaLine(ctx, 'INFO', 'fraud.ModelLoader', 'Loading model from /models/v7'),

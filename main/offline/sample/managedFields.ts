@@ -71,7 +71,7 @@ interface ManagerEntry {
   readonly operation?: 'Apply' | 'Update'
   readonly subresource?: string
   /** Milliseconds since the epoch. */
-  readonly at: number
+  readonly time: number
   /** The fields that this manager set. */
   readonly fields: Fields
 }
@@ -79,11 +79,11 @@ interface ManagerEntry {
 /** Returns a copy of the object with one managedFields entry per manager. */
 export function withManagers(object: KubeObject, entries: readonly ManagerEntry[]): KubeObject {
   const managedFields = entries.map(
-    ({ manager, operation = 'Update', subresource, at, fields }): ManagedFieldsEntry => ({
+    ({ manager, operation = 'Update', subresource, time, fields }): ManagedFieldsEntry => ({
       manager,
       operation,
       apiVersion: object.apiVersion,
-      time: new Date(at).toISOString().replace(/\.\d+Z$/, 'Z'),
+      time: new Date(time).toISOString().replace(/\.\d+Z$/, 'Z'),
       fieldsType: 'FieldsV1',
       fieldsV1: Object.fromEntries(
         Object.entries(fields).map(([key, value]) => [`f:${key}`, toFieldsV1(value, key)]),
@@ -98,16 +98,16 @@ export interface Managers {
   /** Owns everything except the status. Defaults to Argo CD. */
   readonly manager?: string | undefined
   /** Epoch milliseconds. Defaults to the creation time. */
-  readonly at?: number
+  readonly time?: number
   /** Owns the status. */
   readonly controller?: string
-  readonly statusAt?: number
+  readonly statusTime?: number
 }
 
 /** Adds typical managedFields. */
-export function applied(object: KubeObject, managers: Managers = {}): KubeObject {
+export function withManagedFields(object: KubeObject, managers: Managers = {}): KubeObject {
   const created = timeAt(object, 'metadata', 'creationTimestamp')
-  const { manager = 'argocd-controller', at = created, controller, statusAt = at } = managers
+  const { manager = 'argocd-controller', time = created, controller, statusTime = time } = managers
   const { metadata, status, apiVersion: _apiVersion, kind: _kind, ...rest } = object
   const { labels, annotations, ownerReferences, finalizers } = metadata
   const owned = omitUndefined({ labels, annotations, ownerReferences, finalizers })
@@ -116,11 +116,11 @@ export function applied(object: KubeObject, managers: Managers = {}): KubeObject
     {
       manager,
       operation,
-      at,
+      time,
       fields: { ...(Object.keys(owned).length === 0 ? {} : { metadata: owned }), ...rest },
     },
     ...(status === undefined || controller === undefined
       ? []
-      : [{ manager: controller, subresource: 'status', at: statusAt, fields: { status } }]),
+      : [{ manager: controller, subresource: 'status', time: statusTime, fields: { status } }]),
   ])
 }

@@ -1,6 +1,6 @@
 import type { Fields } from '#shared/kube/index.ts'
 import { registry, type SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
+import { withManagedFields } from './managedFields.ts'
 import { days, makeObject, requirement } from './objects.ts'
 import { matchConstraints, matchResources, pods } from './validatingPolicies.ts'
 
@@ -21,8 +21,8 @@ function addPolicy(
     spec: { policyName: name, ...binding },
   })
   builder.add(
-    applied(policy, { manager: 'kubectl-client-side-apply' }),
-    applied(policyBinding, { manager: 'kubectl-client-side-apply' }),
+    withManagedFields(policy, { manager: 'kubectl-client-side-apply' }),
+    withManagedFields(policyBinding, { manager: 'kubectl-client-side-apply' }),
   )
 }
 

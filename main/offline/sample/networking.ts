@@ -1,6 +1,6 @@
 import { isPodReady, type KubeObject } from '#shared/kube/index.ts'
 import { clusterAddress, domain, type SampleBuilder } from './builder.ts'
-import { applied } from './managedFields.ts'
+import { withManagedFields } from './managedFields.ts'
 import { makeObject, stableSuffix } from './objects.ts'
 import { selectorOf, type WorkloadOptions } from './workloads.ts'
 
@@ -48,7 +48,7 @@ export function addService(
   const status = {
     loadBalancer: loadBalancer === undefined ? {} : { ingress: [{ ip: loadBalancer, ipMode: 'VIP' }] },
   }
-  const service = applied(makeObject('Service', namespace, name, created, { labels, spec, status }))
+  const service = withManagedFields(makeObject('Service', namespace, name, created, { labels, spec, status }))
   builder.add(
     service,
     makeEndpointSlice(service, builder.pods(namespace, selector), created, targetPort, portName),
@@ -89,7 +89,7 @@ export function makeEndpointSlice(
     endpoints,
     ports: [{ name: portName, protocol: 'TCP', port }],
   })
-  return applied(slice, { manager: 'kube-controller-manager' })
+  return withManagedFields(slice, { manager: 'kube-controller-manager' })
 }
 
 export function addIngress(

@@ -7,8 +7,8 @@ export const hours = 60 * minutes
 export const days = 24 * hours
 
 /** Formats epoch milliseconds as a Kubernetes timestamp. */
-export function toTimestamp(at: number): string {
-  return new Date(at).toISOString().replace(/\.\d+Z$/, 'Z')
+export function toTimestamp(epochMs: number): string {
+  return new Date(epochMs).toISOString().replace(/\.\d+Z$/, 'Z')
 }
 
 /** Returns a deterministic UID. */

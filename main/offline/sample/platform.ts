@@ -49,7 +49,7 @@ function addServingSecret(builder: SampleBuilder, backend: WorkloadOptions, caNa
       'tls.key': base64(privateKey(dnsName)),
     },
   })
-  builder.apply(secret, { manager: 'cert-manager-certificates-issuing', at: notBefore })
+  builder.apply(secret, { manager: 'cert-manager-certificates-issuing', time: notBefore })
 }
 
 /** Adds the platform team's webhook backends, agents and certificates. */
@@ -166,5 +166,5 @@ function addRoles(builder: SampleBuilder): void {
       renewTime: new Date(builder.now).toISOString().replace('Z', '000Z'),
     },
   })
-  builder.apply(lease, { manager: 'policy-guard', at: builder.now })
+  builder.apply(lease, { manager: 'policy-guard', time: builder.now })
 }

@@ -6,7 +6,7 @@ import { getLogProfile, type LogProfile } from './logProfiles.ts'
 
 interface Line {
   /** Milliseconds since the epoch. */
-  readonly at: number
+  readonly time: number
   readonly text: string
 }
 
@@ -39,10 +39,10 @@ async function* readSample(request: LogRequest, clock: Clock): AsyncGenerator<st
   const tail = tailLines === null ? lines : lines.slice(Math.max(0, lines.length - tailLines))
   yield tail.map(line => formatLine(line, request.timestamps)).join('')
   while (follow && run.end === null && !signal.aborted) {
-    await pause(clock, profile.period / 2, signal)
+    await pause(clock, profile.intervalMs / 2, signal)
     const now = clock.now()
     // The previous range excluded `until`, so include it now.
-    const newLines = linesBetween(pod, profile, run, until, now).filter(({ at }) => at >= until)
+    const newLines = linesBetween(pod, profile, run, until, now).filter(({ time }) => time >= until)
     until = now
     if (newLines.length > 0) yield newLines.map(line => formatLine(line, request.timestamps)).join('')
   }
@@ -70,41 +70,41 @@ function linesBetween(
   until: number,
 ): readonly Line[] {
   const end = Math.min(until, run.end ?? until)
-  const { period } = profile
-  const last = Math.floor(end / period)
-  const first = Math.max(Math.floor(Math.max(from, run.start) / period), last - maxEntries)
+  const { intervalMs } = profile
+  const last = Math.floor(end / intervalMs)
+  const first = Math.max(Math.floor(Math.max(from, run.start) / intervalMs), last - maxEntries)
   const lines: Line[] =
-    first <= Math.floor(run.start / period)
+    first <= Math.floor(run.start / intervalMs)
       ? generateLines(profile.startup, 'begin', run.start, pod, run)
       : []
   for (let slot = first; slot <= last; slot++) {
-    const at = slot * period + Math.floor(createRandom(`${run.seed}@${slot}`)() * period * 0.8)
-    if (at > run.start) lines.push(...generateLines(profile.recurring, `${slot}`, at, pod, run))
+    const time = slot * intervalMs + Math.floor(createRandom(`${run.seed}@${slot}`)() * intervalMs * 0.8)
+    if (time > run.start) lines.push(...generateLines(profile.recurring, `${slot}`, time, pod, run))
   }
   if (run.hasFailed && run.end !== null && profile.failure !== undefined)
     lines.push(...generateLines(profile.failure, 'fail', run.end - 50, pod, run))
-  return lines.filter(({ at }) => at >= from && at < end)
+  return lines.filter(({ time }) => time >= from && time < end)
 }
 
 function generateLines(
   generate: LogProfile['recurring'],
   slot: string,
-  at: number,
+  time: number,
   pod: KubeObject,
   { seed }: Run,
 ): Line[] {
   const random = createRandom(`${seed}/${slot}`)
-  return generate({ random, now: at, pod: pod.metadata.name }).map((text, index) => ({
-    at: at + index,
+  return generate({ random, now: time, pod: pod.metadata.name }).map((text, index) => ({
+    time: time + index,
     text,
   }))
 }
 
 /** RFC 3339 with nanoseconds, as containerd writes it. */
-function formatLine({ at, text }: Line, hasTimes: boolean): string {
+function formatLine({ time, text }: Line, hasTimes: boolean): string {
   if (!hasTimes) return `${text}\n`
-  const nanoseconds = String(Math.floor(createRandom(`${at}${text}`)() * 1_000_000)).padStart(6, '0')
-  return `${new Date(at).toISOString().slice(0, -1)}${nanoseconds}Z ${text}\n`
+  const nanoseconds = String(Math.floor(createRandom(`${time}${text}`)() * 1_000_000)).padStart(6, '0')
+  return `${new Date(time).toISOString().slice(0, -1)}${nanoseconds}Z ${text}\n`
 }
 
 /** Returns a random number generator seeded with the string's FNV-1a hash. */

@@ -166,10 +166,10 @@ export function podConditions(
   readySince: number,
   unreadyReason = 'ContainersNotReady',
 ): readonly object[] {
-  const condition = (type: string, isTrue: boolean, at: number): object => ({
+  const condition = (type: string, isTrue: boolean, time: number): object => ({
     type,
     status: isTrue ? 'True' : 'False',
-    lastTransitionTime: toTimestamp(at),
+    lastTransitionTime: toTimestamp(time),
     ...(isTrue ? {} : { reason: unreadyReason, message: 'containers with unready status' }),
   })
   return [
@@ -233,10 +233,10 @@ export function makePod(builder: SampleBuilder, options: PodOptions): KubeObject
   return withManagers({ ...pod, status }, [
     {
       manager: 'kube-controller-manager',
-      at: created,
+      time: created,
       fields: { metadata: { labels, ownerReferences: [ownerReference(owner)] }, spec },
     },
-    { manager: 'kubelet', subresource: 'status', at: statusUpdatedAt, fields: { status } },
+    { manager: 'kubelet', subresource: 'status', time: statusUpdatedAt, fields: { status } },
   ])
 }
 

@@ -2,7 +2,7 @@
 import type { SampleBuilder } from './builder.ts'
 import { addCrd, anyObject } from './crds.ts'
 import { kinds, type SampleKindName } from './kinds.ts'
-import { applied } from './managedFields.ts'
+import { withManagedFields } from './managedFields.ts'
 import { days, makeObject } from './objects.ts'
 import { addWebhookBackend, caBundle } from './platform.ts'
 import { rule, service, webhook } from './webhooks.ts'
@@ -28,7 +28,7 @@ export function addPolicyEngines(builder: SampleBuilder): void {
       spec: { finalizers: ['kubernetes'] },
       status: { phase: 'Active' },
     })
-    builder.add(applied(object), makeObject('ServiceAccount', name, 'default', created))
+    builder.add(withManagedFields(object), makeObject('ServiceAccount', name, 'default', created))
   }
   for (const kind of [...clusterKinds, 'PolicyException', 'Config', 'PolicyReport'] as const) {
     const { group, resource, apiVersion } = kinds[kind]

@@ -22,7 +22,7 @@ export class RollingUpdate {
   readonly #builder: SampleBuilder
   readonly #isManaged: (uid: string) => boolean
   #workload: WorkloadOptions = webWorkload
-  #replaced: number | null = null
+  #replacedCount: number | null = null
 
   /** @param isManaged returns true for UIDs that another controller manages, which are skipped */
   constructor(store: SnapshotStore, isManaged: (uid: string) => boolean = () => false) {
@@ -38,16 +38,16 @@ export class RollingUpdate {
     // Stop if any node is cordoned, because these Pods bypass the scheduler and could run on it.
     const nodes = this.#store.collection(kinds.Node).list()
     if (nodes.some(node => at(node, 'spec', 'unschedulable') === true)) return 'done'
-    if (this.#replaced === null) {
+    if (this.#replacedCount === null) {
       this.#begin(now)
-      this.#replaced = 0
+      this.#replacedCount = 0
       return 'more'
     }
-    const index = this.#replaced++
+    const index = this.#replacedCount++
     this.#replace(index, now)
-    if (this.#replaced < this.#workload.replicas) return 'more'
+    if (this.#replacedCount < this.#workload.replicas) return 'more'
     this.#finish(now)
-    this.#replaced = null
+    this.#replacedCount = null
     return 'done'
   }
 
@@ -66,8 +66,8 @@ export class RollingUpdate {
     const generation = (deployment.metadata.generation ?? 0) + 1
     const updated = { ...bumped, metadata: { ...bumped.metadata, generation } }
     this.#store.put(kinds.Deployment, touchManager(updated, 'argocd-controller', now))
-    const set = makeReplicaSet(this.#builder, updated, this.#workload, tags.length - 1, true)
-    const newSet = annotate(set, { 'deployment.kubernetes.io/revision': String(revision) })
+    const replicaSet = makeReplicaSet(this.#builder, updated, this.#workload, tags.length - 1, true)
+    const newSet = annotate(replicaSet, { 'deployment.kubernetes.io/revision': String(revision) })
     this.#store.put(kinds.ReplicaSet, {
       ...newSet,
       metadata: { ...newSet.metadata, creationTimestamp: toTimestamp(now) },
@@ -76,7 +76,7 @@ export class RollingUpdate {
     this.#recordEvent(
       updated,
       'ScalingReplicaSet',
-      `Scaled up replica set ${set.metadata.name} from 0 to 1`,
+      `Scaled up replica set ${replicaSet.metadata.name} from 0 to 1`,
       now,
     )
   }
@@ -84,9 +84,9 @@ export class RollingUpdate {
   #replace(index: number, now: number): void {
     const { namespace, name, tags } = this.#workload
     const hash = templateHash(namespace, name, tags.at(-1) ?? '')
-    const set = this.#store.get(kinds.ReplicaSet, namespace, `${name}-${hash}`)
-    if (set === null) return
-    const pod = makeReplica(this.#builder, set, this.#workload, index, now)
+    const replicaSet = this.#store.get(kinds.ReplicaSet, namespace, `${name}-${hash}`)
+    if (replicaSet === null) return
+    const pod = makeReplica(this.#builder, replicaSet, this.#workload, index, now)
     this.#store.put(kinds.Pod, pod)
     const [old] = this.#list('Pod').filter(({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash)
     if (old !== undefined) this.#store.remove(kinds.Pod, namespace, old.metadata.name)
@@ -102,12 +102,12 @@ export class RollingUpdate {
   #finish(now: number): void {
     const { namespace, name, tags, replicas } = this.#workload
     const hash = templateHash(namespace, name, tags.at(-1) ?? '')
-    for (const set of this.#list('ReplicaSet')) {
-      const isCurrent = set.metadata.name === `${name}-${hash}`
-      const spec = set.spec as { readonly replicas: number }
+    for (const replicaSet of this.#list('ReplicaSet')) {
+      const isCurrent = replicaSet.metadata.name === `${name}-${hash}`
+      const spec = replicaSet.spec as { readonly replicas: number }
       if (!isCurrent && spec.replicas === 0) continue
       const desired = isCurrent ? replicas : 0
-      const scaled = mergeFields(mergeFields(set, 'spec', { replicas: desired }), 'status', {
+      const scaled = mergeFields(mergeFields(replicaSet, 'spec', { replicas: desired }), 'status', {
         replicas: desired,
         readyReplicas: desired,
         availableReplicas: desired,
@@ -138,8 +138,8 @@ export class RollingUpdate {
     const past = this.#list('ReplicaSet')
       .filter(({ metadata }) => !metadata.name.endsWith(current))
       .sort((a, b) => revisionOf(a) - revisionOf(b))
-    for (const set of past.slice(0, Math.max(0, past.length - 3)))
-      this.#store.remove(kinds.ReplicaSet, this.#workload.namespace, set.metadata.name)
+    for (const replicaSet of past.slice(0, Math.max(0, past.length - 3)))
+      this.#store.remove(kinds.ReplicaSet, this.#workload.namespace, replicaSet.metadata.name)
   }
 
   #updateEndpoints(): void {
@@ -157,7 +157,7 @@ export class RollingUpdate {
   /** Records an Event and deletes Events older than an hour. */
   #recordEvent(involvedObject: KubeObject, reason: string, message: string, now: number): void {
     const component = reason === 'Scheduled' ? 'default-scheduler' : 'deployment-controller'
-    const event = makeEvent({ involvedObject, reason, message, component, first: now })
+    const event = makeEvent({ involvedObject, reason, message, component, firstSeen: now })
     this.#store.put(getStoredResource(event), event)
     const events = this.#store.collection(kinds.Event).list(this.#workload.namespace)
     const old = events.filter(({ lastTimestamp }) => now - Date.parse(String(lastTimestamp)) > 60 * 60_000)
@@ -165,8 +165,8 @@ export class RollingUpdate {
   }
 }
 
-function revisionOf(set: KubeObject): number {
-  return Number(set.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0)
+function revisionOf(replicaSet: KubeObject): number {
+  return Number(replicaSet.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0)
 }
 
 /** The next patch version. */

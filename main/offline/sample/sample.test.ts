@@ -257,7 +257,7 @@ it('creates a self-signed CA that expires after 2050', () => {
 
 class TestClock implements Clock {
   time = now
-  readonly timers: { at: number; run: () => void }[] = []
+  readonly timers: { dueAt: number; run: () => void }[] = []
 
   now(): number {
     return this.time
@@ -268,7 +268,7 @@ class TestClock implements Clock {
   }
 
   after(ms: number, run: () => void) {
-    const timer = { at: this.time + ms, run }
+    const timer = { dueAt: this.time + ms, run }
     this.timers.push(timer)
     return { cancel: () => void this.timers.splice(this.timers.indexOf(timer), 1) }
   }
@@ -276,10 +276,10 @@ class TestClock implements Clock {
   advance(ms: number): void {
     const end = this.time + ms
     for (;;) {
-      const [next] = this.timers.filter(({ at }) => at <= end).sort((a, b) => a.at - b.at)
+      const [next] = this.timers.filter(({ dueAt }) => dueAt <= end).sort((a, b) => a.dueAt - b.dueAt)
       if (next === undefined) break
       this.timers.splice(this.timers.indexOf(next), 1)
-      this.time = next.at
+      this.time = next.dueAt
       next.run()
     }
     this.time = end

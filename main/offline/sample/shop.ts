@@ -57,7 +57,7 @@ function addWeb(builder: SampleBuilder): void {
     annotations: { 'cert-manager.io/certificate-name': 'web-tls' },
     data: { 'tls.crt': base64(createCertificate(request)), 'tls.key': base64(privateKey(request.name)) },
   })
-  builder.apply(secret, { manager: 'cert-manager-certificates-issuing', at: notBefore })
+  builder.apply(secret, { manager: 'cert-manager-certificates-issuing', time: notBefore })
 }
 
 export const cartWorkload: WorkloadOptions = {
@@ -124,7 +124,7 @@ function addCatalog(builder: SampleBuilder): void {
     labels: { team },
     data: { 'flags.yaml': 'newCheckout: true\nvouchers: false\nsearchSuggestions: true\n' },
   })
-  builder.apply(features, { at: builder.ago(3 * days) })
+  builder.apply(features, { time: builder.ago(3 * days) })
 }
 
 function addThumbnails(builder: SampleBuilder): void {
@@ -200,7 +200,7 @@ function addAutoscaler(builder: SampleBuilder, target: string): void {
       ].map(condition => ({ ...condition, status: 'True', lastTransitionTime: toTimestamp(created) })),
     },
   })
-  builder.apply(object, { controller: 'kube-controller-manager', statusAt: builder.ago(minutes) })
+  builder.apply(object, { controller: 'kube-controller-manager', statusTime: builder.ago(minutes) })
 }
 
 function addPdb(builder: SampleBuilder, name: string, limit: object, disruptionsAllowed: number): void {

@@ -107,7 +107,7 @@ function withFieldManagers(
     {
       manager: 'argocd-controller',
       operation: 'Apply',
-      at: created,
+      time: created,
       fields: {
         metadata: { labels, ...(annotations === undefined ? {} : { annotations }) },
         webhooks: applied,
@@ -115,7 +115,7 @@ function withFieldManagers(
     },
     ...(bundles.length === 0
       ? []
-      : [{ manager: 'cert-manager-cainjector', at: injectedAt, fields: { webhooks: bundles } }]),
+      : [{ manager: 'cert-manager-cainjector', time: injectedAt, fields: { webhooks: bundles } }]),
   ])
 }
 

@@ -95,13 +95,13 @@ export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions
     {
       manager: workload.manager ?? 'argocd-controller',
       operation: workload.manager === undefined ? 'Apply' : 'Update',
-      at: updated,
+      time: updated,
       fields: { metadata: { labels }, spec },
     },
     {
       manager: 'kube-controller-manager',
       subresource: 'status',
-      at: updated + 20_000,
+      time: updated + 20_000,
       fields: { metadata: { annotations }, status },
     },
   ])
@@ -192,10 +192,10 @@ export function makeReplicaSet(
   return withManagers(object, [
     {
       manager: 'kube-controller-manager',
-      at: created,
+      time: created,
       fields: { metadata: { annotations, labels, ownerReferences: [ownerReference(deployment)] }, spec },
     },
-    { manager: 'kube-controller-manager', subresource: 'status', at: created + 15_000, fields: { status } },
+    { manager: 'kube-controller-manager', subresource: 'status', time: created + 15_000, fields: { status } },
   ])
 }
 

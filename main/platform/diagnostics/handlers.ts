@@ -90,7 +90,7 @@ function logStream({ clock, memory }: DiagnosticsSources, notify: () => void): O
     take: () => {
       const { last, ...frame } = memory.since(lastSentId ?? 0)
       // Always send the first frame, even if the log is empty.
-      if (lastSentId !== null && frame.series.length === 0) return undefined
+      if (lastSentId !== null && frame.lines.length === 0) return undefined
       lastSentId = last
       return frame
     },

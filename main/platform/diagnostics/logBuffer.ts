@@ -31,7 +31,7 @@ export class LogBuffer implements LineSink {
     const from = Math.max(id + 1, first)
     const lines = this.#lines.slice(this.#lines.length - (this.#nextId - from))
     return {
-      series: this.#nextId === from ? [] : lines.map((line, index) => parseLogLine(from + index, line)),
+      lines: this.#nextId === from ? [] : lines.map((line, index) => parseLogLine(from + index, line)),
       missed: id === 0 ? 0 : Math.max(0, first - id - 1),
       capacity,
       last: this.#nextId - 1,

@@ -3,13 +3,13 @@ import type { ProcessStats } from '#shared/ipc/index.ts'
 
 const nsPerMs = 1e6
 /** The sampling interval in milliseconds. Samples include it, so it is subtracted. */
-const resolution = 20
+const resolutionMs = 20
 
 /** Reports memory use and event loop delay. The delay is measured only between `start` and `stop`. */
 export class ProcessMonitor {
   readonly #openWatches: () => number
   #delay: ReturnType<typeof monitorEventLoopDelay> | null = null
-  #users = 0
+  #refCount = 0
 
   /** @param openWatches returns the number of open watches */
   constructor(openWatches: () => number) {
@@ -17,15 +17,15 @@ export class ProcessMonitor {
   }
 
   start(): void {
-    this.#users++
+    this.#refCount++
     if (this.#delay !== null) return
-    this.#delay = monitorEventLoopDelay({ resolution })
+    this.#delay = monitorEventLoopDelay({ resolution: resolutionMs })
     this.#delay.enable()
   }
 
   stop(): void {
-    this.#users--
-    if (this.#users > 0) return
+    this.#refCount--
+    if (this.#refCount > 0) return
     this.#delay?.disable()
     this.#delay = null
   }
@@ -35,7 +35,7 @@ export class ProcessMonitor {
     const memory = process.memoryUsage()
     const delay = this.#delay
     const toDelayMs = (nanos: number | undefined): number =>
-      nanos === undefined || !Number.isFinite(nanos) ? 0 : Math.max(0, nanos / nsPerMs - resolution)
+      nanos === undefined || !Number.isFinite(nanos) ? 0 : Math.max(0, nanos / nsPerMs - resolutionMs)
     const stats = {
       uptime: process.uptime(),
       residentBytes: memory.rss,

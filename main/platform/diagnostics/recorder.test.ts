@@ -94,8 +94,8 @@ test('returns buffered log lines after an ID and counts dropped ones', () => {
   }
   write(3)
   const first = buffer.since(0)
-  expect(first.series).toHaveLength(3)
-  expect(first.series[0]).toEqual({
+  expect(first.lines).toHaveLength(3)
+  expect(first.lines[0]).toEqual({
     id: 1,
     time: Date.parse('2026-01-01'),
     level: 'warn',
@@ -103,14 +103,14 @@ test('returns buffered log lines after an ID and counts dropped ones', () => {
     context: 'c',
     fields: '{"n":1}',
   })
-  expect(buffer.since(first.last).series).toEqual([])
+  expect(buffer.since(first.last).lines).toEqual([])
   write(2)
-  expect(buffer.since(first.last).series.map(({ id }) => id)).toEqual([4, 5])
+  expect(buffer.since(first.last).lines.map(({ id }) => id)).toEqual([4, 5])
   write(5000)
   const later = buffer.since(5)
-  expect(later.series).toHaveLength(2000)
-  expect(later.series.length + later.missed).toBe(5000)
-  expect(later.series.at(-1)?.id).toBe(5005)
+  expect(later.lines).toHaveLength(2000)
+  expect(later.lines.length + later.missed).toBe(5000)
+  expect(later.lines.at(-1)?.id).toBe(5005)
 })
 
 test.each([

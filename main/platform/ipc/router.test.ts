@@ -33,7 +33,7 @@ function start(handlers: Record<string, unknown>) {
   const send = (request: Request): void => {
     for (const frame of encode(request)) connection.receive(frame)
   }
-  return { connection, send, replies, refused: protocolErrors, logged }
+  return { connection, send, replies, protocolErrors, logged }
 }
 
 function createFakeSource(): {
@@ -271,7 +271,7 @@ describe('frames', () => {
     ['a non-numeric ID', JSON.stringify({ type: 'cancel', id: 'x' })],
   ])('closes the connection on an invalid frame (%s)', async (_name, frame) => {
     const { open, sources } = createFakeSource()
-    const { send, connection, refused: protocolErrors } = start({ 'contexts.list': open })
+    const { send, connection, protocolErrors } = start({ 'contexts.list': open })
     send({ type: 'open', id: 1, stream: 'contexts.list', params: {} })
     connection.receive(frame)
     expect(protocolErrors).toHaveLength(1)

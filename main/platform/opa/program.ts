@@ -83,11 +83,11 @@ export function runOpa(
         if (outputBytes > maxOutputBytes) stop(`opa wrote more than ${maxOutputBytes / 1e6} MB.`)
         else output[name] += text
       })
-    let recent = ''
+    let stderrTail = ''
     child.stderr.on('data', (text: string) => {
       // A report can arrive in several pieces.
-      recent = recent.slice(-200) + text
-      if (exceedsMemory(recent, limitMb))
+      stderrTail = stderrTail.slice(-200) + text
+      if (exceedsMemory(stderrTail, limitMb))
         stop(
           `opa exceeded its memory limit of ${limitMb} MB. Check the template’s Rego for very large values.`,
         )

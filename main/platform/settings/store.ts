@@ -57,10 +57,10 @@ class FileSettings implements SettingsStore {
 
   refresh(): void {
     if (this.#fingerprint !== null && this.#fingerprint === getFileFingerprint(this.#file)) return
-    const before = this.#summary()
+    const before = this.#guardState()
     this.#load()
     // Publishing every change would make two running instances react to each other's tabs.
-    if (this.#summary() !== before) this.#publish()
+    if (this.#guardState() !== before) this.#publish()
   }
 
   /** Polls, because fs.watch misses files behind symbolic links, on network drives and in new folders. */
@@ -143,7 +143,7 @@ class FileSettings implements SettingsStore {
   }
 
   /** Serializes the read errors and read-only settings, which must take effect immediately. */
-  #summary(): string {
+  #guardState(): string {
     return JSON.stringify([this.#readProblem(), writeGuardKeys.map(key => this.#saved[key])])
   }
 

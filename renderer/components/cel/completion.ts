@@ -52,7 +52,7 @@ export function getCelSuggestions(text: string, sources: CompletionSources): Sug
 
 /** The inferred type of a value. */
 type ValueNode =
-  | { readonly type: 'schema'; readonly schema: Mapping; readonly set: KindSchema }
+  | { readonly type: 'schema'; readonly schema: Mapping; readonly kindSchema: KindSchema }
   | { readonly type: 'record'; readonly fields: ReadonlyMap<string, string> }
   | { readonly type: 'variables' }
   | { readonly type: 'unknown' }
@@ -114,21 +114,21 @@ function toSuggestion({ name, signature }: KnownFunction): Suggestion {
 function loopVariables(
   lexemes: readonly string[],
 ): readonly { readonly name: string; readonly list: readonly string[] }[] {
-  const open: { readonly name: string; readonly list: readonly string[] }[] = []
+  const variables: { readonly name: string; readonly list: readonly string[] }[] = []
   const depths: (number | null)[] = []
   for (const [index, lexeme] of lexemes.entries()) {
     if (lexeme === '(') {
       const isLoop =
         lexemes[index - 2] === '.' && loopMacros.has(lexemes[index - 1] ?? '') && lexemes[index + 2] === ','
       const name = lexemes[index + 1] ?? ''
-      depths.push(isLoop ? open.length : null)
-      if (isLoop && /^[A-Za-z_]\w*$/.test(name)) open.push({ name, list: lexemes.slice(0, index - 2) })
+      depths.push(isLoop ? variables.length : null)
+      if (isLoop && /^[A-Za-z_]\w*$/.test(name)) variables.push({ name, list: lexemes.slice(0, index - 2) })
     } else if (lexeme === ')') {
       const depth = depths.pop()
-      if (typeof depth === 'number') open.length = depth
+      if (typeof depth === 'number') variables.length = depth
     }
   }
-  return open
+  return variables
 }
 
 const loopMacros = new Set(['all', 'exists', 'exists_one', 'existsOne', 'map', 'filter'])
@@ -180,21 +180,24 @@ function rootNode(name: string, { schema, params }: CompletionSources): ValueNod
   return name === 'object' || name === 'oldObject' ? resolveRoot(schema) : unknown
 }
 
-function resolveRoot(set: KindSchema | null): ValueNode {
-  if (set === null) return unknown
-  return schemaNode(Object.hasOwn(set.schemas, set.root) ? set.schemas[set.root] : null, set)
+function resolveRoot(kindSchema: KindSchema | null): ValueNode {
+  if (kindSchema === null) return unknown
+  return schemaNode(
+    Object.hasOwn(kindSchema.schemas, kindSchema.root) ? kindSchema.schemas[kindSchema.root] : null,
+    kindSchema,
+  )
 }
 
-function schemaNode(node: unknown, set: KindSchema): ValueNode {
+function schemaNode(node: unknown, kindSchema: KindSchema): ValueNode {
   let target = node
   for (let hops = 0; hops < 5 && isMapping(target); hops++) {
     const [first] = Array.isArray(target.allOf) ? target.allOf : []
     const ref = isMapping(first) ? first.$ref : target.$ref
     if (typeof ref !== 'string') break
     const name = ref.slice(ref.lastIndexOf('/') + 1)
-    target = Object.hasOwn(set.schemas, name) ? set.schemas[name] : null
+    target = Object.hasOwn(kindSchema.schemas, name) ? kindSchema.schemas[name] : null
   }
-  return isMapping(target) ? { type: 'schema', schema: target, set } : unknown
+  return isMapping(target) ? { type: 'schema', schema: target, kindSchema } : unknown
 }
 
 function resolveField(node: ValueNode, name: string): ValueNode {
@@ -206,13 +209,14 @@ function resolveField(node: ValueNode, name: string): ValueNode {
   }
   if (node.type !== 'schema') return unknown
   const { properties, additionalProperties } = node.schema
-  if (isMapping(properties) && Object.hasOwn(properties, name)) return schemaNode(properties[name], node.set)
-  return schemaNode(additionalProperties, node.set)
+  if (isMapping(properties) && Object.hasOwn(properties, name))
+    return schemaNode(properties[name], node.kindSchema)
+  return schemaNode(additionalProperties, node.kindSchema)
 }
 
 function resolveItem(node: ValueNode): ValueNode {
   if (node.type !== 'schema') return unknown
-  return schemaNode(node.schema.items ?? node.schema.additionalProperties, node.set)
+  return schemaNode(node.schema.items ?? node.schema.additionalProperties, node.kindSchema)
 }
 
 function suggestMembers(node: ValueNode, sources: CompletionSources): readonly Suggestion[] {
@@ -237,7 +241,7 @@ function suggestMembers(node: ValueNode, sources: CompletionSources): readonly S
       const { properties } = node.schema
       const fields = isMapping(properties)
         ? Object.entries(properties).map(([name, schema]) =>
-            field(name, formatType(schema, node.set), getDescription(schema)),
+            field(name, formatType(schema, node.kindSchema), getDescription(schema)),
           )
         : []
       return [...fields, ...methods(celType(node.schema))]
@@ -245,8 +249,8 @@ function suggestMembers(node: ValueNode, sources: CompletionSources): readonly S
   }
 }
 
-function formatType(schema: unknown, set: KindSchema): string {
-  const node = schemaNode(schema, set)
+function formatType(schema: unknown, kindSchema: KindSchema): string {
+  const node = schemaNode(schema, kindSchema)
   if (node.type !== 'schema') return ''
   const { type, format } = node.schema
   return typeof type === 'string' ? (typeof format === 'string' ? `${type} (${format})` : type) : ''

@@ -43,10 +43,10 @@ export function completeCel(
 function sourceBefore(
   { source, toTextOffset }: ExpressionLocation,
   position: number,
-  previous: string,
+  previousChar: string,
 ): string {
   let length = 0
   while (length < source.length && toTextOffset(length) < position) length++
   const before = source.slice(0, length)
-  return /\s/.test(previous) ? `${before} ` : before
+  return /\s/.test(previousChar) ? `${before} ` : before
 }

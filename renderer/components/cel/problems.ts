@@ -67,7 +67,7 @@ export function celProblems(
 }
 
 function explainIssue(
-  { message: original, at, field }: ExpressionIssue,
+  { message: original, offset: at, field }: ExpressionIssue,
   location: ExpressionLocation,
   sources: CompletionSources,
 ): {

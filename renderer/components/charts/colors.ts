@@ -1,5 +1,5 @@
 /** Color tokens for chart lines, in assignment order. */
-const lineTokens = [0, 1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 6].map(number => `--context-${number}`)
+const lineTokens = [0, 1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 6].map(colorIndex => `--context-${colorIndex}`)
 
 export function lineToken(index: number): string {
   return lineTokens[index % lineTokens.length] ?? '--accent'

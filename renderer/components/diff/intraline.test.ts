@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { differingParts } from './intraline.ts'
 
-function marked(before: string, after: string): readonly string[] | null {
+function getChangedWords(before: string, after: string): readonly string[] | null {
   const parts = differingParts(before, after)
   return parts === null
     ? null
@@ -11,14 +11,14 @@ function marked(before: string, after: string): readonly string[] | null {
 }
 
 test('highlights only the words that differ', () => {
-  expect(marked('  image: web:1.24', '  image: web:1.27')).toEqual(['24', '27'])
-  expect(marked('replicas: 3', 'replicas: 30')).toEqual(['3', '30'])
-  expect(marked('a: 1 b 2', 'a: 3 b 4')).toEqual(['1|2', '3|4'])
-  expect(marked('a: x', 'a: x y')).toEqual(['', ' y'])
-  expect(marked('a: x x', 'a: x x x')).toEqual(['', ' x'])
+  expect(getChangedWords('  image: web:1.24', '  image: web:1.27')).toEqual(['24', '27'])
+  expect(getChangedWords('replicas: 3', 'replicas: 30')).toEqual(['3', '30'])
+  expect(getChangedWords('a: 1 b 2', 'a: 3 b 4')).toEqual(['1|2', '3|4'])
+  expect(getChangedWords('a: x', 'a: x y')).toEqual(['', ' y'])
+  expect(getChangedWords('a: x x', 'a: x x x')).toEqual(['', ' x'])
 })
 
 test('highlights nothing if the lines have nothing in common', () => {
-  expect(marked('    a', '    b')).toBeNull()
-  expect(marked('', 'b')).toBeNull()
+  expect(getChangedWords('    a', '    b')).toBeNull()
+  expect(getChangedWords('', 'b')).toBeNull()
 })

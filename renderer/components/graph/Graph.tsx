@@ -75,27 +75,32 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
   const elementId = useId()
   const container = useRef<HTMLDivElement>(null)
   const size = useSize(container)
-  const [fitted, setFitted] = useState({ resetKey: '', count: 0 })
-  const fitHeight = fitted.resetKey === resetKey ? size.height : undefined
-  const { graph, isCurrent, error } = useLayout(groups, size.width, `${fitted.count} ${resetKey}`, fitHeight)
+  const [fitRequest, setFitRequest] = useState({ resetKey: '', count: 0 })
+  const fitHeight = fitRequest.resetKey === resetKey ? size.height : undefined
+  const { graph, isCurrent, error } = useLayout(
+    groups,
+    size.width,
+    `${fitRequest.count} ${resetKey}`,
+    fitHeight,
+  )
   const nodes = useFlowNodes(graph, selected, elementId)
   const layout = graph?.layout
   const boxes = useMemo(() => (layout === undefined ? new Map() : selectableBoxes(layout)), [layout])
   // The selection is kept in view until the user pans or zooms.
-  const [released, setReleased] = useState<string | null>(null)
+  const [untrackedKey, setUntrackedKey] = useState<string | null>(null)
   const selectionKey = `${resetKey} ${selected}`
-  const release = useCallback(() => setReleased(selectionKey), [selectionKey])
-  const onMove = useCallback((event: unknown) => event && release(), [release])
+  const stopTracking = useCallback(() => setUntrackedKey(selectionKey), [selectionKey])
+  const onMove = useCallback((event: unknown) => event && stopTracking(), [stopTracking])
   const trackedBox =
-    selected === null || released === selectionKey
+    selected === null || untrackedKey === selectionKey
       ? undefined
       : (layout?.groups.get(selected)?.box ?? boxes.get(selected))
   useViewport(graph, size, trackedBox)
   const fitAll = () => {
-    release()
-    setFitted({ resetKey, count: fitted.count + 1 })
+    stopTracking()
+    setFitRequest({ resetKey, count: fitRequest.count + 1 })
   }
-  const zoomBy = useZoom(release)
+  const zoomBy = useZoom(stopTracking)
   useImperativeHandle(ref, () => ({ fit: fitAll, graph }))
   useEffect(() => {
     if (!isCurrent) return
@@ -108,7 +113,7 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
     const command = commandOf(event)
     const target = moveTarget(boxes, selected, command)
     if (target !== null) {
-      setReleased(null)
+      setUntrackedKey(null)
       props.onSelect(target)
     } else if (command === '+' || command === '=') zoomBy(1.2)
     else if (command === '-') zoomBy(1 / 1.2)

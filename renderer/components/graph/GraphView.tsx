@@ -46,7 +46,7 @@ interface GraphViewProps extends GraphProps {
 /** A toolbar, a graph or its outline, and a details pane. */
 export function GraphView(props: GraphViewProps): ReactNode {
   const { label, groups, selected, onSelect, onOpen, onToggle, onMenu, isLoading = false } = props
-  const shared = { label, groups, selected, onSelect, onOpen, onToggle, onMenu }
+  const graphProps = { label, groups, selected, onSelect, onOpen, onToggle, onMenu }
   const [isOutline, setIsOutline] = useState(false)
   const [paintedKey, setPaintedKey] = useState<string | null>(null)
   const graphRef = useRef<GraphHandle>(null)
@@ -78,11 +78,11 @@ export function GraphView(props: GraphViewProps): ReactNode {
         onKeyDown={event => event.defaultPrevented || props.onKeyDown?.(event)}
       >
         {isOutline ? (
-          groups.length > 0 && <Outline key={props.resetKey} {...shared} />
+          groups.length > 0 && <Outline key={props.resetKey} {...graphProps} />
         ) : (
           <ReactFlowProvider>
             <Graph
-              {...shared}
+              {...graphProps}
               ref={graphRef}
               resetKey={resetKey}
               isInline={props.isCompact ?? false}

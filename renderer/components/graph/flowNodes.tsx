@@ -14,11 +14,11 @@ import {
 } from './layout/geometry.ts'
 import type { PositionedGraph } from './layout/useLayout.ts'
 import {
-  expansionOf,
   type GraphEdge,
   type GraphGroup,
   type GraphHeader,
   type GraphNode,
+  getExpandedState,
   headerLabel,
   nodeLabel,
   type Point,
@@ -131,7 +131,7 @@ function Title({ text }: { readonly text: string }): ReactNode {
 
 function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
   const label = nodeLabel(node)
-  const isExpanded = expansionOf(node)
+  const isExpanded = getExpandedState(node)
   return (
     <button
       type="button"

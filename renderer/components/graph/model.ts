@@ -78,7 +78,7 @@ export interface GraphProps {
 const joinLabels = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(', ')
 
 /** Returns whether the node is expanded, or undefined if it is not expandable. */
-export function expansionOf({ shape, isExpanded }: GraphNode): boolean | undefined {
+export function getExpandedState({ shape, isExpanded }: GraphNode): boolean | undefined {
   return shape === 'stacked' ? false : isExpanded
 }
 

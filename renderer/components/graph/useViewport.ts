@@ -21,17 +21,17 @@ export function useViewport(graph: PositionedGraph | null, size: Size, trackedBo
       zoom = layout.zoom
       x = Math.max(0, Math.round((size.width - layout.width * zoom) / 2))
       y = 0
-    } else if (before.layout !== layout) y -= shiftAt(before.layout, layout, -y / zoom) * zoom
+    } else if (before.layout !== layout) y -= getVerticalShift(before.layout, layout, -y / zoom) * zoom
     if (trackedBox !== undefined) {
-      x = reveal(x, trackedBox.x * zoom, trackedBox.width * zoom, size.width)
-      y = reveal(y, trackedBox.y * zoom, trackedBox.height * zoom, size.height)
+      x = scrollIntoView(x, trackedBox.x * zoom, trackedBox.width * zoom, size.width)
+      y = scrollIntoView(y, trackedBox.y * zoom, trackedBox.height * zoom, size.height)
     }
     void flow.setViewport({ x, y, zoom })
   }, [layout, epoch, isReady, size, trackedBox, flow])
 }
 
 /** How far the first visible group moved down, for example because a frame above it grew. */
-function shiftAt(before: Layout, after: Layout, top: number): number {
+function getVerticalShift(before: Layout, after: Layout, top: number): number {
   for (const [id, { box }] of before.groups) {
     const current = after.groups.get(id)
     if (box.y + box.height > top && current !== undefined) return top <= 0 ? 0 : current.box.y - box.y
@@ -40,7 +40,7 @@ function shiftAt(before: Layout, after: Layout, top: number): number {
 }
 
 /** Returns the nearest offset at which a range is visible. A long range is aligned to its start. */
-function reveal(offset: number, start: number, length: number, available: number): number {
+function scrollIntoView(offset: number, start: number, length: number, available: number): number {
   if (start + offset < 0) return Math.min(0, 2 * padding - start)
   return start + length + offset > available
     ? Math.max(available - start - length - 2 * padding, Math.min(offset, padding - start))

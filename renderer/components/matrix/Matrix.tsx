@@ -146,13 +146,13 @@ export function Matrix(props: MatrixProps): ReactNode {
 type VisibleColumnsProps = MatrixProps & { readonly left: number; readonly right: number }
 
 function MatrixHead({ corner, columns, active, left, right, onOpenColumn }: VisibleColumnsProps): ReactNode {
-  const longest = Math.max(...columns.map(({ title }) => title.length))
+  const maxTitleLength = Math.max(...columns.map(({ title }) => title.length))
   return (
     <div
       role="row"
       aria-rowindex={1}
       className={styles.head}
-      style={{ height: Math.min(150, longest * 6.6 + 20) }}
+      style={{ height: Math.min(150, maxTitleLength * 6.6 + 20) }}
     >
       <div role="columnheader" aria-colindex={1} className={styles.corner}>
         {visibleText(corner)}
@@ -218,17 +218,17 @@ function MatrixRow(
 function moveTarget(
   command: string,
   { row, column }: MatrixCell,
-  rows: number,
-  columns: number,
+  rowCount: number,
+  columnCount: number,
 ): MatrixCell | null {
   const columnFor: Readonly<Record<string, number>> = {
     ArrowLeft: Math.max(0, column - 1),
-    ArrowRight: Math.min(columns - 1, column + 1),
+    ArrowRight: Math.min(columnCount - 1, column + 1),
     Home: 0,
-    End: columns - 1,
+    End: columnCount - 1,
   }
   if (columnFor[command] !== undefined) return { row, column: columnFor[command] }
-  const next = getRowForKey(command, row, rows)
+  const next = getRowForKey(command, row, rowCount)
   return next === null ? null : { row: next, column }
 }
 

@@ -13,7 +13,7 @@ export interface SearchOption {
 }
 
 /** Ranks exact matches: 2 for the ID or label, 1 for an alias. Case-sensitive, like user names. */
-function exactness({ id, label, aliases = [] }: SearchOption, text: string): number {
+function getExactRank({ id, label, aliases = [] }: SearchOption, text: string): number {
   if (text === '') return 0
   return id === text || label === text ? 2 : aliases.includes(text) ? 1 : 0
 }
@@ -26,7 +26,7 @@ export function searchOptions(
   const ranked = options
     .map(option => ({
       option,
-      exact: exactness(option, text.trim()),
+      exact: getExactRank(option, text.trim()),
       score: matchScore({ title: option.label, aliases: option.aliases, detail: option.detail }, text),
     }))
     .filter(({ exact, score }) => exact + score > 0)

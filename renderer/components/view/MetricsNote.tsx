@@ -4,18 +4,18 @@ import { StatusNote } from './StatusNote.tsx'
 
 /** Explains missing, partial or stale metrics. Renders nothing if they are live and complete. */
 export function MetricsNote({ metrics }: { readonly metrics: MetricsState }) {
-  const { state, error, at, namespaces } = metrics
+  const { state, error, sampledAt, namespaces } = metrics
   if (state === 'loading' || (state === 'live' && namespaces.length === 0)) return null
   const titles = {
     live: `Metrics only for ${namespaces.join(', ')}`,
     absent: 'Metrics unavailable',
     denied: 'No permission to list metrics',
     failing:
-      at === 0 ? (
+      sampledAt === 0 ? (
         'Could not load metrics'
       ) : (
         <>
-          Metrics are <Age since={at} /> old
+          Metrics are <Age since={sampledAt} /> old
         </>
       ),
   }

@@ -4,10 +4,18 @@ export function computeReplacement(
   after: string,
 ): { readonly from: number; readonly to: number; readonly insert: string } | null {
   if (before === after) return null
-  const shorter = Math.min(before.length, after.length)
+  const minLength = Math.min(before.length, after.length)
   let start = 0
-  while (start < shorter && before[start] === after[start]) start++
-  let end = 0
-  while (end < shorter - start && before[before.length - 1 - end] === after[after.length - 1 - end]) end++
-  return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) }
+  while (start < minLength && before[start] === after[start]) start++
+  let suffixLength = 0
+  while (
+    suffixLength < minLength - start &&
+    before[before.length - 1 - suffixLength] === after[after.length - 1 - suffixLength]
+  )
+    suffixLength++
+  return {
+    from: start,
+    to: before.length - suffixLength,
+    insert: after.slice(start, after.length - suffixLength),
+  }
 }

@@ -63,7 +63,7 @@ function getVerdict(
  * Shows whether a subject can make a request and, if not, the nearest grants and a role that would allow it.
  */
 export function Check({ context, result, onChange, isIncomplete }: TabProps<AccessCheckResult>): ReactNode {
-  const { identity, request, isAllowed, grant, review, nearest, draft } = result
+  const { identity, request, isAllowed, grant, review, nearestGrants, draft } = result
   const { title, tone, note } = getVerdict(result, isIncomplete)
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
   const openDraft = (): void => {
@@ -96,13 +96,13 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
       {!isAllowed && review.state !== 'allowed' && review.state !== 'pending' && (
         <>
           <h3>Nearest grants</h3>
-          {nearest.length === 0 && (
+          {nearestGrants.length === 0 && (
             <p className="hint-text">
               {isIncomplete ? 'None among the readable roles.' : 'The subject has no similar permission.'}
             </p>
           )}
           <ul className={styles.list}>
-            {nearest.map(nearGrant => (
+            {nearestGrants.map(nearGrant => (
               <li key={JSON.stringify(nearGrant)}>
                 {`${differenceLabels[nearGrant.differs]}: ${ruleVerbs(nearGrant.rule)} on ${ruleTargets(nearGrant.rule)}`}
                 <div className="hint-text">

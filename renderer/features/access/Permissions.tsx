@@ -11,9 +11,9 @@ import { GrantLinks } from './grants.tsx'
 import { buildPermissionGrid, findAllowingRules, type PermissionRow } from './permissionGrid.ts'
 import type { TabProps } from './tab.ts'
 
-type State = 'both' | 'first' | 'second' | 'neither' | 'unknown'
+type CellState = 'both' | 'first' | 'second' | 'neither' | 'unknown'
 
-const marks: Readonly<Record<State, Mark>> = {
+const marks: Readonly<Record<CellState, Mark>> = {
   both: 'dot',
   first: 'half',
   second: 'plus',
@@ -70,7 +70,7 @@ export function Permissions(props: TabProps<PermissionsResult> & { readonly quer
 
 interface PermissionMatrixProps extends TabProps<PermissionsResult> {
   readonly other: PermissionsResult | null
-  readonly labels: Readonly<Partial<Record<State, string>>>
+  readonly labels: Readonly<Partial<Record<CellState, string>>>
 }
 
 function getCellState(
@@ -78,7 +78,7 @@ function getCellState(
   other: PermissionsResult | null,
   row: PermissionRow,
   verb: string,
-): State {
+): CellState {
   // A rules review covers only one namespace.
   const covers = ({ isFromReview, rules }: PermissionsResult): boolean =>
     !isFromReview || rules.some(({ namespace }) => namespace === row.target.namespace)
@@ -91,7 +91,7 @@ function getCellState(
 }
 
 /** Formats a cell's description, such as `Neither subject can get pods.` */
-function cellText(state: State, label: string, isComparing: boolean, request: string): string {
+function cellText(state: CellState, label: string, isComparing: boolean, request: string): string {
   if (!isComparing || state === 'unknown') return `${label}: ${request}.`
   if (state === 'both') return `Both subjects can ${request}.`
   return state === 'neither' ? `Neither subject can ${request}.` : `${label} can ${request}.`
@@ -100,7 +100,7 @@ function cellText(state: State, label: string, isComparing: boolean, request: st
 function PermissionMatrix({ context, result, other, labels, onChange }: PermissionMatrixProps): ReactNode {
   const [filter, setFilter] = useState('')
   const [onlyDifferences, setOnlyDifferences] = useState(true)
-  const [selectedCell, setActive] = useState<MatrixCell>({ row: 0, column: 0 })
+  const [selectedCell, setSelectedCell] = useState<MatrixCell>({ row: 0, column: 0 })
   const resources = useDiscovery(context)?.resources
   const { rows: allRows, verbs } = useMemo(
     () => buildPermissionGrid(other ? [result, other] : [result], resources ?? []),
@@ -169,11 +169,14 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
             corner="Resource"
             {...{ rows, cellAt, active }}
             columns={verbs.map(id => ({ id, title: id }))}
-            onActive={setActive}
+            onActive={setSelectedCell}
             onOpen={open}
           />
           <MatrixFooter
-            legend={Object.entries(labels).map(([state, label]) => ({ mark: marks[state as State], label }))}
+            legend={Object.entries(labels).map(([state, label]) => ({
+              mark: marks[state as CellState],
+              label,
+            }))}
             actions={<Button onPress={() => open(active)}>Check request</Button>}
           >
             <div>

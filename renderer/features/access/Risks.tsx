@@ -22,8 +22,8 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
   const problems = result.problems.filter(({ isDefault, ref, message }) =>
     isShown(isDefault, `${rbacLabel(ref)} ${message}`),
   )
-  const defaults = [...result.paths, ...result.problems].filter(({ isDefault }) => isDefault).length
-  const pathItem = (path: EscalationPath): ReactNode => (
+  const defaultCount = [...result.paths, ...result.problems].filter(({ isDefault }) => isDefault).length
+  const renderPath = (path: EscalationPath): ReactNode => (
     <PathItem key={subjectKey(path.subject)} context={context} path={path} />
   )
   return (
@@ -33,7 +33,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
         <Checkbox
           isChecked={showsDefaults}
           onChange={setShowsDefaults}
-        >{`Show ${pluralize(defaults, 'Kubernetes default')}`}</Checkbox>
+        >{`Show ${pluralize(defaultCount, 'Kubernetes default')}`}</Checkbox>
       </div>
       {paths.length + problems.length === 0 ? (
         <EmptyState
@@ -51,7 +51,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
           <Group
             title="Can become cluster administrator"
             items={paths.filter(({ steps }) => steps.length > 0)}
-            render={pathItem}
+            render={renderPath}
           />
           <Group
             title="Binding problems"
@@ -65,7 +65,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
           <Group
             title="Cluster administrators"
             items={paths.filter(({ steps }) => steps.length === 0)}
-            render={pathItem}
+            render={renderPath}
           />
         </div>
       )}

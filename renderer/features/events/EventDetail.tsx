@@ -11,7 +11,20 @@ export interface EventDetailProps extends ContextProps {
 
 /** The details pane for a group of similar events. */
 export function EventDetail({ context, group }: EventDetailProps) {
-  const { type, reason, kind, namespace, name, subject, message, source, events, count, first, last } = group
+  const {
+    type,
+    reason,
+    kind,
+    namespace,
+    name,
+    subject,
+    message,
+    source,
+    events,
+    count,
+    firstSeen,
+    lastSeen,
+  } = group
   return (
     <aside className="scroll-page surface gap-3" aria-label="Event details">
       <div className="wrapping-row">
@@ -35,8 +48,8 @@ export function EventDetail({ context, group }: EventDetailProps) {
               ),
           },
           ...(namespace === '' ? [] : [{ term: 'Namespace', description: namespace }]),
-          { term: 'Last seen', description: <Timestamp time={last} /> },
-          { term: 'First seen', description: <Timestamp time={first} /> },
+          { term: 'Last seen', description: <Timestamp time={lastSeen} /> },
+          { term: 'First seen', description: <Timestamp time={firstSeen} /> },
           { term: 'Count', description: count.toLocaleString() },
           ...(events > 1
             ? [{ term: 'Events', description: `${events.toLocaleString()} similar events` }]

@@ -125,12 +125,12 @@ function EventTable({ context, events, onActiveChange }: EventTableProps) {
 }
 
 function toRow(group: EventGroup): LocalRow {
-  const { id, last, type, count, reason, namespace, kind, name, message, first } = group
+  const { id, lastSeen, type, count, reason, namespace, kind, name, message, firstSeen } = group
   return {
     key: id,
     namespace,
     name,
-    cells: [last, type, reason, name, message, count, kind, namespace, first],
+    cells: [lastSeen, type, reason, name, message, count, kind, namespace, firstSeen],
     metrics: {},
   }
 }

@@ -25,7 +25,7 @@ interface SchemaTabProps extends ContextProps {
   /** For example `apps/v1/Deployment`. Empty if no kind is selected. */
   readonly kind: string
   readonly path: string
-  readonly onNavigate: (kindRef: Partial<ExplorerParams>) => void
+  readonly onNavigate: (params: Partial<ExplorerParams>) => void
 }
 
 /** Browses the OpenAPI schema of any kind. */

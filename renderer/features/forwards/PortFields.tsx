@@ -106,5 +106,5 @@ function portName({ asked, name, remote }: Port): string {
 function describePort({ protocol, container, remote, asked, name }: Port): string {
   if (protocol !== 'TCP') return `${protocol} cannot be forwarded`
   const targetPort = remote !== 0 && String(remote) !== asked && name !== asked ? `target port ${remote}` : ''
-  return [targetPort, container === '' ? '' : `in ${container}`].filter(patch => patch !== '').join(', ')
+  return [targetPort, container === '' ? '' : `in ${container}`].filter(part => part !== '').join(', ')
 }

@@ -63,8 +63,8 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
   /** Null follows the latest revision. */
   const [pinnedRevision, setPinnedRevision] = useState<number | null>(null)
   const revision = revisions.find(candidate => candidate.revision === pinnedRevision) ?? latest
-  const selectRevision = (number: number): void =>
-    setPinnedRevision(number === latest.revision ? null : number)
+  const selectRevision = (revisionNumber: number): void =>
+    setPinnedRevision(revisionNumber === latest.revision ? null : revisionNumber)
   const resources = useStream('helm.resources', { context, storage: revision.storage, reveal })
   const items = tabTitles.map(title => ({
     id: title.toLowerCase(),
@@ -79,8 +79,8 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
     ({ responsible }) => responsible.kind !== 'HelmRelease',
   )
   const tabProps = { context, revision, reveal }
-  const showChanges = (number: number): void => {
-    selectRevision(number)
+  const showChanges = (revisionNumber: number): void => {
+    selectRevision(revisionNumber)
     select('changes')
   }
   return (

@@ -37,7 +37,7 @@ function DriftChip({ drift }: { readonly drift: HelmDrift }): ReactNode {
   return <Chip tone={tone}>{label}</Chip>
 }
 
-function link(context: ContextId, { ref, drift }: HelmResource, text: string): ReactNode {
+function renderLink(context: ContextId, { ref, drift }: HelmResource, text: string): ReactNode {
   return ref === null || drift.state === 'missing' ? (
     text
   ) : (
@@ -63,7 +63,7 @@ export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => v
     return <EmptyState title="No resources" detail="The manifest of this revision is empty." />
   const columns: DataColumn<HelmResource>[] = [
     { title: 'Kind', cell: row => row.kind },
-    { title: 'Name', className: 'mono-text', cell: row => link(context, row, row.name) },
+    { title: 'Name', className: 'mono-text', cell: row => renderLink(context, row, row.name) },
     { title: 'Namespace', cell: row => row.namespace },
     { title: 'Health', cell: row => <HealthChip health={row.health} /> },
     {
@@ -90,12 +90,12 @@ export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => v
 
 function driftEntry(context: ContextId, resource: HelmResource): DiffEntry {
   const { kind, name, drift } = resource
-  const missing = drift.state === 'missing' ? 'The object is in the manifest but not in the cluster.' : ''
+  const missingNote = drift.state === 'missing' ? 'The object is in the manifest but not in the cluster.' : ''
   return {
-    title: link(context, resource, `${kind} ${name}`),
+    title: renderLink(context, resource, `${kind} ${name}`),
     chip: <DriftChip drift={drift} />,
     rows: drift.state === 'drifted' ? drift.rows : null,
-    note: drift.state === 'unknown' ? drift.reason : missing,
+    note: drift.state === 'unknown' ? drift.reason : missingNote,
   }
 }
 
@@ -103,11 +103,11 @@ export function DriftTab({ context, revision, value, ...stream }: ResourcesProps
   const error = stream.error ?? value?.error ?? null
   if (value === null || value.isLoading || error !== null) return <Pending subject="drift" error={error} />
   const { resources, invalidDocuments } = value
-  const others = resources.filter(({ drift }) => drift.state !== 'inSync')
+  const outOfSync = resources.filter(({ drift }) => drift.state !== 'inSync')
   const total = pluralize(resources.length, 'object')
-  if (others.length > 0 && others.every(({ drift }) => drift.state === 'loading'))
+  if (outOfSync.length > 0 && outOfSync.every(({ drift }) => drift.state === 'loading'))
     return <Pending subject="drift" error={null} />
-  if (others.length + invalidDocuments === 0)
+  if (outOfSync.length + invalidDocuments === 0)
     return (
       <EmptyState
         tone="good"
@@ -120,11 +120,11 @@ export function DriftTab({ context, revision, value, ...stream }: ResourcesProps
       <InvalidDocuments count={invalidDocuments} />
       <div className="toolbar">
         <span className="note-text">
-          {`${resources.length - others.length} of ${total} in sync. Only fields that the manifest sets are compared.`}
+          {`${resources.length - outOfSync.length} of ${total} in sync. Only fields that the manifest sets are compared.`}
         </span>
       </div>
       <DiffList
-        entries={others.map(resource => driftEntry(context, resource))}
+        entries={outOfSync.map(resource => driftEntry(context, resource))}
         beforeLabel={`Revision ${revision.revision}`}
         afterLabel="Live"
       />

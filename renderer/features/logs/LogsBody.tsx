@@ -118,10 +118,10 @@ function Lines(props: LinesProps) {
         onEmpty={setIsEmpty}
         onOpen={actions.openDetail}
         onMenu={props.onMenu}
-        onColumnMenu={(column, at) => props.onMenu({ column, at })}
+        onColumnMenu={(column, at) => props.onMenu({ column, position: at })}
       />
       {isEmpty && <LogStates {...props} />}
-      <ResumeButton mode={mode} newLineCount={stats?.behind ?? 0} onPress={actions.toEnd} />
+      <ResumeButton mode={mode} newLineCount={stats?.pausedLines ?? 0} onPress={actions.toEnd} />
     </div>
   )
 }

@@ -25,7 +25,7 @@ export function StatusStrip(props: LogViewerProps) {
   const { selected } = props.cursor
   if (stats === null)
     return <div className={styles.strip}>{error === null ? 'loading…' : 'disconnected'}</div>
-  const { rate, total, buffered, pending, dropped, bytes, behind } = stats
+  const { rate, total, buffered, pending, dropped, bytes, pausedLines } = stats
   return (
     <fieldset className={styles.strip} aria-label="Log status">
       {error === null ? <Sources {...props} stats={stats} /> : <Stopped />}
@@ -43,7 +43,7 @@ export function StatusStrip(props: LogViewerProps) {
         </span>
       )}
       <span>{formatBytes(bytes)}</span>
-      {behind > 0 && <span>{`${behind.toLocaleString('en')} new`}</span>}
+      {pausedLines > 0 && <span>{`${pausedLines.toLocaleString('en')} new`}</span>}
       <span className={styles.gap} />
       {selected > 1 && <span>{`${selected.toLocaleString('en')} selected`}</span>}
     </fieldset>

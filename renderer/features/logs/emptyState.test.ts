@@ -13,7 +13,7 @@ const stats: LogStats = {
   dropped: 0,
   bytes: 0,
   rate: 0,
-  behind: 0,
+  pausedLines: 0,
   keys: [],
   levels: {},
   hits: null,

@@ -79,7 +79,7 @@ function Path({ context, path, showsVerdict, isIncomplete }: PathProps): ReactNo
                 context={context}
                 decision={decision}
                 isIncomplete={isIncomplete}
-                isRest={path[direction].length > 1 && decision.field === '' && decision.ports.length > 2}
+                isCatchAll={path[direction].length > 1 && decision.field === '' && decision.ports.length > 2}
               />
             ))}
             {(direction === 'ingress' || path.egress.length === 0) && path.exemption}
@@ -102,15 +102,15 @@ function Path({ context, path, showsVerdict, isIncomplete }: PathProps): ReactNo
 
 interface DecisionLineProps extends ContextProps {
   readonly decision: Decision
-  readonly isRest: boolean
+  readonly isCatchAll: boolean
   readonly isIncomplete: boolean
 }
 
-function DecisionLine({ context, decision, isRest, isIncomplete }: DecisionLineProps): ReactNode {
+function DecisionLine({ context, decision, isCatchAll, isIncomplete }: DecisionLineProps): ReactNode {
   const { ports, policies, field, ruleName, doubt } = decision
   return (
     <div>
-      {isRest && doubt === '' ? 'Other ports' : formatPorts(ports)}: {doubt === '' ? '' : 'possibly '}
+      {isCatchAll && doubt === '' ? 'Other ports' : formatPorts(ports)}: {doubt === '' ? '' : 'possibly '}
       {describeDecision(decision, isIncomplete)}
       {policies.map((policy, index) => (
         <Fragment key={policy.name}>

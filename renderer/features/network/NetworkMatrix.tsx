@@ -32,7 +32,7 @@ const marks: Readonly<Record<Reach | 'outside', { readonly mark: Mark; readonly 
 interface Grid {
   readonly rows: readonly MatrixHeader[]
   readonly columns: readonly MatrixHeader[]
-  at(cell: MatrixCell): { readonly reach: keyof typeof marks; readonly detail: string }
+  getCell(cell: MatrixCell): { readonly reach: keyof typeof marks; readonly detail: string }
 }
 
 const scopeName = (namespace: string): string => namespace || 'Outside the cluster'
@@ -42,7 +42,7 @@ function namespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['matrix'
   return {
     rows: headers,
     columns: headers,
-    at({ row, column }) {
+    getCell({ row, column }) {
       const counts = Object.entries(cells[row]?.[column] ?? {}).filter(([, count]) => count > 0) as [
         Reach,
         number,
@@ -74,7 +74,7 @@ function workloadGrid({ from, to, cells, outcomes }: NonNullable<NetworkResult['
   return {
     rows: from.map(header),
     columns: to.map(header),
-    at({ row, column }) {
+    getCell({ row, column }) {
       const { reach = 'unknown', ports = '' } = outcomes[cells[row]?.[column] ?? -1] ?? {}
       return { reach, detail: reach === 'some' ? `${ports}.` : '' }
     },
@@ -89,11 +89,11 @@ export function NetworkMatrix({
   isIncomplete,
   isLoading,
 }: NetworkMatrixProps): ReactNode {
-  const [selectedCell, setActive] = useState<MatrixCell>({ row: 0, column: 0 })
+  const [selectedCell, setSelectedCell] = useState<MatrixCell>({ row: 0, column: 0 })
   const grid =
     cell === null ? result.matrix && namespaceGrid(result.matrix) : result.cell && workloadGrid(result.cell)
   if (grid === undefined || isLoading) return <EmptyState title="Computing connections…" />
-  const back = cell && <Button onPress={() => onChange({ cell: '' })}>All namespaces</Button>
+  const backButton = cell && <Button onPress={() => onChange({ cell: '' })}>All namespaces</Button>
   const active = {
     row: Math.min(selectedCell.row, grid.rows.length - 1),
     column: Math.min(selectedCell.column, grid.columns.length - 1),
@@ -104,7 +104,7 @@ export function NetworkMatrix({
       <EmptyState
         title="No workloads found"
         detail="Connections are shown for Pods and workloads that you can list."
-        actions={back}
+        actions={backButton}
       />
     )
   const open = ({ row, column }: MatrixCell): void => {
@@ -112,7 +112,7 @@ export function NetworkMatrix({
     if (cell !== null) onChange({ from, to, port: '' })
     else if (from + to !== '') onChange({ cell: `${from}/${to}` })
   }
-  const { reach, detail } = grid.at(active)
+  const { reach, detail } = grid.getCell(active)
   return (
     <div className="fill-column">
       {result.policies.length === 0 && !isIncomplete && (
@@ -127,18 +127,18 @@ export function NetworkMatrix({
         rows={grid.rows}
         columns={grid.columns}
         cellAt={position => {
-          const found = grid.at(position)
+          const found = grid.getCell(position)
           return { ...marks[found.reach], detail: found.detail }
         }}
         active={active}
-        onActive={setActive}
+        onActive={setSelectedCell}
         onOpen={open}
       />
       <MatrixFooter
         legend={Object.values(marks)}
         actions={
           <>
-            {back}
+            {backButton}
             <Button onPress={() => open(active)}>{cell === null ? 'Show workloads' : 'Explain'}</Button>
           </>
         }

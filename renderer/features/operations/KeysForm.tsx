@@ -146,7 +146,7 @@ function AddKey({ validate, onAdd }: AddKeyProps) {
   )
 }
 
-function describeKey({ bytes, form, state }: KeyLine): string {
+function describeKey({ bytes, format, state }: KeyLine): string {
   const size = `${bytes.toLocaleString()} ${bytes === 1 ? 'byte' : 'bytes'}`
-  return [size, form, state === 'unchanged' ? null : state].filter(item => item !== null).join(' · ')
+  return [size, format, state === 'unchanged' ? null : state].filter(item => item !== null).join(' · ')
 }

@@ -14,7 +14,7 @@ const parseEffect = (text: string): Effect => effects.find(candidate => candidat
 export function TaintsForm({ object, request, operation, onChange, onProblem }: FormProps<'taints'>) {
   const { set, remove } = operation
   const isBulk = request.targets.length > 1
-  const listed = isBulk ? remove : listAt(object, 'spec', 'taints')
+  const visibleTaints = isBulk ? remove : listAt(object, 'spec', 'taints')
   const without = <T extends TaintId>(taints: readonly T[], { key, effect }: TaintId) =>
     taints.filter(other => other.key !== key || other.effect !== effect)
   return (
@@ -27,7 +27,7 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
         onAdd={taint => onChange({ ...operation, set: [...without(set, taint), taint] })}
       />
       <ul className={styles.entries} aria-label="Taints">
-        {listed.map(taint => {
+        {visibleTaints.map(taint => {
           const key = textAt(taint, 'key')
           const effect = parseEffect(textAt(taint, 'effect'))
           const others = without(remove, { key, effect })
@@ -61,7 +61,7 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
             </Button>
           </li>
         ))}
-        {listed.length + set.length === 0 && (
+        {visibleTaints.length + set.length === 0 && (
           <li className={styles.entry}>{isBulk ? 'No changes yet.' : 'No taints.'}</li>
         )}
       </ul>

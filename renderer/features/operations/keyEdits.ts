@@ -9,7 +9,7 @@ export interface KeyLine {
   readonly key: string
   readonly bytes: number
   readonly state: 'unchanged' | 'changed' | 'added' | 'removed'
-  readonly form: KeyValue['format'] | null
+  readonly format: KeyValue['format'] | null
 }
 
 /** Merges the existing keys with the pending changes, sorted by key. */
@@ -30,7 +30,7 @@ export function keyLines(existing: readonly KeyValue[], changes: KeyChanges): re
       key,
       state,
       bytes: after?.length ?? before?.bytes ?? 0,
-      form: isChanged ? null : (before?.format ?? null),
+      format: isChanged ? null : (before?.format ?? null),
     }
   })
 }

@@ -123,8 +123,8 @@ function ConnectionRemark({ connection }: Pick<ControlPlane['certificates'], 'co
 }
 
 function SecretsSummary({ result }: { readonly result: TlsSecretCertificates }) {
-  const { read, undecodable, isComplete } = result
-  const count = `Checked ${pluralize(read, 'TLS Secret')}`
+  const { secretCount, undecodable, isComplete } = result
+  const count = `Checked ${pluralize(secretCount, 'TLS Secret')}`
   const invalidText =
     undecodable.length === 0 ? '' : `. No valid certificate in ${undecodable.map(visibleText).join(', ')}`
   return (

@@ -75,12 +75,12 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
             namespace={problem.affected[0]?.namespace ?? ''}
             text={detail || 'Kubernetes reported no further details.'}
           />
-          {problem.evidence.map(({ text, at }) => (
+          {problem.evidence.map(({ text, observedAt }) => (
             <p key={text}>
               {text}{' '}
-              {at > 0 && (
+              {observedAt > 0 && (
                 <span className="secondary-text tabular">
-                  <Age since={at} /> ago
+                  <Age since={observedAt} /> ago
                 </span>
               )}
             </p>

@@ -35,8 +35,8 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
   const open = (tab?: string) => navigate(addressOf.object(context, ref, tab))
   const edit = { id: 'edit', label: 'Edit', keys: 'e', run: () => editObject(context, ref) } as const
   const streams = offeredActions(streamActions(context, ref, entry), entry)
-  const direct = isSingle ? [edit, ...streams].filter(({ id }) => !inapplicable.has(id)) : []
-  const { allows, isLoading } = usePermissions(context, ref, [...direct, ...operations])
+  const objectActions = isSingle ? [edit, ...streams].filter(({ id }) => !inapplicable.has(id)) : []
+  const { allows, isLoading } = usePermissions(context, ref, [...objectActions, ...operations])
   // Wait briefly for the access reviews, so that entries do not move under the pointer.
   const hasTimedOut = useDelay(150)
   if (isLoading && !hasTimedOut) return null
@@ -49,7 +49,7 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
           { id: 'access', label: 'Who can access…', run: () => navigate(addressOf.whoCan(context, ref)) },
         ]
       : [{ id: 'what', label: subject, isDisabled: true, run: onClose }]),
-    ...direct.filter(allows),
+    ...objectActions.filter(allows),
     ...operationEntries(operations.filter(allows)),
   ]
   const isFolded = isSingle && !isExpanded && resourceInfo(ref.resource)?.kind === 'Pod'

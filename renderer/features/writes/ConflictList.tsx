@@ -9,7 +9,7 @@ export interface ConflictListProps {
   readonly conflicts: readonly OwnershipConflict[]
   /** Shows each conflict's object, for drafts that contain several. */
   readonly showObjectNames: boolean
-  readonly onDecide: (conflicts: readonly OwnershipConflict[], decision: Decision) => void
+  readonly onResolve: (conflicts: readonly OwnershipConflict[], decision: Decision) => void
   readonly ref: Ref<HTMLElement>
 }
 
@@ -23,7 +23,7 @@ const decisionLabels = {
 const maxRows = 100
 
 /** Lists field ownership conflicts and lets the user resolve them. */
-export function ConflictList({ conflicts, showObjectNames, onDecide, ref }: ConflictListProps) {
+export function ConflictList({ conflicts, showObjectNames, onResolve, ref }: ConflictListProps) {
   const unresolved = conflicts.filter(({ decision }) => decision === null)
   const rows =
     conflicts.length > maxRows ? [...new Set([...unresolved, ...conflicts])].slice(0, maxRows) : conflicts
@@ -48,10 +48,10 @@ export function ConflictList({ conflicts, showObjectNames, onDecide, ref }: Conf
         </span>
         {conflicts.length > 1 && (
           <>
-            <Button variant="quiet" onPress={() => onDecide(conflicts, 'take')}>
+            <Button variant="quiet" onPress={() => onResolve(conflicts, 'take')}>
               Take all fields
             </Button>
-            <Button variant="quiet" onPress={() => onDecide(conflicts, 'leave')}>
+            <Button variant="quiet" onPress={() => onResolve(conflicts, 'leave')}>
               Keep live values
             </Button>
           </>
@@ -59,7 +59,7 @@ export function ConflictList({ conflicts, showObjectNames, onDecide, ref }: Conf
       </div>
       <ul>
         {rows.map(conflict => {
-          const { key, field, managers, mine, theirs, decision } = conflict
+          const { key, field, managers, draftValue, liveValue, decision } = conflict
           const objectSuffix = showObjectNames
             ? ` of ${conflict.kind} ${[conflict.ref.namespace, conflict.ref.name].filter(Boolean).join('/')}`
             : ''
@@ -75,14 +75,14 @@ export function ConflictList({ conflicts, showObjectNames, onDecide, ref }: Conf
               <span className="growing-cell">
                 <code>{field}</code>
                 {objectSuffix} is managed by <strong>{managers.join(', ')}</strong>.
-                {` Live: ${formatConflictValue(theirs)}. Draft: ${formatConflictValue(mine)}.`}
+                {` Live: ${formatConflictValue(liveValue)}. Draft: ${formatConflictValue(draftValue)}.`}
               </span>
               {(['take', 'leave', 'release'] as const).map(option => (
                 <Button
                   key={option}
                   label={`${decisionLabels[option].button} ${field}${objectSuffix}`}
                   isPressed={decision === option}
-                  onPress={() => onDecide([conflict], option)}
+                  onPress={() => onResolve([conflict], option)}
                 >
                   {decisionLabels[option].button}
                 </Button>

@@ -59,7 +59,7 @@ interface MergeConflictProps {
 }
 
 function MergeConflict({ conflict, liveMerge }: MergeConflictProps) {
-  const { field, managers, mine, theirs } = conflict
+  const { field, managers, draftValue, liveValue } = conflict
   const author = managers.filter(name => name !== '').join(', ') || 'another client'
   return (
     <Banner
@@ -76,7 +76,7 @@ function MergeConflict({ conflict, liveMerge }: MergeConflictProps) {
       }
     >
       <code>{field}</code>
-      {` was also changed by ${author}. Live: ${formatConflictValue(theirs)}. Draft: ${formatConflictValue(mine)}.`}
+      {` was also changed by ${author}. Live: ${formatConflictValue(liveValue)}. Draft: ${formatConflictValue(draftValue)}.`}
     </Banner>
   )
 }

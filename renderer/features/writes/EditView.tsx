@@ -121,7 +121,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
         ref={conflictsRef}
         conflicts={planner.conflicts}
         showObjectNames={draft?.ref === null}
-        onDecide={planner.resolveConflicts}
+        onResolve={planner.resolveConflicts}
       />
       <EditFooter {...shared} onReview={review} />
       {reviewPlan !== null && (

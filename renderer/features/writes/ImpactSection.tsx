@@ -12,12 +12,12 @@ interface ImpactSectionProps {
   /** Indexes of the steps that would be applied. */
   readonly steps: Iterable<number>
   /** Called when the user follows a link to an object. */
-  readonly onLeave?: () => void
+  readonly onNavigate?: () => void
 }
 
 interface Links {
   readonly context: ContextId
-  readonly onLeave: (() => void) | undefined
+  readonly onNavigate: (() => void) | undefined
 }
 
 const tones = { danger: 'bad', warning: 'warning', unknown: 'unknown', info: null } as const
@@ -26,7 +26,7 @@ const maxVisibleLines = 4
 const maxVisibleExamples = 4
 
 /** Shows a plan's predicted impact on other objects. Renders nothing if no check applies. */
-export function ImpactSection({ plan, steps, onLeave }: ImpactSectionProps): ReactNode {
+export function ImpactSection({ plan, steps, onNavigate }: ImpactSectionProps): ReactNode {
   // Snapshots and read-only contexts reject every step, but the impact can still be predicted.
   const isReadOnly = useContextEntry(plan.context)?.origin === 'snapshot' || plan.isReadOnly
   const indexes = isReadOnly ? plan.steps.map(({ index }) => index) : [...steps]
@@ -47,7 +47,7 @@ export function ImpactSection({ plan, steps, onLeave }: ImpactSectionProps): Rea
   if (value === null || value.state === 'none' || value.state === 'pending') return null
   const { state, effects, gaps, assumptions } = value
   const isEmpty = state === 'done' && effects.length === 0
-  const links = { context: plan.context, onLeave }
+  const links = { context: plan.context, onNavigate }
   return (
     <section className={styles.impact} aria-label="Impact">
       <div role="status">
@@ -196,7 +196,7 @@ function Examples({ objects, omittedCount, links }: ExamplesProps): ReactNode {
         return (
           <li key={`${kind} ${name}`}>
             {kind}{' '}
-            <a href={addressOf.object(links.context, ref)} onClick={links.onLeave}>
+            <a href={addressOf.object(links.context, ref)} onClick={links.onNavigate}>
               {name}
             </a>
           </li>

@@ -89,7 +89,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
           </Banner>
         )}
         {error !== null && <Banner tone="bad">{error.message}</Banner>}
-        <ImpactSection plan={plan} steps={selected} onLeave={onClose} />
+        <ImpactSection plan={plan} steps={selected} onNavigate={onClose} />
         <Consequences consequences={plan.consequences} />
         <Steps
           steps={plan.steps}

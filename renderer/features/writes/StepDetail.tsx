@@ -88,9 +88,9 @@ function StepNotes({ step, links, isSidePane }: StepDetailProps) {
           {`${podResults[pods.outlook].sentence} ${pods.cause}`}
         </Banner>
       )}
-      {immutable.map(({ field, before, dependsOn }) => (
+      {immutable.map(({ field, before, after }) => (
         <div key={field} className={styles.change}>
-          <Values field={field} before={before} after={dependsOn} />
+          <Values field={field} before={before} after={after} />
           <Chip tone="bad">immutable</Chip>
         </div>
       ))}

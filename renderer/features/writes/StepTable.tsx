@@ -37,8 +37,8 @@ function StepTable({ steps, links, selection }: StepsProps) {
   const query = filter.toLowerCase()
   const sendable = useMemo(() => new Set(getSendableSteps(steps)), [steps])
   const blockers = useMemo(() => findBlockers(steps), [steps])
-  const listed = listedSteps(steps)
-  const rows = listed.filter(step =>
+  const visibleSteps = listedSteps(steps)
+  const rows = visibleSteps.filter(step =>
     `${step.title} ${getStepStatus(step, blockers).text}`.toLowerCase().includes(query),
   )
   const detail = steps.find(step => step.index === detailIndex)
@@ -68,7 +68,7 @@ function StepTable({ steps, links, selection }: StepsProps) {
         <span className="spacer" />
         {selection !== null && (
           <>
-            <span className="hint-text">{`${selection.selected.size} of ${pluralize(listed.length, 'request')} selected`}</span>
+            <span className="hint-text">{`${selection.selected.size} of ${pluralize(visibleSteps.length, 'request')} selected`}</span>
             <Button
               onPress={() =>
                 selection.onChange(

@@ -50,8 +50,8 @@ export function useLiveMerge(
     editor.current?.merge(result.edits)
     // A resolution applies to one live value. A different live value is a new conflict.
     const unresolved = result.conflicts.filter(
-      ({ field, theirs }) =>
-        !resolutions.some(({ conflict }) => conflict.field === field && conflict.theirs === theirs),
+      ({ field, liveValue }) =>
+        !resolutions.some(({ conflict }) => conflict.field === field && conflict.liveValue === liveValue),
     )
     const incoming = result.incoming.filter(
       item => !result.conflicts.some(({ field }) => field === item.field),

@@ -92,14 +92,14 @@ export function chordOf(event: Partial<KeyPress>): Chord | null {
     return null
   const isMod = hasMod(event)
   if (event.ctrlKey && !isMod) return null
-  const isPlain = key.length === 1 && key !== ' '
+  const isPrintable = key.length === 1 && key !== ' '
   // On macOS, Alt changes the typed character, so use the physical key.
   const letter = /^Key([A-Z])$/.exec(code)?.[1]
-  const text = isPlain
+  const text = isPrintable
     ? isMod || event.altKey
       ? (letter ?? key.toUpperCase())
       : key
     : (keyLabels[key] ?? key)
-  const hasShift = event.shiftKey && (!isPlain || isMod || event.altKey)
+  const hasShift = event.shiftKey && (!isPrintable || isMod || event.altKey)
   return [isMod && 'Mod', event.altKey && 'Alt', hasShift && 'Shift', text].filter(Boolean).join(' ')
 }

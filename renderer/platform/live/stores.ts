@@ -72,9 +72,9 @@ export function useContextList(): ContextList | null {
 
 /** Returns a context's entry. An open context that was removed from its kubeconfig keeps its last entry. */
 export function useContextEntry(context: ContextId): ContextEntry | null {
-  const listed = contextList(state => state.value?.contexts.find(({ id }) => id === context) ?? null)
+  const currentEntry = contextList(state => state.value?.contexts.find(({ id }) => id === context) ?? null)
   const change = useSession(context)?.entryChange
-  return listed ?? (change?.type === 'gone' ? change.entry : null)
+  return currentEntry ?? (change?.type === 'gone' ? change.entry : null)
 }
 
 /** Resolves with the entry once it appears in the list, or with null after a timeout. */

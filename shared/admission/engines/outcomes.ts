@@ -97,14 +97,14 @@ export function celInput(
 export function evaluateAsNative(
   program: CompiledPolicy,
   params: JsonObject | null,
-  locate: (field: string) => string,
+  mapField: (field: string) => string,
   context: EngineContext,
 ): Outcome {
   const result = evaluateValidatingPolicy(program, celInput(context, program.expressions().variables, params))
   const outcome = nativeOutcome(result, context)
-  const expressions = result.expressions.map(item => ({ ...item, field: locate(item.field) }))
-  const evidence = (result.evidence ?? []).map(item => ({ ...item, field: locate(item.field) }))
-  return { ...outcome, field: locate(outcome.field), expressions, ...(evidence.length > 0 && { evidence }) }
+  const expressions = result.expressions.map(item => ({ ...item, field: mapField(item.field) }))
+  const evidence = (result.evidence ?? []).map(item => ({ ...item, field: mapField(item.field) }))
+  return { ...outcome, field: mapField(outcome.field), expressions, ...(evidence.length > 0 && { evidence }) }
 }
 
 function nativeOutcome(

@@ -43,32 +43,32 @@ class FieldFinder {
   }
 
   find(expr: Expr, operands: ReadonlySet<Expr>, scope: Scope): readonly Path[] {
-    if (operands.has(expr)) return this.#accesses(expr, scope)
+    if (operands.has(expr)) return this.#findAccesses(expr, scope)
     if (expr.kind !== 'comprehension')
       return childrenOf(expr).flatMap(child => this.find(child, operands, scope))
     const inner = new Map(scope)
       .set(expr.variable, [])
-      .set(expr.second ?? expr.variable, this.#element(expr, scope))
+      .set(expr.second ?? expr.variable, this.#elementPaths(expr, scope))
     return [...this.find(expr.range, operands, scope), ...this.find(expr.step, operands, inner)]
   }
 
   /** Every field that an expression reads. */
-  #accesses(expr: Expr, scope: Scope): readonly Path[] {
-    const directPaths = this.#paths(expr, scope)
+  #findAccesses(expr: Expr, scope: Scope): readonly Path[] {
+    const directPaths = this.#resolvePaths(expr, scope)
     if (directPaths.length > 0 || this.#visits > maxVisits) return directPaths
-    const variable = this.#variable(expr)
-    if (variable !== undefined) return this.#accesses(variable, topScope)
+    const variable = this.#findVariable(expr)
+    if (variable !== undefined) return this.#findAccesses(variable, topScope)
     const children = expr.kind === 'comprehension' ? [expr.range] : childrenOf(expr)
-    return children.flatMap(child => this.#accesses(child, scope))
+    return children.flatMap(child => this.#findAccesses(child, scope))
   }
 
   /** The fields that the value of an expression comes from. A concatenation has several. */
-  #paths(expr: Expr, scope: Scope): readonly Path[] {
+  #resolvePaths(expr: Expr, scope: Scope): readonly Path[] {
     if (++this.#visits > maxVisits) return []
-    const variable = this.#variable(expr)
-    if (variable !== undefined) return this.#paths(variable, topScope)
+    const variable = this.#findVariable(expr)
+    if (variable !== undefined) return this.#resolvePaths(variable, topScope)
     const collectPaths = (...operands: readonly (Expr | null | undefined)[]): readonly Path[] =>
-      operands.flatMap(operand => (operand ? this.#paths(operand, scope) : [])).slice(0, maxPaths)
+      operands.flatMap(operand => (operand ? this.#resolvePaths(operand, scope) : [])).slice(0, maxPaths)
     if (expr.kind === 'ident') return scope.get(expr.name) ?? []
     if (expr.kind === 'select') return collectPaths(expr.operand).map(path => [...path, expr.field])
     if (expr.kind === 'comprehension') return expr.macro === 'filter' ? collectPaths(expr.range) : []
@@ -94,22 +94,22 @@ class FieldFinder {
     }
   }
 
-  #variable(expr: Expr): Expr | undefined {
+  #findVariable(expr: Expr): Expr | undefined {
     const isVariable =
       expr.kind === 'select' && expr.operand.kind === 'ident' && expr.operand.name === 'variables'
     return isVariable ? this.#evaluation.variables.find(expr.field)?.expr : undefined
   }
 
   /** Returns paths to the element where a macro stopped. Derived lists are searched by `name`. */
-  #element(macro: Expr & { kind: 'comprehension' }, scope: Scope): readonly Path[] {
+  #elementPaths(macro: Expr & { kind: 'comprehension' }, scope: Scope): readonly Path[] {
     const { object, trace } = this.#evaluation
     const element = trace.get(macro.id)?.element
     if (element === undefined) return []
-    const ranges = this.#paths(macro.range, scope)
+    const ranges = this.#resolvePaths(macro.range, scope)
     const { key, value } = element
     if (typeof key === 'string') return ranges.map(range => [...range, key])
     const name = value instanceof MapValue ? value.get('name') : undefined
-    const isDirect = macro.range.kind === 'select' && this.#variable(macro.range) === undefined
+    const isDirect = macro.range.kind === 'select' && this.#findVariable(macro.range) === undefined
     return ranges.flatMap((range): readonly Path[] => {
       if (isDirect) return [[...range, Number(key)]]
       const list = valueAtPath(object, range)

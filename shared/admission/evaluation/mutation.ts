@@ -109,8 +109,8 @@ function toPatchOperation(value: Value): Record<string, Json> | string | ServerP
   const operation: Record<string, Json> = { op: value.op, path: value.path }
   if (value.from !== '') operation.from = value.from
   if (value.value === undefined) return operation
-  const misplaced = value.value instanceof ObjectValue ? findTypeNameErrors(value.value) : []
-  if (misplaced.length > 0) return `type mismatch: ${misplaced.join('\n')}`
+  const typeErrors = value.value instanceof ObjectValue ? findTypeNameErrors(value.value) : []
+  if (typeErrors.length > 0) return `type mismatch: ${typeErrors.join('\n')}`
   const json = toPatchJson(value.value)
   if (json instanceof ServerPanic) return json
   if (json instanceof CelError)
@@ -130,8 +130,8 @@ function applyConfiguration(
 ): ApplyResult {
   if (!(value instanceof ObjectValue))
     return failed('unsupported return type from ApplyConfiguration expression')
-  const misplaced = findTypeNameErrors(value)
-  if (misplaced.length > 0) return failed(`type mismatch: ${misplaced.join('\n')}`)
+  const typeErrors = findTypeNameErrors(value)
+  if (typeErrors.length > 0) return failed(`type mismatch: ${typeErrors.join('\n')}`)
   const configuration = toGoFields(value)
   if (configuration instanceof CelError) return failed('invalid return type: *dynamic.ObjectVal')
   if (isCrossGroupKind(request))

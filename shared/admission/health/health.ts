@@ -38,7 +38,7 @@ export function webhookHealth(
   return {
     id: entry.id,
     ...(failure === undefined
-      ? attributedVerdict(entry, findSameNamedWebhooks(entry, allEntries), evidence, now)
+      ? getOwnVerdict(entry, findSameNamedWebhooks(entry, allEntries), evidence, now)
       : { status: 'failing', reason: failure, observedAt: 0 }),
     serving,
     counts: totals?.counts ?? recent.reduce((sum, { counts }) => addCounts(sum, counts), {}),
@@ -72,7 +72,7 @@ function findSameNamedWebhooks(
   )
 }
 
-function attributedVerdict(
+function getOwnVerdict(
   { webhook, path }: WebhookEntry,
   sameNamed: readonly WebhookEntry[],
   evidence: CallEvidence,
@@ -86,11 +86,16 @@ function attributedVerdict(
     return hasOwnAddress && /Post "([^"?]*?)\/?[?"]/.exec(error)?.[1] === path.address.replace(/\/$/, '')
   })
   const verdict = getCallVerdict({ ...evidence, observations }, webhook.timeoutSeconds.value, now)
-  const shared = evidence.observations.findLast(({ source }) => source === 'metrics' || source === 'totals')
-  if (duplicate === undefined || shared === undefined || shared.from < verdict.observedAt) return verdict
+  const sharedMetrics = evidence.observations.findLast(
+    ({ source }) => source === 'metrics' || source === 'totals',
+  )
+  if (duplicate === undefined || sharedMetrics === undefined || sharedMetrics.from < verdict.observedAt)
+    return verdict
   // Metrics shared by same-named webhooks are ambiguous. If they disagree, report "not verified".
-  if (verdict.status === (shared.counts.failed ? 'failing' : 'working')) return verdict
-  return notVerified(`${describeCalls(shared)}, but a webhook in ${duplicate.ref.name} has the same name`)
+  if (verdict.status === (sharedMetrics.counts.failed ? 'failing' : 'working')) return verdict
+  return notVerified(
+    `${describeCalls(sharedMetrics)}, but a webhook in ${duplicate.ref.name} has the same name`,
+  )
 }
 
 /** @param settings the fields besides the address that affect whether a call succeeds */
@@ -110,7 +115,7 @@ export function computeRevision(
   const parts = [settings, address, service?.servicePort, service?.externalName, endpoints]
   return {
     fingerprint: [service?.state, service?.slicesState].includes('loading') ? null : JSON.stringify(parts),
-    modifiedAt: Math.max(0, ...[...writers, ...slices.flatMap(getWriters)].map(({ at }) => at)),
+    modifiedAt: Math.max(0, ...[...writers, ...slices.flatMap(getWriters)].map(({ writtenAt }) => writtenAt)),
   }
 }
 

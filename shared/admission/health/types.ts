@@ -108,7 +108,7 @@ export interface PolicyHealth {
 export type MetricsStatus =
   | { readonly state: 'notRead'; readonly reason: string }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
-  | { readonly state: 'read'; readonly at: number }
+  | { readonly state: 'read'; readonly sampledAt: number }
 
 export interface WebhookTest {
   /** A denial by the webhook is a successful call. */

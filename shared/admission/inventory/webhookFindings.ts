@@ -31,7 +31,7 @@ function describeFailureEffect(webhook: WebhookTarget): string {
 }
 
 /** Returns a function that reports a reason why every call to the webhook fails. */
-const callFailures =
+const failureReporter =
   (webhook: WebhookTarget) =>
   (id: FindingId, label: string, message: string, overrides?: Partial<EntryFinding>): EntryFinding[] => {
     const severity = webhook.failurePolicy.value === 'Ignore' ? 'medium' : 'high'
@@ -42,7 +42,7 @@ const callFailures =
 
 /** Checks the webhook's Service and endpoints. */
 export function checkCallPath(webhook: WebhookTarget, { service }: CallPath): readonly EntryFinding[] {
-  const fail = callFailures(webhook)
+  const fail = failureReporter(webhook)
   if (webhook.client.type === 'neither')
     return fail('no-target', 'no Service or URL', 'clientConfig has neither service nor url.')
   if (service === null || service.state === 'loading') return []
@@ -60,7 +60,7 @@ export function checkCallPath(webhook: WebhookTarget, { service }: CallPath): re
 }
 
 function checkEndpoints(webhook: WebhookTarget, service: ServicePath, name: string): readonly EntryFinding[] {
-  const fail = callFailures(webhook)
+  const fail = failureReporter(webhook)
   if (service.externalName !== '') return []
   if (service.slicesState === 'missing') {
     const message = `Service ${service.ref.name} has no EndpointSlice in namespace ${service.ref.namespace}.`
@@ -88,7 +88,7 @@ export function checkCaBundle(
   now: number,
   canBeInjectedLater = false,
 ): readonly EntryFinding[] {
-  const fail = callFailures(webhook)
+  const fail = failureReporter(webhook)
   const expiry = getBundleExpiry(bundle)
   const subject = commonName(bundle?.certificates.find(item => item.notAfter === expiry)?.subject ?? '')
   switch (getBundleState(bundle, now)) {
@@ -156,7 +156,7 @@ function missingBundle(webhook: WebhookTarget, canBeInjectedLater: boolean): rea
   const injectorNote =
     webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected the CA bundle yet.`
   const message = `caBundle is not set, and public CAs do not issue certificates for Service names.${injectorNote}`
-  return callFailures(webhook)('ca-bundle-missing', 'no CA', message)
+  return failureReporter(webhook)('ca-bundle-missing', 'no CA', message)
 }
 
 /** Checks the webhook's rules, side effects and review versions. */
@@ -189,7 +189,7 @@ export function checkReviewVersions(
   if (versions.includes('v1') || versions.includes('v1beta1')) return []
   const message = `The API server sends ${reviewKind} v1 or v1beta1, but the webhook accepts ${versions.join(', ') || 'no version'}.`
   const title = `No supported ${reviewKind} version`
-  return callFailures(webhook)('review-versions', 'unsupported version', message, { title })
+  return failureReporter(webhook)('review-versions', 'unsupported version', message, { title })
 }
 
 /**

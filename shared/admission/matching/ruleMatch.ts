@@ -16,7 +16,7 @@ interface PolicyRule {
 type ScoredRule = PolicyRule & { readonly score: number }
 
 /** The score of a rule that can produce any message. It loses against every other match. */
-const anyMessage = 0.5
+const fallbackScore = 0.5
 /** The shortest truncated message that still identifies a rule. */
 const minTruncatedLength = 12
 
@@ -27,7 +27,7 @@ export function matchRules(object: KubeObject, message: string): readonly Policy
   const text = compact(message)
   if (text.startsWith('failedtoconfigure')) return []
   const rules = scoreRules(readPolicy(object), text)
-  const best = rules.reduce((max, { score }) => Math.max(max, score), anyMessage)
+  const best = rules.reduce((max, { score }) => Math.max(max, score), fallbackScore)
   return rules.filter(({ score }) => score === best).map(({ path, title }) => ({ path, title }))
 }
 
@@ -60,7 +60,8 @@ function scoreRules(policy: Policy, text: string): readonly ScoredRule[] {
     ...mutations.map((mutation, index) => ({
       path: `mutations[${index}]`,
       title: `Mutation ${index + 1} of ${mutations.length}`,
-      score: errorScore(mutation.expression) || (mutation.patchType.startsWith(patchType) ? anyMessage : 0),
+      score:
+        errorScore(mutation.expression) || (mutation.patchType.startsWith(patchType) ? fallbackScore : 0),
     })),
     ...auditAnnotations.map(({ key, valueExpression }, index) => ({
       path: `auditAnnotations[${index}]`,
@@ -93,7 +94,7 @@ function templateScore(expression: string, text: string): number {
       parts.push(...(isFormat ? literal.split(/%(?:\.\d+)?[a-zA-Z%]/) : [literal]).map(compact))
     }
   }
-  if (isConditional) return parts.filter(part => text.includes(part)).join('').length || anyMessage
+  if (isConditional) return parts.filter(part => text.includes(part)).join('').length || fallbackScore
   if (tokens[0]?.type === 'string' && !text.startsWith(parts[0] ?? '')) return 0
   let position = 0
   for (const part of parts) {
@@ -101,5 +102,5 @@ function templateScore(expression: string, text: string): number {
     if (offset < 0) return 0
     position = offset + part.length
   }
-  return parts.join('').length || anyMessage
+  return parts.join('').length || fallbackScore
 }

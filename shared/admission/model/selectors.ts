@@ -47,7 +47,7 @@ export function isEmptySelector(selector: LabelSelector): boolean {
 const requirementsCache = new WeakMap<LabelSelector, Requirements | null>()
 
 /** The requirements for `matchesLabels`, in the same order. Null if the selector is invalid. */
-function convert(selector: LabelSelector): Requirements | null {
+function toRequirements(selector: LabelSelector): Requirements | null {
   const cached = requirementsCache.get(selector)
   if (cached !== undefined) return cached
   const parsed = toLabelSelector({
@@ -61,18 +61,19 @@ function convert(selector: LabelSelector): Requirements | null {
 }
 
 export function isValidSelector(selector: LabelSelector): boolean {
-  return convert(selector) !== null
+  return toRequirements(selector) !== null
 }
 
 /** Whether the labels match. Null if the selector is invalid, which makes the API server fail the request. */
 export function selectorMatches(selector: LabelSelector, labels: Labels): boolean | null {
-  const requirements = convert(selector)
+  const requirements = toRequirements(selector)
   return requirements && matchesLabels(requirements, labels)
 }
 
 /** The first requirement that the labels do not meet. Null if they meet all, or if the selector is invalid. */
 export function unmetRequirement(selector: LabelSelector, labels: Labels): LabelRequirement | null {
-  const index = convert(selector)?.findIndex(requirement => !matchesLabels([requirement], labels)) ?? -1
+  const index =
+    toRequirements(selector)?.findIndex(requirement => !matchesLabels([requirement], labels)) ?? -1
   return selector.requirements[index] ?? null
 }
 

@@ -78,8 +78,8 @@ function findGaps(rules: readonly Rule[]): Gaps {
 }
 
 function countKinds(rule: Rule): number {
-  const plain = rule.resources.filter(resource => !resource.includes('*') && !resource.includes('/'))
-  return rule.apiGroups.length * rule.apiVersions.length * plain.length
+  const namedResources = rule.resources.filter(resource => !resource.includes('*') && !resource.includes('/'))
+  return rule.apiGroups.length * rule.apiVersions.length * namedResources.length
 }
 
 /** One error from the type checker, with its position. */

@@ -20,8 +20,8 @@ export function runConversion(run: Run): void {
     'name',
   )
   const storedVersions = stringsOf(at(crd, 'status', 'storedVersions'))
-  const isReadAsStored = operation === 'DELETE' && storedVersions.includes(resource.version)
-  if (storageVersion === resource.version || isReadAsStored) return
+  const isStoredDelete = operation === 'DELETE' && storedVersions.includes(resource.version)
+  if (storageVersion === resource.version || isStoredDelete) return
   const client = readClient(fieldsOf(at(conversion, 'webhook', 'clientConfig')))
   const failure = findServiceError(
     { name, client, timeoutSeconds: { value: 30, isExplicit: true } },

@@ -57,13 +57,13 @@ const maxPhraseLength = 640
  */
 export function findDenials(original: string): readonly Denial[] {
   if (original.length > maxErrorLength) return []
-  const plain = parse(original)
+  const rawDenials = parse(original)
   const stripped = withoutLinePrefix(original)
-  const unprefixed = stripped === original ? plain : parse(stripped)
+  const unprefixed = stripped === original ? rawDenials : parse(stripped)
   // The common start of similar errors can be mistaken for a log prefix, so keep the better parse.
   const score = (denials: readonly Denial[]): number =>
     denials.length + denials.filter(denial => denial.namespace).length
-  return score(unprefixed) >= score(plain) ? unprefixed : plain
+  return score(unprefixed) >= score(rawDenials) ? unprefixed : rawDenials
 }
 
 /** Whether something is broken, as opposed to a rule that denies as intended. */

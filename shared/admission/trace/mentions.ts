@@ -13,7 +13,7 @@ export interface Mention<Rule> {
   readonly start: number
 }
 
-interface Mark<Rule> {
+interface NameMatch<Rule> {
   /** Null if the match is a policy name in Kyverno's YAML, rather than a rule name. */
   readonly rule: Rule | null
   readonly start: number
@@ -46,28 +46,28 @@ function getSearchPhrases({ engine, name, rule, constraint }: PolicyOrigin): rea
 }
 
 /** Finds rule names in a Kyverno denial formatted as YAML: `policy: { rule: message }`. */
-function yamlMarks<Rule extends HasOrigin>(
+function findYamlMatches<Rule extends HasOrigin>(
   { text, offsets }: CompactText,
   rules: readonly Rule[],
-): readonly Mark<Rule>[] {
+): readonly NameMatch<Rule>[] {
   if (!text.includes('wasblockedduetothefollowingpolicies')) return []
-  const keys = (key: string): readonly number[] =>
+  const findKeyOffsets = (key: string): readonly number[] =>
     findOffsets(text, key).filter(offset => (offsets[offset] ?? 0) - (offsets[offset - 1] ?? 0) > 1)
-  const legacy = rules.flatMap(rule => {
+  const namedRules = rules.flatMap(rule => {
     const { name = '', rule: ruleName } = rule.origin ?? {}
     return ruleName === undefined ? [] : [{ rule, policy: `${name}:`, names: ruleNames(ruleName) }]
   })
   // A rule often has the name of its policy, so a policy's key must be followed by one of its rules.
-  const headers = legacy
+  const headers = namedRules
     .flatMap(({ policy, names }) =>
-      keys(policy)
+      findKeyOffsets(policy)
         .filter(offset => names.some(name => text.startsWith(name, offset + policy.length)))
         .map(start => ({ rule: null, policy, start, end: start + policy.length })),
     )
     .sort((left, right) => left.start - right.start)
-  const marks = legacy.flatMap(({ rule, policy, names }) =>
+  const matches = namedRules.flatMap(({ rule, policy, names }) =>
     names.flatMap(name =>
-      keys(name)
+      findKeyOffsets(name)
         .filter(offset => {
           const header = headers.findLast(({ start }) => start <= offset)
           return header?.policy === policy && header.end <= offset
@@ -75,7 +75,7 @@ function yamlMarks<Rule extends HasOrigin>(
         .map(start => ({ rule, start, end: start + name.length })),
     ),
   )
-  return [...headers, ...marks]
+  return [...headers, ...matches]
 }
 
 /** Returns the rules that a message mentions, in order of appearance. */
@@ -85,15 +85,17 @@ export function findMentions<Rule extends HasOrigin>(
 ): readonly Mention<Rule>[] {
   const readable = readableText(message)
   const compact = compactText(readable)
-  const plain = rules.flatMap(rule =>
+  const phraseMatches = rules.flatMap(rule =>
     (rule.origin === undefined ? [] : getSearchPhrases(rule.origin)).flatMap(phrase =>
       findOffsets(compact.text, phrase).map(start => ({ rule, start, end: start + phrase.length })),
     ),
   )
-  const marks = [...plain, ...yamlMarks(compact, rules)].sort((mark, other) => mark.start - other.start)
-  return marks.flatMap(({ rule, start, end }) => {
+  const matches = [...phraseMatches, ...findYamlMatches(compact, rules)].sort(
+    (match, other) => match.start - other.start,
+  )
+  return matches.flatMap(({ rule, start, end }) => {
     if (rule === null) return []
-    const next = marks.find(other => other.start >= end)
+    const next = matches.find(other => other.start >= end)
     const ruleMessage = readable
       .slice((compact.offsets[end - 1] ?? 0) + 1, next && compact.offsets[next.start])
       .trim()

@@ -7,7 +7,7 @@ import { matchedAsField, type Selection, webhookLabel, webhookStep } from './web
 
 export type CallSelection = Extract<Selection, { type: 'call' }>
 
-interface Turn {
+interface CallContext {
   readonly run: Run
   readonly round: 0 | 1
   /** The webhook's index in the names of audit annotations. */
@@ -18,21 +18,21 @@ interface Turn {
 export class WebhookInvocation {
   readonly hook: CompiledWebhook
   readonly selection: CallSelection
-  readonly turn: Turn
+  readonly context: CallContext
   readonly rejections: Rejection[] = []
   result: CallResult | undefined
 
-  constructor(hook: CompiledWebhook, selection: CallSelection, turn: Turn) {
+  constructor(hook: CompiledWebhook, selection: CallSelection, context: CallContext) {
     this.hook = hook
     this.selection = selection
-    this.turn = turn
+    this.context = context
   }
 
   /** Calls the webhook and returns the result if allowed. Otherwise records a step and returns null. */
   call(): Extract<CallResult, { type: 'allowed' }> | null {
     const { webhook } = this.hook
     const { match, isCertain } = this.selection
-    const result = callWebhook(webhook, match, this.turn.round, this.turn.run)
+    const result = callWebhook(webhook, match, this.context.round, this.context.run)
     this.result = result
     if (result.type === 'allowed') return result
     if (result.type === 'rejected') this.deny(result.status, result.reason)
@@ -41,7 +41,7 @@ export class WebhookInvocation {
       const matchReason = isCertain
         ? match.reason
         : `${match.reason} An earlier mutation could change whether the webhook matches.`
-      const branches = getWebhookBranches(webhook, this.turn.run)
+      const branches = getWebhookBranches(webhook, this.context.run)
       this.report({ outcome: 'called', reason: `${matchReason} ${result.reason}`, matchReason, branches })
     }
     return null
@@ -49,18 +49,18 @@ export class WebhookInvocation {
 
   get #isCertain(): boolean {
     const hasResponse = this.result && 'hasResponse' in this.result ? this.result.hasResponse : true
-    return this.selection.isCertain && !(hasResponse && this.turn.run.contentUncertainty !== null)
+    return this.selection.isCertain && !(hasResponse && this.context.run.contentUncertainty !== null)
   }
 
   report(details: StepDetails): void {
     const { match, expressions } = this.selection
     const common: Partial<TraceStep> = {
-      round: this.turn.round,
+      round: this.context.round,
       ...matchedAsField(match),
       ...(expressions.length > 0 && { expressions }),
       ...(!this.#isCertain && { certainty: 'unknown' }),
     }
-    this.turn.run.add(webhookStep(this.hook, { ...common, ...details, ...this.result?.predicted }))
+    this.context.run.add(webhookStep(this.hook, { ...common, ...details, ...this.result?.predicted }))
   }
 
   pass(): void {
@@ -83,7 +83,7 @@ export class WebhookInvocation {
   }
 
   annotate(prefix: string, value: string): void {
-    const { run, round, position } = this.turn
+    const { run, round, position } = this.context
     run.annotate(`${prefix}.webhook.admission.k8s.io/round_${round}_index_${position}`, value)
   }
 }

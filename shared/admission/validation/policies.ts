@@ -14,13 +14,13 @@ import {
   fields,
   forbidden,
   invalidIf,
+  nonBlank,
   oneOf,
   optional,
   type Result,
   type Rule,
   reportedAt,
   required,
-  specified,
   validate,
   when,
   withDefault,
@@ -102,8 +102,8 @@ const celIdentifier = invalidIf(
 )
 
 const variable = (context: ExpressionContext): Rule => [
-  specified('name', celIdentifier),
-  specified('expression', field => {
+  nonBlank('name', celIdentifier),
+  nonBlank('expression', field => {
     const result = compiles('variable', context)(field)
     context.variables.push([field.parent.get('name').text, field.text])
     return result
@@ -116,7 +116,7 @@ const notBlank = (check: Check): Check =>
   )
 
 const validation = (context: ExpressionContext): Rule => [
-  specified('expression', compiles('validation', context)),
+  nonBlank('expression', compiles('validation', context)),
   {
     messageExpression: notBlank(compiles('messageExpression', context)),
     message: notBlank(singleLine),
@@ -133,7 +133,7 @@ function annotationKey(key: Field): Result {
 
 const auditAnnotation = (context: ExpressionContext): Rule => [
   { key: withDefault('', annotationKey) },
-  specified('valueExpression', field =>
+  nonBlank('valueExpression', field =>
     byteLength(field.text.trim()) > maxValueExpressionBytes
       ? field.required(`must not exceed ${maxValueExpressionBytes} bytes in length`)
       : compiles('auditAnnotation', context)(field),

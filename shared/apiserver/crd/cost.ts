@@ -88,7 +88,7 @@ export function estimateCost({ checked }: Compiled, schema: Fields): number {
   if (checked === undefined) return 0
   const kindOf = (expr: Expr): string => checked.types.get(expr.id)?.kind ?? 'dyn'
 
-  function call(expr: Extract<Expr, { kind: 'call' }>, scope: Scope): Estimate {
+  function estimateCall(expr: Extract<Expr, { kind: 'call' }>, scope: Scope): Estimate {
     const operands = childrenOf(expr)
     const parts = operands.map(operand => estimate(operand, scope))
     const [first, second, third] = parts
@@ -105,7 +105,7 @@ export function estimateCost({ checked }: Compiled, schema: Fields): number {
     return { cost: totalCost(parts) + cost, size: size ?? Number(['bool', 'int'].includes(kindOf(expr))) }
   }
 
-  function loop(expr: Extract<Expr, { kind: 'comprehension' }>, scope: Scope): Estimate {
+  function estimateLoop(expr: Extract<Expr, { kind: 'comprehension' }>, scope: Scope): Estimate {
     const range = estimate(expr.range, scope)
     const outer = new Map(scope).set(expr.accumulator, null)
     const inner = new Map(outer).set(expr.variable, expr.second === null ? range.schema?.items : null)
@@ -132,9 +132,9 @@ export function estimateCost({ checked }: Compiled, schema: Fields): number {
         )
       }
       case 'call':
-        return call(expr, scope)
+        return estimateCall(expr, scope)
       case 'comprehension':
-        return loop(expr, scope)
+        return estimateLoop(expr, scope)
       default: {
         const cost = totalCost(childrenOf(expr).map(child => estimate(child, scope)))
         return expr.kind === 'list'

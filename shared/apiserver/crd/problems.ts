@@ -2,7 +2,7 @@ import { structJson } from '#shared/apiserver/go/index.ts'
 import { type FieldProblem, forbidden, invalid } from '#shared/apiserver/schema/problem.ts'
 import { rootField } from '#shared/apiserver/validation/field.ts'
 import { singleLine } from '#shared/apiserver/validation/formats.ts'
-import { invalidIf, oneOf, optional, specified, validate } from '#shared/apiserver/validation/rules.ts'
+import { invalidIf, nonBlank, oneOf, optional, validate } from '#shared/apiserver/validation/rules.ts'
 import { RuleCompiler } from '#shared/cel/kubernetes/index.ts'
 import {
   type Fields,
@@ -103,7 +103,7 @@ function* ruleProblems(
   })
   const ruleField = rootField(rule, null, minor).withPath(path)
   yield* validate(
-    specified('rule', () => singleLine(ruleField.get('message'))),
+    nonBlank('rule', () => singleLine(ruleField.get('message'))),
     ruleField,
   )
   for (const name of ['rule', 'messageExpression'] as const) {

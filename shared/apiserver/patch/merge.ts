@@ -65,7 +65,7 @@ export function pairListItems<Item>(live: KeyedItems<Item>, applied: KeyedItems<
   const shared = [...appliedKeys].filter(key => liveItems.has(key))
   const pairs: [live: Item | null | undefined, applied?: Item][] = []
   let [next, nextShared] = [0, 0]
-  const takeAppliedThrough = (lastKey?: string): void => {
+  const emitAppliedUpTo = (lastKey?: string): void => {
     for (let entry = applied[next++]; entry !== undefined; entry = applied[next++]) {
       pairs.push([liveItems.get(entry[0]), entry[1]])
       if (entry[0] === lastKey) return
@@ -73,10 +73,10 @@ export function pairListItems<Item>(live: KeyedItems<Item>, applied: KeyedItems<
   }
   for (const [key, item] of live) {
     if (!appliedKeys.has(key)) pairs.push([item])
-    else if (key === shared[nextShared]) takeAppliedThrough(shared[nextShared++])
+    else if (key === shared[nextShared]) emitAppliedUpTo(shared[nextShared++])
     // As upstream does, emit one applied item for each live duplicate after the last shared item.
-    else if (nextShared === shared.length) takeAppliedThrough(applied[next]?.[0])
+    else if (nextShared === shared.length) emitAppliedUpTo(applied[next]?.[0])
   }
-  takeAppliedThrough()
+  emitAppliedUpTo()
   return pairs
 }

@@ -121,8 +121,8 @@ export class PluginRun {
   }
 
   /** Records an unknown step because required objects are loading or unreadable. */
-  unknown({ reason, gap }: UnknownLookup, details?: StepDetails): PluginResult {
-    if (gap !== undefined) this.set({ gaps: [gap] })
+  unknown({ reason, error }: UnknownLookup, details?: StepDetails): PluginResult {
+    if (error !== undefined) this.set({ gaps: [error] })
     return this.step('unknown', reason, details)
   }
 

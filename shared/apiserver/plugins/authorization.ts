@@ -30,7 +30,7 @@ function isStream({ operation, resource, subresource }: TraceRequest): boolean {
 /** A stream's verb depends on the client. Describes the assumed verb and access to the other one. */
 function describeStreamAssumption(request: TraceRequest, cluster: ClusterState): string {
   const otherVerb = request.verb === 'get' ? 'create' : 'get'
-  const { result } = decide(toAttributes(request, otherVerb, request.name), cluster)
+  const { result } = checkAccess(toAttributes(request, otherVerb, request.name), cluster)
   const permissionNote =
     result === undefined
       ? `Cannot determine whether the user has the "${otherVerb}" permission.`
@@ -93,7 +93,7 @@ export function authorize(request: TraceRequest, cluster: ClusterState): PluginR
   const assumptions = new Set<string>()
   if (isStream(request)) assumptions.add(describeStreamAssumption(request, cluster))
   for (const attributes of getAuthorizationChecks(request, cluster.minor)) {
-    const decision = decide(attributes, cluster)
+    const decision = checkAccess(attributes, cluster)
     const step = toStep(attributes, decision)
     steps.push(step)
     for (const gap of decision.gaps) if (step.outcome === 'unknown') gaps.push(gap)
@@ -121,7 +121,7 @@ interface AccessDecision {
   readonly unknownReason: string
 }
 
-function decide(attributes: AuthorizationQuery, cluster: ClusterState): AccessDecision {
+function checkAccess(attributes: AuthorizationQuery, cluster: ClusterState): AccessDecision {
   const review = cluster.authorize(attributes)
   if (review !== undefined) return { result: review, isLocal: false, gaps: [], unknownReason: '' }
   const local = decideByRbac(cluster, attributes)

@@ -43,7 +43,7 @@ const userRulesOf = ({ cluster, request }: PluginRun): UserRules =>
   resolveUserRules(cluster, request.user, request.namespace, formatGroupResource(request.resource))
 
 /** Returns the authorization decision for a verb on a role, or undefined if it is unknown. */
-function decide(
+function checkAccess(
   { cluster, request }: PluginRun,
   verb: string,
   target: { readonly group: string; readonly resource: string; readonly name: string },
@@ -57,7 +57,7 @@ function checkRole(run: PluginRun): PluginResult {
   const { request, object } = run
   const { resource } = request.resource
   const name = request.operation === 'CREATE' && request.verb === 'create' ? '' : request.name
-  const decision = decide(run, 'escalate', { group, resource, name })
+  const decision = checkAccess(run, 'escalate', { group, resource, name })
   if (decision === 'allow')
     return run.step('passed', `${request.user.username} has the "escalate" permission for this role.`)
   const userRules = userRulesOf(run)
@@ -66,7 +66,7 @@ function checkRole(run: PluginRun): PluginResult {
   const isAggregated =
     resource === 'clusterroles' && [object, request.oldObject].some(role => isSet(role, 'aggregationRule'))
   if (isAggregated && findUncoveredRules(userRules.rules, fullAccessRules).length > 0) {
-    if (userRules.missing !== null) return run.unknown(userRules.missing)
+    if (userRules.failedLookup !== null) return run.unknown(userRules.failedLookup)
     const message = 'must have cluster-admin privileges to use the aggregationRule'
     return run.forbid(message, { field: 'aggregationRule' })
   }
@@ -78,7 +78,7 @@ function checkBinding(run: PluginRun): PluginResult {
   const reference = fieldsOf(run.object.roleRef)
   const name = stringOf(reference.name)
   const resource = reference.kind === 'ClusterRole' ? 'clusterroles' : 'roles'
-  const decision = decide(run, 'bind', { group: stringOf(reference.apiGroup), resource, name })
+  const decision = checkAccess(run, 'bind', { group: stringOf(reference.apiGroup), resource, name })
   if (decision === 'allow')
     return run.step('passed', `${user.username} has the "bind" permission for role ${name}.`, { name })
   const role = referencedRules(run.cluster, reference, namespace, formatGroupResource(run.request.resource))
@@ -100,16 +100,16 @@ function confirmNoEscalation(
   grantedRules: readonly RoleRule[],
   isUncertain: boolean,
 ): PluginResult | null {
-  const missingRules = findUncoveredRules(userRules.rules, grantedRules)
-  if (missingRules.length === 0) return null
-  if (userRules.missing !== null) return run.unknown(userRules.missing)
+  const uncoveredRules = findUncoveredRules(userRules.rules, grantedRules)
+  if (uncoveredRules.length === 0) return null
+  if (userRules.failedLookup !== null) return run.unknown(userRules.failedLookup)
   if (isUncertain)
     return run.step('unknown', 'Cannot determine whether the user may grant these permissions.')
   const { username, groups } = run.request.user
   const errors = userRules.errors.length > 1 ? `[${userRules.errors.join(', ')}]` : userRules.errors[0]
   const errorSuffix = errors === undefined ? '' : `; resolution errors: [${errors}]`
   const userLabel = `user ${JSON.stringify(username)} (groups=${quotedList(groups)})`
-  const message = `${userLabel} is attempting to grant RBAC permissions not currently held:\n${missingRules.join('\n')}${errorSuffix}`
+  const message = `${userLabel} is attempting to grant RBAC permissions not currently held:\n${uncoveredRules.join('\n')}${errorSuffix}`
   // For this error, the API server reads the name from the object instead of the request.
   return run.forbid(
     message,

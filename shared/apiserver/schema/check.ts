@@ -18,7 +18,7 @@ import { getEffectiveFormat, matchesFormat } from './formats.ts'
 import { checkNumber, isNearInteger } from './numbers.ts'
 
 /** The minor version that added range checks for numeric formats. */
-const rangesSince = 36
+const rangeChecksMinor = 36
 
 export interface CheckOptions {
   /** The API server's minor version, which determines the supported formats. */
@@ -93,7 +93,7 @@ class SchemaValidator {
         )
     }
     if (typeof value === 'number' || typeof value === 'bigint') {
-      const types = this.#options.minor >= rangesSince ? this.#types : []
+      const types = this.#options.minor >= rangeChecksMinor ? this.#types : []
       result.merge(checkNumber(this.#schema, value, this.#path, types, this.#format))
       result.matchCount += 1
     }

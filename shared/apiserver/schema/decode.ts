@@ -18,29 +18,31 @@ interface Position {
  */
 export function findDecodeErrors(root: Structural, object: unknown): readonly FieldProblem[] {
   const failures: FieldProblem[] = []
-  const unknown: FieldProblem[] = []
+  const unknownFields: FieldProblem[] = []
   function decode(schema: Structural | null | undefined, value: unknown, position: Position, depth: number) {
     // Null is valid for every type.
     if (!schema || value === null || value === undefined || depth > maxJsonDepth) return
     const { path, struct, names } = position
-    const custom = findCustomDecoder(schema)
-    const error = custom ? custom(value) : getTypeError(schema, value, struct && `${struct}.${names}`)
+    const customDecoder = findCustomDecoder(schema)
+    const error = customDecoder
+      ? customDecoder(value)
+      : getTypeError(schema, value, struct && `${struct}.${names}`)
     if (error !== null) failures.push(undecodable(path, error))
-    if (custom || error !== null) return
+    if (customDecoder || error !== null) return
     if (schema.type === 'array')
       for (const [index, item] of listOf(value).entries())
         decode(schema.items, item, { ...position, path: `${path}[${index}]` }, depth + 1)
     if (schema.type !== 'object') return
-    const ownName = schema.name.split('.').at(-1) ?? ''
+    const structName = schema.name.split('.').at(-1) ?? ''
     for (const [name, field] of Object.entries(fieldsOf(value))) {
       const property = schema.properties.get(name)
       const child = { ...position, path: childPath(path, name) }
       if (property)
-        decode(property, field, { ...child, struct: ownName, names: childPath(names, name) }, depth + 1)
-      else if (isMapping(schema.json.properties)) unknown.push(unknownField(child.path))
+        decode(property, field, { ...child, struct: structName, names: childPath(names, name) }, depth + 1)
+      else if (isMapping(schema.json.properties)) unknownFields.push(unknownField(child.path))
       else decode(schema.additional, field, child, depth + 1)
     }
   }
   decode(root, object, { path: '', struct: '', names: '' }, 0)
-  return [...failures.slice(0, 1), ...unknown]
+  return [...failures.slice(0, 1), ...unknownFields]
 }

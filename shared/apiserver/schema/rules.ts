@@ -40,7 +40,7 @@ interface Node {
 const outOfBudgetMessage =
   'validation failed due to running out of cost budget, no further validation rules will be run'
 /** Since this version, messages show a scalar's value instead of its type (kubernetes#132798). */
-const valuesSince = 35
+const scalarValuesMinor = 35
 /** Size limit for the result of a `messageExpression`. */
 const maxMessageBytes = 5120
 
@@ -172,7 +172,7 @@ class RuleEvaluator {
           ? `failed rule: ${ruleName(declared)}`
           : staticMessage
     const displayValue = type === 'object' || type === 'array' ? omitted : node.value
-    const value = tree.minor >= valuesSince ? displayValue : type
+    const value = tree.minor >= scalarValuesMinor ? displayValue : type
     add(createRuleError(declared.reason, path, value, detail))
   }
 

@@ -6,7 +6,7 @@ import { type Check, entries, immutable, type Result, type Rule, required, valid
 
 const maxBytes = 1024 * 1024
 
-const keys: Check = entries(key => field => configKey(field.withValue(key)))
+const validKeys: Check = entries(key => field => configKey(field.withValue(key)))
 
 const totalSize = (map: Field, sizeOf: (text: string) => number): number =>
   map.keys.reduce((sum, key) => sum + sizeOf(map.key(key).text), 0)
@@ -15,7 +15,7 @@ const decodedSize = (base64: string): number =>
   Math.floor((base64.length * 3) / 4) - (base64.endsWith('==') ? 2 : base64.endsWith('=') ? 1 : 0)
 
 /** With `immutable: true`, the data cannot change and the flag cannot be removed. */
-const frozen: Check = object =>
+const immutableData: Check = object =>
   object.get('immutable').old === true &&
   ['immutable', 'data', 'binaryData']
     .map(name => object.get(name))
@@ -26,17 +26,17 @@ const frozen: Check = object =>
     )
 
 export const configMap: Rule = [
-  frozen,
+  immutableData,
   {
     data: [
-      keys,
+      validKeys,
       entries(
         key => field =>
           field.root.get('binaryData').has(key) &&
           field.invalid('duplicate of key present in binaryData', key),
       ),
     ],
-    binaryData: keys,
+    binaryData: validKeys,
   },
   object =>
     totalSize(object.get('data'), byteLength) + totalSize(object.get('binaryData'), decodedSize) > maxBytes &&
@@ -55,9 +55,9 @@ function dockerConfig(entry: Field): Result {
   return entry.invalid('must be a JSON object', '<secret contents redacted>')
 }
 
-function keysOfType(secret: Field): Result {
+function checkRequiredKeys(secret: Field): Result {
   const data = secret.get('data')
-  const missing = (...names: readonly string[]): Result =>
+  const requireKeys = (...names: readonly string[]): Result =>
     names.map(name => !data.keys.includes(name) && data.key(name).required())
   switch (secret.get('type').text) {
     case 'kubernetes.io/service-account-token':
@@ -71,12 +71,13 @@ function keysOfType(secret: Field): Result {
       return dockerConfig(data.key('.dockerconfigjson'))
     case 'kubernetes.io/basic-auth':
       return (
-        !data.keys.some(key => key === 'username' || key === 'password') && missing('username', 'password')
+        !data.keys.some(key => key === 'username' || key === 'password') &&
+        requireKeys('username', 'password')
       )
     case 'kubernetes.io/ssh-auth':
       return validate(required(), data.key('ssh-privatekey'))
     case 'kubernetes.io/tls':
-      return missing('tls.crt', 'tls.key')
+      return requireKeys('tls.crt', 'tls.key')
     default:
       return false
   }
@@ -84,7 +85,7 @@ function keysOfType(secret: Field): Result {
 
 export const secret: Rule = [
   { type: immutable },
-  frozen,
-  { data: [keys, data => totalSize(data, decodedSize) > maxBytes && tooLong('data', maxBytes)] },
-  keysOfType,
+  immutableData,
+  { data: [validKeys, data => totalSize(data, decodedSize) > maxBytes && tooLong('data', maxBytes)] },
+  checkRequiredKeys,
 ]

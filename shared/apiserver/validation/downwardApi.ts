@@ -13,15 +13,15 @@ const fieldRef =
   (supported: readonly string[]): Check =>
   ref => {
     const [version, path] = [ref.get('apiVersion'), ref.get('fieldPath')]
-    const unconvertible = (detail: string): ReturnType<Check> =>
+    const conversionError = (detail: string): ReturnType<Check> =>
       path.invalid(`error converting fieldPath: ${detail}`)
     if (path.isEmpty) return path.required()
-    if (version.isSet && !version.is('v1')) return unconvertible(`unsupported pod version: ${version.text}`)
+    if (version.isSet && !version.is('v1')) return conversionError(`unsupported pod version: ${version.text}`)
     const [, map, key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/s.exec(path.text) ?? []
     if (map !== undefined) return qualifiedName(ref.withValue(map === 'labels' ? key : key.toLowerCase()))
     // spec.host is the former name of spec.nodeName.
     const current = path.is('spec.host') ? path.withValue('spec.nodeName') : path
-    if (!current.is(...knownPaths)) return unconvertible(`field label not supported: ${path.text}`)
+    if (!current.is(...knownPaths)) return conversionError(`field label not supported: ${path.text}`)
     return validate(oneOf(...supported), current)
   }
 

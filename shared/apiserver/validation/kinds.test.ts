@@ -7,12 +7,13 @@ const groups: Readonly<Record<string, string>> = { Deployment: 'apps', Job: 'bat
 
 function run(name: string, fields: object, old?: object, options: object = {}) {
   const kind = { group: groups[name] ?? '', version: 'v1', kind: name }
-  const complete = (part: object) => withDefaults(kind, objectOf({ metadata: { name: 'a' }, ...part })).object
+  const createObject = (part: object) =>
+    withDefaults(kind, objectOf({ metadata: { name: 'a' }, ...part })).object
   return validateKind({
     ...{ kind, schemaName: `io.k8s.api.${kind.group || 'core'}.v1.${name}`, subresource: '', minor: 36 },
     ...{
-      object: complete(fields),
-      old: old === undefined ? null : complete(old),
+      object: createObject(fields),
+      old: old === undefined ? null : createObject(old),
       isDryRun: false,
       isPatch: false,
     },
@@ -22,7 +23,7 @@ function run(name: string, fields: object, old?: object, options: object = {}) {
 
 const problems = (...args: Parameters<typeof run>): readonly string[] =>
   run(...args).problems.map(({ message }) => message)
-const fields = (...args: Parameters<typeof run>): readonly string[] =>
+const errorPaths = (...args: Parameters<typeof run>): readonly string[] =>
   run(...args).problems.map(({ field }) => field)
 
 const keyFormatMessage =
@@ -137,7 +138,7 @@ it.each([
   ['TZ=UTC 0 0 * * *', false],
 ])('the schedule %j is valid: %s', (schedule, isValid) => {
   const jobTemplate = { spec: { template: { spec: { ...podSpec, restartPolicy: 'Never' } } } }
-  expect(fields('CronJob', { spec: { schedule, jobTemplate } })).toEqual(isValid ? [] : ['spec.schedule'])
+  expect(errorPaths('CronJob', { spec: { schedule, jobTemplate } })).toEqual(isValid ? [] : ['spec.schedule'])
 })
 
 describe('updates', () => {
@@ -151,7 +152,7 @@ describe('updates', () => {
 
   it('ignores errors that the stored object already has', () => {
     const pod = { ...podSpec, hostname: 'Not_valid' }
-    expect(fields('Deployment', deployment({ replicas: -1 }, pod), deployment({}, pod))).toEqual([
+    expect(errorPaths('Deployment', deployment({ replicas: -1 }, pod), deployment({}, pod))).toEqual([
       'spec.replicas',
     ])
   })
@@ -161,24 +162,26 @@ describe('updates', () => {
       spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
     })
     const bound = { ...claim('1Gi'), status: { phase: 'Bound', capacity: { storage: '1Gi' } } }
-    expect(fields('PersistentVolumeClaim', claim('1073741824'), claim('1Gi'))).toEqual([])
-    expect(fields('PersistentVolumeClaim', claim('2Gi'), claim('1Gi'))).toEqual(['spec'])
-    expect(fields('PersistentVolumeClaim', claim('2Gi'), bound)).toEqual([])
-    expect(fields('PersistentVolumeClaim', claim('1Mi'), bound)).toEqual(['spec.resources.requests.storage'])
+    expect(errorPaths('PersistentVolumeClaim', claim('1073741824'), claim('1Gi'))).toEqual([])
+    expect(errorPaths('PersistentVolumeClaim', claim('2Gi'), claim('1Gi'))).toEqual(['spec'])
+    expect(errorPaths('PersistentVolumeClaim', claim('2Gi'), bound)).toEqual([])
+    expect(errorPaths('PersistentVolumeClaim', claim('1Mi'), bound)).toEqual([
+      'spec.resources.requests.storage',
+    ])
   })
 
   it('compares non-quantity fields exactly, even if they look like quantities', () => {
     const pod = (value: string, cpu: string) => ({
       spec: { containers: [{ ...container, env: [{ name: 'V', value }], resources: { limits: { cpu } } }] },
     })
-    expect(fields('Pod', pod('1.1', '1000m'), pod('1.1', '1'))).toEqual([])
-    expect(fields('Pod', pod('1.10', '1'), pod('1.1', '1'))).toEqual(['spec'])
+    expect(errorPaths('Pod', pod('1.1', '1000m'), pod('1.1', '1'))).toEqual([])
+    expect(errorPaths('Pod', pod('1.10', '1'), pod('1.1', '1'))).toEqual(['spec'])
     const versioned = (version: string) =>
       deployment({
         selector: { matchLabels: { version } },
         template: { metadata: { labels: { version } }, spec: podSpec },
       })
-    expect(fields('Deployment', versioned('1.10'), versioned('1.1'))).toEqual(['spec.selector'])
+    expect(errorPaths('Deployment', versioned('1.10'), versioned('1.1'))).toEqual(['spec.selector'])
   })
 
   it('allows a Pod patch to omit fields that the cluster added', () => {
@@ -192,9 +195,9 @@ describe('updates', () => {
       },
     }
     const withContainer = (change: object) => ({ spec: { containers: [{ ...container, ...change }] } })
-    expect(fields('Pod', withContainer({ image: 'j' }), stored, { isPatch: true })).toEqual([])
-    expect(fields('Pod', withContainer({ args: ['x'] }), stored, { isPatch: true })).toEqual(['spec'])
-    expect(fields('Pod', withContainer({}), stored)).toEqual(['spec.containers'])
+    expect(errorPaths('Pod', withContainer({ image: 'j' }), stored, { isPatch: true })).toEqual([])
+    expect(errorPaths('Pod', withContainer({ args: ['x'] }), stored, { isPatch: true })).toEqual(['spec'])
+    expect(errorPaths('Pod', withContainer({}), stored)).toEqual(['spec.containers'])
   })
 })
 
@@ -202,7 +205,7 @@ it("validates only a subresource's writable fields and marks the result as not m
   const pod = { spec: { containers: [{ name: 'a' }], ephemeralContainers: [{ name: 'debug' }] } }
   const old = { spec: podSpec }
   expect(run('Pod', pod, old, { subresource: 'status' })).toMatchObject({ isModeled: false, problems: [] })
-  expect(fields('Pod', pod, old, { subresource: 'ephemeralcontainers' })).toEqual([
+  expect(errorPaths('Pod', pod, old, { subresource: 'ephemeralcontainers' })).toEqual([
     'spec.ephemeralContainers[0].image',
   ])
 })

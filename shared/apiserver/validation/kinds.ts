@@ -82,21 +82,21 @@ export function validateKind(request: ValidationRequest): Validation {
   const { schemaName, subresource, kind } = request
   const rule = ownValue(rulesBySchema, schemaName.replace('io.k8s.api.', ''))
   if (rule !== undefined && (subresource === '' || kind.kind === 'Scale'))
-    return { isModeled: true, ...apply(rule, request) }
+    return { isModeled: true, ...runRule(rule, request) }
   const writableFields = rule === pod ? ownValue(podSubresources, subresource) : undefined
   const problems = writableFields
-    ? apply(podContent, request).problems.filter(({ field }) => writableFields.test(field))
+    ? runRule(podContent, request).problems.filter(({ field }) => writableFields.test(field))
     : []
   return { isModeled: false, problems, assumptions: [] }
 }
 
 /** The cluster fills in immutable fields of these kinds, so their manifests differ from the stored objects. */
-const completedByCluster: readonly Rule[] = [pod, job, persistentVolumeClaim, service]
+const serverPopulatedKinds: readonly Rule[] = [pod, job, persistentVolumeClaim, service]
 
 const messagesOf = (problems: readonly FieldProblem[]): ReadonlySet<string> =>
   new Set(problems.map(({ message }) => message))
 
-function apply(rule: Rule, request: ValidationRequest): Omit<Validation, 'isModeled'> {
+function runRule(rule: Rule, request: ValidationRequest): Omit<Validation, 'isModeled'> {
   const { kind, minor, isDryRun } = request
   const convert = (object: JsonObject): JsonObject =>
     rule === horizontalPodAutoscaler ? (convertBuiltIn(object, { ...kind, version: 'v2' }) ?? object) : object
@@ -112,7 +112,7 @@ function apply(rule: Rule, request: ValidationRequest): Omit<Validation, 'isMode
   const assumptions = new Set<string>()
   let problems = check(object, old, assumptions)
   if (old !== null && problems.length > 0) {
-    if (request.isPatch && completedByCluster.includes(rule)) {
+    if (request.isPatch && serverPopulatedKinds.includes(rule)) {
       // Fields that the manifest omits are unchanged, so check the update on the merged object.
       const manifestMessages = messagesOf(check(object, null))
       const merged = objectOf(simulateApply(object, old))

@@ -27,14 +27,14 @@ import {
   withDefault,
 } from './rules.ts'
 
-const flagScopes = [
+const existsOnlyScopes = [
   'Terminating',
   'NotTerminating',
   'BestEffort',
   'NotBestEffort',
   'CrossNamespacePodAffinity',
 ]
-const knownScopes = [...flagScopes, 'PriorityClass', 'VolumeAttributesClass']
+const knownScopes = [...existsOnlyScopes, 'PriorityClass', 'VolumeAttributesClass']
 
 function scopeApplies(scope: string, resource: string): boolean {
   if (!isQuotaResource(resource) || !knownScopes.includes(scope)) return true
@@ -61,7 +61,7 @@ function scopeExpression(expression: Field): Result {
   const [scope, operator, values] = [field('scopeName'), field('operator'), field('values')]
   return [
     !scope.is(...knownScopes) && scope.invalid('unsupported scope'),
-    scope.is(...flagScopes) &&
+    scope.is(...existsOnlyScopes) &&
       !operator.is('Exists') &&
       operator.invalid(
         "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity",
@@ -148,7 +148,7 @@ function limitValues(limit: Field, name: string): Result {
   ]
   const asNumber = ({ quantity }: Field): number =>
     quantity === null ? Number.NaN : Number(quantity.unscaled) * 10 ** quantity.exponent
-  const spread = asNumber(entry('max')) / asNumber(entry('min'))
+  const maxMinRatio = asNumber(entry('max')) / asNumber(entry('min'))
   return [
     limitOrder.map(
       ([low, high, reported, shown, text]) =>
@@ -160,8 +160,8 @@ function limitValues(limit: Field, name: string): Result {
     ),
     asNumber(ratio) < 1 && ratio.invalid(`ratio ${ratio.text} is less than 1`),
     // The margin absorbs floating-point error.
-    asNumber(ratio) - spread > 1e-9 &&
-      ratio.invalid(`ratio ${ratio.text} is greater than max/min = ${spread.toFixed(6)}`),
+    asNumber(ratio) - maxMinRatio > 1e-9 &&
+      ratio.invalid(`ratio ${ratio.text} is greater than max/min = ${maxMinRatio.toFixed(6)}`),
     !allowsOvercommit(name) &&
       Math.abs(compareQuantities(request.value, defaultLimit.value)) > 0 &&
       request.invalid(

@@ -155,8 +155,8 @@ export function isSame(a: unknown, b: unknown, ignored: readonly string[] = [], 
     )
   }
   // An integer can be a number or a bigint.
-  const isByValue = isQuantity || (typeof a !== 'string' && typeof b !== 'string')
-  return (isEmpty(a) && isEmpty(b)) || (isByValue && compareQuantities(a, b) === 0)
+  const isNumeric = isQuantity || (typeof a !== 'string' && typeof b !== 'string')
+  return (isEmpty(a) && isEmpty(b)) || (isNumeric && compareQuantities(a, b) === 0)
 }
 
 /** Runs `check` only if an update changes the field. Changes to `ignored` children do not count. */
@@ -166,7 +166,7 @@ export const ifChanged = (check: Check, ignored: readonly string[] = []): Check 
 export const immutable: Check = ifChanged(field => field.invalid('field is immutable'))
 
 /** The named field must contain more than whitespace. */
-export const specified =
+export const nonBlank =
   (name: string, rule: Rule): Check =>
   parent => {
     const field = parent.get(name)

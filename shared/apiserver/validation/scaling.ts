@@ -48,12 +48,12 @@ const target: Rule = {
   averageUtilization: atLeast(1, 'must be greater than 0'),
 }
 
-const needsOne =
+const requireEither =
   (first: string, second: string, detail: string): Check =>
   field =>
     !field.has(first) && !field.has(second) && field.get(first).required(detail)
 
-const notBoth =
+const forbidBoth =
   (first: string, second: string, detail: string): Check =>
   field =>
     field.has(first) && field.has(second) && field.get(first).forbidden(detail)
@@ -62,12 +62,12 @@ const metric: Rule = { name: required(pathSegment, 'must specify a metric name')
 
 const resourceTarget: Rule = [
   target,
-  needsOne(
+  requireEither(
     'averageUtilization',
     'averageValue',
     'must set either a target raw value or a target utilization',
   ),
-  notBoth(
+  forbidBoth(
     'averageValue',
     'averageUtilization',
     'may not set both a target raw value and a target utilization',
@@ -78,14 +78,17 @@ const metricSources: Readonly<Record<string, Rule>> = {
   object: {
     describedObject: reference,
     metric,
-    target: [target, needsOne('averageValue', 'value', 'must set either a target value or averageValue')],
+    target: [
+      target,
+      requireEither('averageValue', 'value', 'must set either a target value or averageValue'),
+    ],
   },
   external: {
     metric,
     target: [
       target,
-      needsOne('averageValue', 'value', 'must set either a target value for metric or a per-pod target'),
-      notBoth('value', 'averageValue', 'may not set both a target value for metric and a per-pod target'),
+      requireEither('averageValue', 'value', 'must set either a target value for metric or a per-pod target'),
+      forbidBoth('value', 'averageValue', 'may not set both a target value for metric and a per-pod target'),
     ],
   },
   pods: {

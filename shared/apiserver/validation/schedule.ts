@@ -27,12 +27,12 @@ function parseValue(text: string, { min, names = [] }: Bounds): number | string 
 function getRangeError(text: string, limits: Bounds): string | null {
   const [range = '', stepText, ...slashes] = text.split('/')
   const [low = '', high, ...hyphens] = range.split('-')
-  const isAll = low === '*' || low === '?'
-  const start = isAll ? limits.min : parseValue(low, limits)
+  const isWildcard = low === '*' || low === '?'
+  const start = isWildcard ? limits.min : parseValue(low, limits)
   if (typeof start === 'string') return start
-  if (!isAll && hyphens.length > 0) return `too many hyphens: ${text}`
-  const isOpen = isAll || (high === undefined && stepText !== undefined)
-  const end = isOpen ? limits.max : parseValue(high ?? low, limits)
+  if (!isWildcard && hyphens.length > 0) return `too many hyphens: ${text}`
+  const isOpenEnded = isWildcard || (high === undefined && stepText !== undefined)
+  const end = isOpenEnded ? limits.max : parseValue(high ?? low, limits)
   if (typeof end === 'string') return end
   if (slashes.length > 0) return `too many slashes: ${text}`
   const step = parseValue(stepText ?? '1', { min: 0, max: 0 })

@@ -2,7 +2,7 @@ import type { Field } from './field.ts'
 import { matching, relativePath } from './formats.ts'
 import { between, type Check, each, fields, oneOf, type Rule, required, unique, when } from './rules.ts'
 
-const id = between(0, 2 ** 31 - 1)
+const unixId = between(0, 2 ** 31 - 1)
 const isLocalhost = (profile: Field): boolean => profile.get('type').is('Localhost')
 
 const profile = (name: string, field: string, localhostProfile: Rule): Rule => [
@@ -22,8 +22,8 @@ const profile = (name: string, field: string, localhostProfile: Rule): Rule => [
   when(isLocalhost, { localhostProfile }),
 ]
 
-const common: Rule = {
-  ...fields('runAsUser runAsGroup', id),
+const commonRules: Rule = {
+  ...fields('runAsUser runAsGroup', unixId),
   seccompProfile: profile('seccomp', 'seccompProfile', relativePath),
   appArmorProfile: profile('AppArmor', 'appArmorProfile', []),
 }
@@ -36,7 +36,7 @@ const escalation: Check = context =>
       context.invalid('cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN'),
   ]
 
-export const containerSecurityContext: Rule = [common, escalation]
+export const containerSecurityContext: Rule = [commonRules, escalation]
 
 const sysctlName = matching(
   /^[a-z0-9]([-_a-z0-9]*[a-z0-9])?([./][a-z0-9]([-_a-z0-9]*[a-z0-9])?)*$/,
@@ -44,10 +44,10 @@ const sysctlName = matching(
 )
 
 export const podSecurityContext: Rule = [
-  { fsGroup: id },
-  common,
+  { fsGroup: unixId },
+  commonRules,
   {
-    supplementalGroups: each(id),
+    supplementalGroups: each(unixId),
     sysctls: [each({ name: required(sysctlName) }), unique('name')],
     fsGroupChangePolicy: oneOf('Always', 'OnRootMismatch'),
   },

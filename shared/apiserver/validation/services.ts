@@ -98,7 +98,7 @@ function clusterIp(spec: Field): Result {
   const isChanged = ip.isSet && !ip.is(ip.old)
   if (type.is('ExternalName')) return isChanged && ips.forbidden('may not be set for ExternalName services')
   const isHeadless = (ip.value ?? ip.old) === 'None'
-  const hasOwnList = !ips.isEmpty && !isSame(ips.value, ips.old)
+  const hasExplicitIps = !ips.isEmpty && !isSame(ips.value, ips.old)
   return [
     isChanged && ip.old !== undefined && first.invalid('may not change once set', [ip.value]),
     spec.get('ports').isEmpty && !isHeadless && spec.get('ports').required(),
@@ -106,11 +106,11 @@ function clusterIp(spec: Field): Result {
       type.is('LoadBalancer', 'NodePort') &&
       first.invalid(`may not be set to 'None' for ${type.text} services`, 'None'),
     !isHeadless && validate(ipAddress, first),
-    hasOwnList &&
+    hasExplicitIps &&
       (ip.isSet
         ? !ips.items[0]?.is(ip.value) && ips.invalid('first value must match `clusterIP`')
         : ip.old === undefined && ips.invalid('must be empty when `clusterIP` is not specified')),
-    hasOwnList &&
+    hasExplicitIps &&
       findDuplicates(ips.items).length > 0 &&
       ips.invalid('may specify no more than one IP for each IP family'),
   ]

@@ -75,7 +75,7 @@ function conflictingPaths(projected: Field): Result {
   )
 }
 
-const needs = (names: string): Rule => fields(names, required())
+const requireFields = (names: string): Rule => fields(names, required())
 
 /** Volume sources, in the order in which the API server checks them. */
 const sources: Readonly<Record<string, Rule>> = {
@@ -97,35 +97,35 @@ const sources: Readonly<Record<string, Rule>> = {
       'Socket',
     ),
   },
-  gitRepo: needs('repository'),
+  gitRepo: requireFields('repository'),
   gcePersistentDisk: [],
-  awsElasticBlockStore: needs('volumeID'),
+  awsElasticBlockStore: requireFields('volumeID'),
   secret: { secretName: required(), defaultMode: fileMode, items },
   nfs: {
     server: required(),
     path: required(invalidIf(({ text }) => !text.startsWith('/'), 'must be an absolute path')),
   },
-  iscsi: needs('targetPortal iqn'),
-  glusterfs: needs('endpoints path'),
+  iscsi: requireFields('targetPortal iqn'),
+  glusterfs: requireFields('endpoints path'),
   flocker: [],
-  persistentVolumeClaim: needs('claimName'),
-  rbd: needs('monitors image'),
-  cinder: needs('volumeID'),
-  cephfs: needs('monitors'),
-  quobyte: needs('registry volume'),
+  persistentVolumeClaim: requireFields('claimName'),
+  rbd: requireFields('monitors image'),
+  cinder: requireFields('volumeID'),
+  cephfs: requireFields('monitors'),
+  quobyte: requireFields('registry volume'),
   downwardAPI: { defaultMode: fileMode, items: downwardItems },
   fc: [],
-  flexVolume: needs('driver'),
+  flexVolume: requireFields('driver'),
   configMap: { name: required(), defaultMode: fileMode, items },
-  azureFile: needs('secretName shareName'),
-  vsphereVolume: needs('volumePath'),
-  photonPersistentDisk: needs('pdID'),
-  portworxVolume: needs('volumeID'),
-  azureDisk: needs('diskName diskURI'),
+  azureFile: requireFields('secretName shareName'),
+  vsphereVolume: requireFields('volumePath'),
+  photonPersistentDisk: requireFields('pdID'),
+  portworxVolume: requireFields('volumeID'),
+  azureDisk: requireFields('diskName diskURI'),
   storageos: [],
   projected: [{ defaultMode: fileMode, sources: each(projection) }, conflictingPaths],
-  scaleIO: needs('gateway system'),
-  csi: needs('driver'),
+  scaleIO: requireFields('gateway system'),
+  csi: requireFields('driver'),
   ephemeral: {
     volumeClaimTemplate: required({ metadata: { annotations, labels }, spec: withDefault({}, claimSpec) }),
   },

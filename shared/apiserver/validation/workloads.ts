@@ -51,7 +51,7 @@ const selector = (kind: string): Rule => [
   ),
 ]
 
-const runsForever = (kind: string): Rule => ({
+const longRunningPod = (kind: string): Rule => ({
   'template.spec': {
     restartPolicy: oneOf('Always'),
     activeDeadlineSeconds: forbidden(`activeDeadlineSeconds in ${kind} is not Supported`),
@@ -60,10 +60,10 @@ const runsForever = (kind: string): Rule => ({
 
 const counts = fields('replicas minReadySeconds', nonNegative)
 
-const replicated = (kind: string): Rule => [
+const replicatedSpec = (kind: string): Rule => [
   counts,
   { selector: required(selector(kind)) },
-  when(hasValidSelector, [selectsTemplate, { template: podTemplate }, runsForever('ReplicaSet')], {
+  when(hasValidSelector, [selectsTemplate, { template: podTemplate }, longRunningPod('ReplicaSet')], {
     selector: field => field.invalid('invalid label selector'),
   }),
 ]
@@ -101,7 +101,7 @@ const deploymentStrategy: Rule = [
 
 export const deployment: Rule = {
   spec: [
-    replicated('deployment'),
+    replicatedSpec('deployment'),
     {
       strategy: deploymentStrategy,
       revisionHistoryLimit: nonNegative,
@@ -117,7 +117,7 @@ export const deployment: Rule = {
   ],
 }
 
-export const replicaSet: Rule = { spec: [replicated('deployment'), { selector: immutable }] }
+export const replicaSet: Rule = { spec: [replicatedSpec('deployment'), { selector: immutable }] }
 
 export const replicationController: Rule = {
   spec: [
@@ -132,7 +132,7 @@ export const replicationController: Rule = {
       )
     },
     { template: required(podTemplate) },
-    runsForever('ReplicationController'),
+    longRunningPod('ReplicationController'),
   ],
 }
 
@@ -151,7 +151,7 @@ export const daemonSet: Rule = {
     { selector: [immutable, selector('daemonset')] },
     selectsTemplate,
     { template: podTemplate },
-    runsForever('DaemonSet'),
+    longRunningPod('DaemonSet'),
     fields('minReadySeconds revisionHistoryLimit', nonNegative),
     {
       updateStrategy: [
@@ -218,7 +218,7 @@ export const statefulSet: Rule = {
       selectsTemplate,
       spec => validate(since(36, podTemplate, templateMetadata), statefulTemplate(spec)),
     ]),
-    runsForever('StatefulSet'),
+    longRunningPod('StatefulSet'),
     ifChanged(
       forbidden(
         "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden",

@@ -19,7 +19,7 @@ export interface PodWarningInput {
  * The kinds whose Pod template the API server warns about, and whether their Pods are named after the object.
  * Source: kubernetes, WarningsOnCreate and WarningsOnUpdate of each kind in pkg/registry.
  */
-const namesPods: Readonly<Record<string, boolean>> = {
+const isPodNamePrefix: Readonly<Record<string, boolean>> = {
   'apps/Deployment': true,
   'apps/ReplicaSet': true,
   'apps/StatefulSet': false,
@@ -40,9 +40,9 @@ export function podWarnings(input: PodWarningInput): readonly string[] {
     ]
   const [group = '', name = ''] = kind.split('/')
   const path = kindInfo({ group, kind: name }).podTemplate
-  if (path === undefined || !Object.hasOwn(namesPods, kind)) return []
+  if (path === undefined || !Object.hasOwn(isPodNamePrefix, kind)) return []
   return [
-    ...(old === null && namesPods[kind]
+    ...(old === null && isPodNamePrefix[kind]
       ? nameWarnings(object, 'this is used in Pod names and hostnames')
       : []),
     ...(old === null || isNewGeneration(input) ? templateWarnings(input, path) : []),

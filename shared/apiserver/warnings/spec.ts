@@ -25,9 +25,9 @@ export function* specWarnings(template: Field): Generator<string> {
   for (const name of ['memory', 'ephemeral-storage']) yield* fractionWarnings(spec.get('overhead').key(name))
   yield* seccompWarnings(spec, annotations.key('seccomp.security.alpha.kubernetes.io/pod'))
   yield* containerWarnings(spec, annotations)
-  const grace = spec.get('terminationGracePeriodSeconds')
-  if (grace.number < 0)
-    yield `${grace.path}: must be >= 0; negative values are invalid and will be treated as 1`
+  const gracePeriod = spec.get('terminationGracePeriodSeconds')
+  if (gracePeriod.number < 0)
+    yield `${gracePeriod.path}: must be >= 0; negative values are invalid and will be treated as 1`
   yield* podAffinityWarnings(spec.get('affinity.podAffinity'))
   yield* podAffinityWarnings(spec.get('affinity.podAntiAffinity'))
   for (const { text, path } of [...spec.get('dnsConfig.nameservers').items, ...aliases])

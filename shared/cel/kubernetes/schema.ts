@@ -36,8 +36,8 @@ export function readSchema(root: unknown, resolve: ResolveReference = () => unde
   /** @param ancestors The reference of each enclosing schema, or null for an inline one. */
   function read(json: unknown, ancestors: readonly (string | null)[]): Schema {
     const reference = referenceOf(fieldsOf(json))
-    const isCut = ancestors.length >= maxDepth || (reference !== null && ancestors.includes(reference))
-    const fields = fieldsOf(isCut ? { type: 'object' } : reference === null ? json : resolve(reference))
+    const isTruncated = ancestors.length >= maxDepth || (reference !== null && ancestors.includes(reference))
+    const fields = fieldsOf(isTruncated ? { type: 'object' } : reference === null ? json : resolve(reference))
     const child = (value: unknown): Schema => read(value, [...ancestors, reference])
     const properties = Object.entries(fieldsOf(fields.properties))
     return {

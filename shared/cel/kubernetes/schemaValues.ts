@@ -193,9 +193,9 @@ function typedList(json: unknown, { items, listType, listKeys }: Schema): Result
   switch (listType) {
     case '':
     case 'atomic':
-      return new SchemaList(elements, atomic)
+      return new SchemaList(elements, byPosition)
     case 'set':
-      return new SchemaList(elements, set)
+      return new SchemaList(elements, byValue)
     case 'map':
       return new SchemaList(elements, byKeys(listKeys.map(key => escapeName(key) ?? key)))
     default:
@@ -208,12 +208,12 @@ function typedList(json: unknown, { items, listType, listKeys }: Schema): Result
 type Element = () => Result
 
 /** Computes an element's key. Null for atomic lists, which compare by position. */
-type Identity = ((value: Value) => string) | null
+type KeyFunction = ((value: Value) => string) | null
 
-const atomic: Identity = null
-const set: Identity = value => mapKey(value) ?? JSON.stringify(String(value))
+const byPosition: KeyFunction = null
+const byValue: KeyFunction = value => mapKey(value) ?? JSON.stringify(String(value))
 const byKeys =
-  (names: readonly string[]): Identity =>
+  (names: readonly string[]): KeyFunction =>
   value =>
     JSON.stringify(
       names.map(name => (value instanceof MapValue ? (mapKey(value.get(name) ?? null) ?? '') : '')),
@@ -222,12 +222,12 @@ const byKeys =
 /** A list whose equality and `+` depend on `x-kubernetes-list-type`. */
 class SchemaList extends ListValue {
   readonly #elements: readonly Element[]
-  readonly #identity: Identity
+  readonly #getKey: KeyFunction
 
-  constructor(elements: readonly Element[], identity: Identity) {
+  constructor(elements: readonly Element[], getKey: KeyFunction) {
     super()
     this.#elements = elements
-    this.#identity = identity
+    this.#getKey = getKey
   }
 
   get size(): number {
@@ -246,11 +246,11 @@ class SchemaList extends ListValue {
 
   equals(other: ListValue, equal: (value: Value, other: Value) => boolean): boolean {
     if (this.size !== other.size) return false
-    const identity = this.#identity
-    if (identity === null) return [...this].every((value, index) => equal(value, other.at(index)))
-    const byKey = new Map([...this].map(value => [identity(value), value] as const))
+    const getKey = this.#getKey
+    if (getKey === null) return [...this].every((value, index) => equal(value, other.at(index)))
+    const byKey = new Map([...this].map(value => [getKey(value), value] as const))
     for (const value of other) {
-      const match = byKey.get(identity(value))
+      const match = byKey.get(getKey(value))
       if (match === undefined || !equal(match, value)) return false
     }
     return true
@@ -258,17 +258,17 @@ class SchemaList extends ListValue {
 
   plus(other: ListValue): ListValue {
     const added = [...other].map(value => () => value)
-    const identity = this.#identity
-    if (identity === null) return new SchemaList([...this.#elements, ...added], identity)
+    const getKey = this.#getKey
+    if (getKey === null) return new SchemaList([...this.#elements, ...added], getKey)
     const elements = [...this.#elements]
-    const positions = new Map([...this].map((value, index) => [identity(value), index] as const))
+    const positions = new Map([...this].map((value, index) => [getKey(value), index] as const))
     for (const element of added) {
-      const key = identity(element())
+      const key = getKey(element())
       const position = positions.get(key)
       // For equal keys, the right element replaces the left one.
       if (position !== undefined) elements[position] = element
       else positions.set(key, elements.push(element) - 1)
     }
-    return new SchemaList(elements, identity)
+    return new SchemaList(elements, getKey)
   }
 }

@@ -132,10 +132,10 @@ function convertObjectField(goValue: GoValue): Json | ConversionError {
   if (typeof goValue === 'bigint') return Number(goValue)
   if (typeof goValue !== 'object' || goValue === null) return goValue
   if (goValue instanceof ForeignValue) {
-    const { value: held } = goValue
-    if (held instanceof Uint8Array) return base64(held)
-    return held instanceof UintValue
-      ? Number(held.value)
+    const { value: inner } = goValue
+    if (inner instanceof Uint8Array) return base64(inner)
+    return inner instanceof UintValue
+      ? Number(inner.value)
       : new CelError(`proto: invalid type: ${goValue.type}`)
   }
   return isList(goValue)
@@ -187,6 +187,6 @@ function formatSourceType(value: Value, type: string): string {
   if (value instanceof TimestampValue) return "'Timestamp'"
   if (value instanceof Uint8Array) return 'Bytes'
   if (typeof value === 'number') return 'Double'
-  const isPlain = typeof value === 'boolean' || value instanceof ListValue || value instanceof MapValue
-  return isPlain ? type : `'${shortNames.get(type) ?? type}'`
+  const isUnquoted = typeof value === 'boolean' || value instanceof ListValue || value instanceof MapValue
+  return isUnquoted ? type : `'${shortNames.get(type) ?? type}'`
 }

@@ -39,12 +39,12 @@ const unescapedCharacters: Readonly<Record<Mode, string>> = {
   fragment: '!$&()*+,/:;=?@',
 }
 
-const isPlain = (byte: string, mode: Mode): boolean =>
+const isSafeByte = (byte: string, mode: Mode): boolean =>
   /[A-Za-z0-9\-_.~]/.test(byte) || unescapedCharacters[mode].includes(byte)
 
 export function escapeUrl(text: string, mode: Mode): string {
   return text.replace(/[\s\S]/g, byte =>
-    isPlain(byte, mode) ? byte : `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
+    isSafeByte(byte, mode) ? byte : `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
   )
 }
 
@@ -63,11 +63,11 @@ export function unescapeUrl(text: string, mode: Mode): string {
       // A host may escape only non-ASCII bytes and `%25`. A zone may escape more.
       if (mode === 'host' && code < 0x80 && raw !== '%25') throw badEscape(raw)
       const decoded = String.fromCharCode(code)
-      if (mode === 'zone' && raw !== '%25' && decoded !== ' ' && !isPlain(decoded, 'host'))
+      if (mode === 'zone' && raw !== '%25' && decoded !== ' ' && !isSafeByte(decoded, 'host'))
         throw badEscape(raw)
       result += decoded
       index += 2
-    } else if ((mode === 'host' || mode === 'zone') && byte.charCodeAt(0) < 0x80 && !isPlain(byte, mode))
+    } else if ((mode === 'host' || mode === 'zone') && byte.charCodeAt(0) < 0x80 && !isSafeByte(byte, mode))
       throw new UrlParseError(`invalid character ${quoteGo(byte)} in host name`)
     else result += byte === '+' && mode === 'query' ? ' ' : byte
   }
@@ -150,8 +150,8 @@ function parseHost(scheme: string, host: string): string {
   const colon = host.indexOf(':')
   if (colon >= 0) {
     // A second colon is an error only for http and https.
-    const isWeb = scheme === 'http' || scheme === 'https'
-    const port = host.slice(isWeb ? colon : host.lastIndexOf(':'))
+    const isHttp = scheme === 'http' || scheme === 'https'
+    const port = host.slice(isHttp ? colon : host.lastIndexOf(':'))
     if (!isPort(port)) throw badPort(port)
   }
   return unescapeUrl(host, 'host')
@@ -177,7 +177,7 @@ function parseLiteral(host: string): string {
 
 /** Uses the original path if it is validly encoded. */
 export function escapedPath({ path, rawPath }: UrlParts): string {
-  if (rawPath !== '' && [...rawPath].every(byte => isPlain(byte, 'path') || "!'()*[]%".includes(byte)))
+  if (rawPath !== '' && [...rawPath].every(byte => isSafeByte(byte, 'path') || "!'()*[]%".includes(byte)))
     return rawPath
   return path === '*' ? '*' : escapeUrl(path, 'path')
 }

@@ -90,7 +90,7 @@ class Explainer {
   }
 
   #value(expr: Expr): Result | undefined {
-    return this.#trace.get(expr.id)?.last
+    return this.#trace.get(expr.id)?.lastValue
   }
 
   /** Annotates a field path with its value, or with the error at the point where it failed. */
@@ -171,16 +171,16 @@ class Explainer {
   #visitMacro(expr: Expr & { kind: 'comprehension' }): void {
     const observed = this.#trace.get(expr.id)
     const stoppedEarly =
-      observed?.last instanceof CelError ||
-      (expr.macro === 'all' && observed?.last === false) ||
-      (expr.macro === 'exists' && observed?.last === true)
+      observed?.lastValue instanceof CelError ||
+      (expr.macro === 'all' && observed?.lastValue === false) ||
+      (expr.macro === 'exists' && observed?.lastValue === true)
     const isBinding = expr.macro === 'optMap' || expr.macro === 'optFlatMap' || expr.macro === 'sortBy'
     if (stoppedEarly && observed?.element !== undefined) {
       this.elements.push({ macro: expr.macro, start: expr.start, end: expr.end, element: observed.element })
       this.visit(expr.step)
     } else if (isBinding) this.visit(expr.result)
-    else if (observed === undefined || typeof observed.last === 'boolean') this.visit(expr.range)
-    else this.#add(expr, observed.last)
+    else if (observed === undefined || typeof observed.lastValue === 'boolean') this.visit(expr.range)
+    else this.#add(expr, observed.lastValue)
   }
 
   #add(expr: Expr, value: Result): void {

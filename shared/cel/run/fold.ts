@@ -99,7 +99,7 @@ function step(frame: Frame, fold: Fold, key: Value, value: Result): void {
   frame.locals[fold.accumulator] = fold.step(frame)
   if (frame.trace !== null) {
     const observed = frame.trace.get(fold.id)
-    frame.trace.set(fold.id, { last: null, times: observed?.times ?? 0, element: { key, value } })
+    frame.trace.set(fold.id, { lastValue: null, count: observed?.count ?? 0, element: { key, value } })
   }
   frame.iterations += 1
   if (frame.iterations % cancelCheckInterval === 0 && frame.isCancelled())

@@ -35,8 +35,8 @@ export class CostMeter {
 
 /** A node's last value and evaluation count. A macro body is evaluated once per element. */
 export interface Observed {
-  readonly last: Result
-  readonly times: number
+  readonly lastValue: Result
+  readonly count: number
   /** For a macro: the last element that it visited. */
   readonly element?: ObservedElement
 }
@@ -65,7 +65,7 @@ export interface Frame {
 export type Step = (frame: Frame) => Result
 
 /** Records a node's value in the trace. */
-export function observe(trace: Map<number, Observed>, id: number, last: Result): void {
+export function observe(trace: Map<number, Observed>, id: number, lastValue: Result): void {
   const previous = trace.get(id)
-  trace.set(id, { ...previous, last, times: (previous?.times ?? 0) + 1 })
+  trace.set(id, { ...previous, lastValue, count: (previous?.count ?? 0) + 1 })
 }

@@ -45,7 +45,7 @@ export function parse(source: string, options: SyntaxOptions): Expr {
 
 class Parser extends TokenReader {
   readonly #options: SyntaxOptions
-  readonly #build = new Builder()
+  readonly #builder = new Builder()
   #depth = 0
 
   constructor(tokens: readonly Token[], issues: readonly Issue[], options: SyntaxOptions) {
@@ -81,7 +81,7 @@ class Parser extends TokenReader {
     this.expect(':')
     const whenFalse = this.#expression()
     this.#depth -= 1
-    return this.#build.call(spanBetween(condition, whenFalse, at), operators.conditional, [
+    return this.#builder.call(spanBetween(condition, whenFalse, at), operators.conditional, [
       condition,
       whenTrue,
       whenFalse,
@@ -114,7 +114,7 @@ class Parser extends TokenReader {
     }
     const left = this.#balanced(operator, terms.slice(0, middle + 1), offsets.slice(0, middle))
     const right = this.#balanced(operator, terms.slice(middle + 1), offsets.slice(middle + 1))
-    return this.#build.call(spanBetween(left, right, at), operator, [left, right])
+    return this.#builder.call(spanBetween(left, right, at), operator, [left, right])
   }
 
   #sum(): Expr {
@@ -129,7 +129,7 @@ class Parser extends TokenReader {
       if (operator === undefined) return left
       const at = this.consume().start
       const right = operand()
-      left = this.#build.call(spanBetween(left, right, at), operator, [left, right])
+      left = this.#builder.call(spanBetween(left, right, at), operator, [left, right])
     }
   }
 
@@ -147,7 +147,7 @@ class Parser extends TokenReader {
     const operand = this.#member(this.#primary())
     if (count % 2 === 0) return operand
     const operator = text === '!' ? operators.not : operators.negate
-    return this.#build.call({ at: start, start, end: operand.end }, operator, [operand])
+    return this.#builder.call({ at: start, start, end: operand.end }, operator, [operand])
   }
 
   /** A minus sign directly before a number is part of the literal. */
@@ -185,15 +185,15 @@ class Parser extends TokenReader {
         this.consume()
       }
       const field = this.#fieldName(question)
-      const name = this.#build.literal(spanOf(field), { type: 'string', value: field.text })
-      return this.#build.call({ at, start: operand.start, end: field.end }, operators.optSelect, [
+      const name = this.#builder.literal(spanOf(field), { type: 'string', value: field.text })
+      return this.#builder.call({ at, start: operand.start, end: field.end }, operators.optSelect, [
         operand,
         name,
       ])
     }
     const field = this.#fieldName(this.token)
     if (!this.isNext('('))
-      return this.#build.select({ at, start: operand.start, end: field.end }, operand, field.text)
+      return this.#builder.select({ at, start: operand.start, end: field.end }, operand, field.text)
     const { open, args, end } = this.#arguments()
     return this.#call({ at: open, start: operand.start, end }, field.text, args, operand)
   }
@@ -222,12 +222,12 @@ class Parser extends TokenReader {
     const index = this.#expression(isOptional ? operandStart : indexStart)
     const end = this.expect(']').end
     const operator = isOptional ? operators.optIndex : operators.index
-    return this.#build.call({ at, start: operand.start, end }, operator, [operand, index])
+    return this.#builder.call({ at, start: operand.start, end }, operator, [operand, index])
   }
 
   #call(span: Span, name: string, args: readonly Expr[], target: Expr | null): Expr {
-    const expanded = expandMacro({ name, target, args, span }, this.#build, this.#options.macros)
-    return expanded ?? this.#build.call(span, name, args, target)
+    const expanded = expandMacro({ name, target, args, span }, this.#builder, this.#options.macros)
+    return expanded ?? this.#builder.call(span, name, args, target)
   }
 
   #primary(): Expr {
@@ -257,7 +257,7 @@ class Parser extends TokenReader {
     const token = this.consume()
     const literal: LiteralValue =
       text === 'null' ? { type: 'null' } : { type: 'bool', value: text === 'true' }
-    return this.#build.literal(spanOf(token), literal)
+    return this.#builder.literal(spanOf(token), literal)
   }
 
   #bracketed(): Expr {
@@ -284,7 +284,7 @@ class Parser extends TokenReader {
       return this.#expression()
     })
     const end = this.#closeLiteral(']').end
-    return this.#build.list({ at: open, start: open, end }, elements, optional)
+    return this.#builder.list({ at: open, start: open, end }, elements, optional)
   }
 
   #mapLiteral(): Expr {
@@ -293,10 +293,10 @@ class Parser extends TokenReader {
       const optional = this.#consumeOptional()
       const key = this.#expression()
       const at = this.expect(':').start
-      return { id: this.#build.id(), at, key, value: this.#expression(), optional }
+      return { id: this.#builder.id(), at, key, value: this.#expression(), optional }
     })
     const end = this.#closeLiteral('}').end
-    return this.#build.map({ at: open, start: open, end }, entries)
+    return this.#builder.map({ at: open, start: open, end }, entries)
   }
 
   /** An identifier, a global call, or a message literal `a.b.C{…}`. */
@@ -310,7 +310,7 @@ class Parser extends TokenReader {
     const isCall = this.isNext('(')
     if (reserved.has(first.text) && !isCall)
       this.issues.push({ message: `reserved identifier: ${first.text}`, at: first.start })
-    if (!isCall) return this.#build.ident(spanOf(first), name)
+    if (!isCall) return this.#builder.ident(spanOf(first), name)
     const { open, args, end } = this.#arguments()
     if (reserved.has(first.text))
       this.issues.push({ message: `reserved identifier: ${first.text}`, at: first.start })
@@ -341,10 +341,10 @@ class Parser extends TokenReader {
         throw this.unexpected("{'}', ',', '?', IDENTIFIER, ESC_IDENTIFIER}")
       const field = this.#fieldName(this.token).text
       const colon = this.expect(':').start
-      return { id: this.#build.id(), at: colon, field, value: this.#expression(), optional }
+      return { id: this.#builder.id(), at: colon, field, value: this.#expression(), optional }
     })
     const end = this.expect('}').end
-    return this.#build.struct({ at, start: first.start, end }, typeName, fields)
+    return this.#builder.struct({ at, start: first.start, end }, typeName, fields)
   }
 
   #consumeOptional(): boolean {
@@ -400,16 +400,16 @@ class Parser extends TokenReader {
     if (token.kind === 'double') {
       const value = Number(sign + token.text)
       if (!Number.isFinite(value)) throw syntaxError('invalid double literal', start)
-      return this.#build.literal(span, { type: 'double', value })
+      return this.#builder.literal(span, { type: 'double', value })
     }
     if (token.kind === 'uint') {
       const value = BigInt(token.text.slice(0, -1))
       if (isNegative || value > 0xffffffffffffffffn) throw syntaxError('invalid uint literal', start)
-      return this.#build.literal(span, { type: 'uint', value })
+      return this.#builder.literal(span, { type: 'uint', value })
     }
     const value = isNegative ? -BigInt(token.text) : BigInt(token.text)
     if (BigInt.asIntN(64, value) !== value) throw syntaxError('invalid int literal', start)
-    return this.#build.literal(span, { type: 'int', value })
+    return this.#builder.literal(span, { type: 'int', value })
   }
 
   #quoted(): Expr {
@@ -418,10 +418,10 @@ class Parser extends TokenReader {
     if (token.kind === 'string') {
       const value = unquoteString(token.text)
       if (value === null) throw syntaxError('invalid unicode code point', token.start)
-      return this.#build.literal(span, { type: 'string', value })
+      return this.#builder.literal(span, { type: 'string', value })
     }
     const value = unquoteBytes(token.text)
     if (value === null) throw syntaxError('unable to unescape string', token.start)
-    return this.#build.literal(span, { type: 'bytes', value })
+    return this.#builder.literal(span, { type: 'bytes', value })
   }
 }

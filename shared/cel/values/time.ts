@@ -1,6 +1,6 @@
 import { CelError, DurationValue, TimestampValue } from './value.ts'
 
-const second = 1_000_000_000n
+const nanosPerSecond = 1_000_000_000n
 /** The start of year 1 and the end of year 9999, in seconds since the epoch. */
 const [minSeconds, maxSeconds] = [-62_135_596_800n, 253_402_300_799n]
 
@@ -28,10 +28,11 @@ export const subtractTimes = (a: TimestampValue, b: TimestampValue): DurationVal
   checkDuration(a.nanoseconds - b.nanoseconds)
 
 function floorSeconds(nanoseconds: bigint): bigint {
-  return (nanoseconds - fractionOf(nanoseconds)) / second
+  return (nanoseconds - fractionOf(nanoseconds)) / nanosPerSecond
 }
 
-const fractionOf = (nanoseconds: bigint): bigint => ((nanoseconds % second) + second) % second
+const fractionOf = (nanoseconds: bigint): bigint =>
+  ((nanoseconds % nanosPerSecond) + nanosPerSecond) % nanosPerSecond
 
 /** Formats as RFC 3339 with the original offset and no trailing zeros: `2026-01-02T03:04:05.678Z`. */
 export function printTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
@@ -71,7 +72,7 @@ export function showDuration({ nanoseconds }: DurationValue): string {
   if (nanoseconds === 0n) return '0s'
   const sign = nanoseconds < 0n ? '-' : ''
   const magnitude = nanoseconds < 0n ? -nanoseconds : nanoseconds
-  if (magnitude < second) {
+  if (magnitude < nanosPerSecond) {
     const [unit, digits, name] =
       magnitude < 1000n ? [1n, 0, 'ns'] : magnitude < 1_000_000n ? [1000n, 3, 'µs'] : [1_000_000n, 6, 'ms']
     const fraction = String(magnitude % (unit as bigint))
@@ -79,16 +80,16 @@ export function showDuration({ nanoseconds }: DurationValue): string {
       .replace(/0+$/, '')
     return `${sign}${magnitude / (unit as bigint)}${digits !== 0 && fraction !== '' ? `.${fraction}` : ''}${name}`
   }
-  const seconds = magnitude / second
+  const seconds = magnitude / nanosPerSecond
   const [h, m, s] = [seconds / 3600n, (seconds / 60n) % 60n, seconds % 60n]
-  const tail = `${s}${printFraction(magnitude % second)}s`
+  const tail = `${s}${printFraction(magnitude % nanosPerSecond)}s`
   return `${sign}${h > 0n ? `${h}h${m}m` : m > 0n ? `${m}m` : ''}${tail}`
 }
 
 /** Formats in seconds, like CEL's `string(duration)`: `90s`, `1.5s`. */
 export function printDuration({ nanoseconds }: DurationValue): string {
   // As in cel-go, the sum is a double, so long durations lose precision.
-  const seconds = Number(nanoseconds / second) + Number(nanoseconds % second) / 1e9
+  const seconds = Number(nanoseconds / nanosPerSecond) + Number(nanoseconds % nanosPerSecond) / 1e9
   return `${plainDecimal(seconds)}s`
 }
 
@@ -123,7 +124,7 @@ export function parseTimestamp(text: string): TimestampValue | CelError | null {
   if (offset === null) return null
   const fraction = BigInt((match[7] ?? '').padEnd(9, '0').slice(0, 9))
   const epochSeconds = BigInt(date.getTime() / 1000) - BigInt(offset * 60)
-  return createTimestamp(epochSeconds * second + fraction, offset)
+  return createTimestamp(epochSeconds * nanosPerSecond + fraction, offset)
 }
 
 function parseRfc3339Offset(zone: string): number | null {
@@ -140,9 +141,9 @@ const units: ReadonlyMap<string, bigint> = new Map([
   ['µs', 1000n],
   ['μs', 1000n],
   ['ms', 1_000_000n],
-  ['s', second],
-  ['m', 60n * second],
-  ['h', 3600n * second],
+  ['s', nanosPerSecond],
+  ['m', 60n * nanosPerSecond],
+  ['h', 3600n * nanosPerSecond],
 ])
 
 const durationPattern = /^[+-]?(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+$/

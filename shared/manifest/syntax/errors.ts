@@ -93,12 +93,12 @@ function likelyCause(
 }
 
 /** Replaces the offending tab and tabs that start a line. Others may be content, such as a Makefile. */
-function replaceTabs(text: string, from: number, offending: number): ManifestProblem['fix'] {
+function replaceTabs(text: string, from: number, errorOffset: number): ManifestProblem['fix'] {
   const edits: TextEdit[] = []
   const tabs = /\t[ \t]*/g
   tabs.lastIndex = from
   for (const { 0: run, index } of text.matchAll(tabs)) {
-    if (index !== offending && text[index - 1] !== '\n') continue
+    if (index !== errorOffset && text[index - 1] !== '\n') continue
     const insert = text[index - 1] === '-' ? ' ' : run.replaceAll('\t', '  ')
     if (edits.push({ from: index, to: index + run.length, insert }) >= maxTabEdits) break
   }

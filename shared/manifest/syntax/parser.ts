@@ -33,12 +33,12 @@ export class Parser {
     const cursor = this.#cursor
     cursor.skip()
     if (cursor.isAtDocumentEnd) return null
-    const canOpen = cursor.isFirstOnLine || position !== 'afterKey'
-    if (canOpen) cursor.rejectTab()
+    const allowsBlock = cursor.isFirstOnLine || position !== 'afterKey'
+    if (allowsBlock) cursor.rejectTab()
     if (!this.#isInside(indent, position)) return null
     const { column, lineStart } = cursor
-    if (canOpen && cursor.isAtIndicator('-')) return this.#blockList(column)
-    if (canOpen && cursor.isAtIndicator('?')) return this.#blockMap(column, null)
+    if (allowsBlock && cursor.isAtIndicator('-')) return this.#blockList(column)
+    if (allowsBlock && cursor.isAtIndicator('?')) return this.#blockMap(column, null)
     const properties = this.#nodes.properties(false)
     if (properties !== null && (cursor.isFirstOnLine || cursor.isAtEnd)) {
       if (propertyLines === 2) throw cursor.error('property', properties.from)
@@ -46,7 +46,7 @@ export class Parser {
     }
     const node = this.#inlineNode(properties, indent, false)
     if (!this.#isAtColon()) return node
-    if (!canOpen) throw cursor.error('extraColon')
+    if (!allowsBlock) throw cursor.error('extraColon')
     if (cursor.lineStart !== lineStart) throw cursor.error('missingColon', node.from)
     return this.#blockMap(column, node)
   }

@@ -133,8 +133,9 @@ export function scanBlock(cursor: Cursor, parentIndent: number): string {
   const { offset: start, char: indicator } = cursor
   const options = blockHeader.exec(cursor.readRestOfLine())?.[1]
   if (options === undefined) throw cursor.error('blockHeader', start)
-  const step = Number(options.replace(/[-+]/, ''))
-  const indent = step > 0 ? Math.max(parentIndent, 0) + step : detectIndent(cursor, parentIndent)
+  const explicitIndent = Number(options.replace(/[-+]/, ''))
+  const indent =
+    explicitIndent > 0 ? Math.max(parentIndent, 0) + explicitIndent : detectIndent(cursor, parentIndent)
   const value = new TextBuffer()
   let previous: string | null = null
   for (;;) {
@@ -143,11 +144,11 @@ export function scanBlock(cursor: Cursor, parentIndent: number): string {
     // The line break after the header is not content.
     const breaks = previous === null ? gap.breaks.slice(1) : gap.breaks
     if (cursor.isAtEnd || cursor.column < indent) {
-      const keeps = options.includes('+')
-      cursor.offset = keeps ? gap.lastBreak : offset
+      const keepsBreaks = options.includes('+')
+      cursor.offset = keepsBreaks ? gap.lastBreak : offset
       cursor.lineStart = lineStart
       const clipped = previous === null || options.includes('-') ? '' : breaks.charAt(0)
-      return value.toString() + (keeps ? breaks : clipped)
+      return value.toString() + (keepsBreaks ? breaks : clipped)
     }
     const line = cursor.readRestOfLine()
     value.add(indicator === '>' && isFoldable(previous) && isFoldable(line) ? fold(breaks) : breaks)

@@ -19,7 +19,7 @@ const celPolicy = (spec: object = {}): KubeObject =>
       ...spec,
     },
   })
-const pattern = (kinds: readonly string[], failureAction = 'Enforce'): KubeObject =>
+const patternPolicy = (kinds: readonly string[], failureAction = 'Enforce'): KubeObject =>
   createObject('kyverno.io/v1', 'ClusterPolicy', 'labels', {
     spec: {
       rules: [
@@ -50,7 +50,7 @@ it.each([
 })
 
 it('reports a rule that cannot be evaluated as unknown', () => {
-  expect(audit([pattern(['Pod'])])).toMatchObject({
+  expect(audit([patternPolicy(['Pod'])])).toMatchObject({
     evaluations: 0,
     findings: [{ rule: 'team', effect: 'unknown', message: expect.stringContaining('dry run') }],
   })
@@ -69,9 +69,9 @@ it('defers to a generated native policy only if that policy is bound', () => {
 })
 
 it.each([
-  ['stops matching', [pattern(['Pod'])], [pattern(['Service'])], ['uncovered']],
-  ['starts matching', [], [pattern(['Pod'])], ['unknown']],
-  ['stops enforcing', [pattern(['Pod'])], [pattern(['Pod'], 'Audit')], ['unknown', 'unenforced']],
+  ['stops matching', [patternPolicy(['Pod'])], [patternPolicy(['Service'])], ['uncovered']],
+  ['starts matching', [], [patternPolicy(['Pod'])], ['unknown']],
+  ['stops enforcing', [patternPolicy(['Pod'])], [patternPolicy(['Pod'], 'Audit')], ['unknown', 'unenforced']],
 ])('reports the impact of a pattern rule that %s', (_, before, after, types) => {
   expect(compareResults(audit(before, true), audit(after, true)).map(({ type }) => type)).toEqual(types)
 })

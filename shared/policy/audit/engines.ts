@@ -206,9 +206,9 @@ export class EngineAuditor {
           ...evaluate('audit', ({ webhook }) => webhook === null),
         ]
       : evaluate('audit', check => matchesOperation(check, 'CREATE') === (request.operation === 'CREATE'))
-    const unscanned = findDisabledChecks(results)
-    if (unscanned.size === 0) return results
-    const retried = evaluate('admission', check => unscanned.has(check))
+    const disabledChecks = findDisabledChecks(results)
+    if (disabledChecks.size === 0) return results
+    const retried = evaluate('admission', check => disabledChecks.has(check))
     for (const { binding } of findDisabledChecks(retried))
       if (binding !== null)
         this.#uncertainties.add(

@@ -77,7 +77,7 @@ function policyRow(
       ...managersFact(policy.writers),
     ],
     problems,
-    changedAt: Math.max(0, ...writers.map(({ at }) => at)),
+    changedAt: Math.max(0, ...writers.map(({ writtenAt }) => writtenAt)),
     tools: ['audit', 'playground'],
   }
 }

@@ -66,14 +66,14 @@ export function* checkSteps(sources: FindingSources): Steps<CheckResults> {
   const fullInput = yield* buildCheckInput(sources)
   const { input, notes } = limitInput(fullInput)
   const drafts = deduplicate((yield* mapSteps(checks, check => check(input))).flat())
-  const byRank = (list: readonly FindingDraft[]): readonly FindingDraft[] =>
+  const sortBySeverity = (list: readonly FindingDraft[]): readonly FindingDraft[] =>
     list.toSorted((a, b) => rankOf(a) - rankOf(b))
   // Engine findings are omitted first, so that they cannot hide a finding that sets the exit code.
-  const sorted = [...byRank(drafts), ...byRank(deduplicate(checkEngines(input)))]
+  const sorted = [...sortBySeverity(drafts), ...sortBySeverity(deduplicate(checkEngines(input)))]
   // Deduplicate: kinds from two API groups can produce the same note, and views use notes as keys.
   const engineNotes = [...new Set(engineGaps(input))]
   return {
-    findings: yield* mapSteps(byRank(sorted.slice(0, maxFindings)), toFinding),
+    findings: yield* mapSteps(sortBySeverity(sorted.slice(0, maxFindings)), toFinding),
     omitted: Math.max(0, sorted.length - maxFindings),
     notes: [
       ...new Set([

@@ -298,8 +298,8 @@ function collectParts(
     const observed = trace.get(expr.id)
     const key = `${start} ${end}`
     if (observed !== undefined && end > start && expr.kind !== 'literal' && !parts.has(key)) {
-      const { last } = observed
-      parts.set(key, { start, end, text: formatter.value(last, expr) })
+      const { lastValue } = observed
+      parts.set(key, { start, end, text: formatter.value(lastValue, expr) })
     }
     stack.push(...[...childrenOf(expr)].reverse())
   }

@@ -30,7 +30,7 @@ export interface ExpressionIssue {
   readonly field: string
   readonly message: string
   /** Offset in the expression, or -1. */
-  readonly at: number
+  readonly offset: number
   /** The kinds for which type checking fails. Null for a compile error, which the API server rejects. */
   readonly kinds: readonly string[] | null
 }
@@ -86,8 +86,8 @@ export function checkExpressions(
     for (const issue of findIssues(texts, new PolicyCompiler({ ...options, typed }))) {
       // The type checker does not declare authorizer.requestResource, although it exists at run time.
       const source = texts.find(({ field }) => field === issue.field)?.source ?? ''
-      if (failedFields.has(issue.field) || source.startsWith('.requestResource', issue.at)) continue
-      const key = `${issue.field} ${issue.at}`
+      if (failedFields.has(issue.field) || source.startsWith('.requestResource', issue.offset)) continue
+      const key = `${issue.field} ${issue.offset}`
       const existing = warnings.get(key)
       warnings.set(key, { ...(existing ?? issue), kinds: [...new Set([...(existing?.kinds ?? []), kind])] })
     }
@@ -101,7 +101,7 @@ function findIssues(texts: readonly ExpressionText[], compiler: PolicyCompiler):
       ? compiler.compile(role === 'policyMatchCondition' ? 'newPolicyMatchCondition' : role, source)
       : compiler.addVariable(name, source)
   return texts.flatMap(text =>
-    compile(text).issues.map(({ message, at }) => ({ field: text.field, message, at, kinds: null })),
+    compile(text).issues.map(({ message, at }) => ({ field: text.field, message, offset: at, kinds: null })),
   )
 }
 

@@ -6,7 +6,7 @@ import { expect, realistic, test } from '../realistic.ts'
 const index = 297
 const policy = realistic.policies[index] ?? ''
 
-async function realError(cluster: Cluster): Promise<string> {
+async function getDenialError(cluster: Cluster): Promise<string> {
   const namespace = realistic.namespaces.find(name => name.startsWith(`tenant-${policy.split('-')[0]}-`))
   const labels = { [`reserved-${index}`]: 'yes' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'app', image: 'app:1' }] } }
@@ -27,7 +27,7 @@ test('opens the rule behind a kubectl error with a shortcut, a paste and Enter',
   cluster,
   openOverview,
 }) => {
-  const error = await realError(cluster)
+  const error = await getDenialError(cluster)
   await openOverview()
   await pasteError(page, error)
   await page.keyboard.press('Enter')
@@ -51,7 +51,7 @@ test('opens the rule behind a kubectl error with a shortcut, a paste and Enter',
 })
 
 test('shows the policy name to a user who cannot list policies', async ({ page, cluster, openOverview }) => {
-  const error = await realError(cluster)
+  const error = await getDenialError(cluster)
   await openOverview('team')
   await pasteError(page, error)
   await expect(paletteStatus(page)).toContainText(`Could not look up ValidatingAdmissionPolicy ${policy}`)

@@ -28,19 +28,19 @@ for (const release of ['release-1', 'release-2']) {
   })
 
   test(`reads the settings, port forward, drafts and history of ${release}`, async () => {
-    const released = JSON.parse(await readFile(join(recordedDir, 'settings.json'), 'utf8'))
+    const savedSettings = JSON.parse(await readFile(join(recordedDir, 'settings.json'), 'utf8'))
     const app = await startApp({ dataFolder: await createHome(recordedDir) })
     const client = await connectClient(app.url)
-    const first = () => true
+    const anyState = () => true
     try {
-      expect(await client.open('settings.get', {}).until(first)).toMatchObject(released)
-      expect(await client.open('forwards.list', {}).until(first)).toMatchObject({
+      expect(await client.open('settings.get', {}).until(anyState)).toMatchObject(savedSettings)
+      expect(await client.open('forwards.list', {}).until(anyState)).toMatchObject({
         forwards: [{ ref: { name: 'web' }, phase: 'stopped', ports: [{ remote: 8080 }] }],
       })
       await client.call('contexts.open', { context: 'sample' })
       await client.open('resources.discovery', { context: 'sample' }).until(({ readAt }) => readAt > 0)
       for (const { id } of await client.open('writes.drafts', {}).until(drafts => drafts.length === 2))
-        expect(await client.open('writes.draft', { id }).until(first)).toMatchObject({
+        expect(await client.open('writes.draft', { id }).until(anyState)).toMatchObject({
           text: expect.stringMatching(/^# Unsent: Grüße\n.*kind: ConfigMap/s),
           choices: { name: 'replace', fieldValidation: 'Warn', namespace: 'shop' },
         })

@@ -60,9 +60,9 @@ async function compare(paths: readonly string[], readersByName: Readonly<Record<
   const rejected = []
   for (const { kubectl, path } of accepted)
     for (const [reader, read] of Object.entries(readersByName)) {
-      const ours = await read(path)
-      if (ours.error !== undefined) rejected.push({ path, reader, error: ours.error })
-      else if (!matchesKubectl(ours, kubectl))
+      const actual = await read(path)
+      if (actual.error !== undefined) rejected.push({ path, reader, error: actual.error })
+      else if (!matchesKubectl(actual, kubectl))
         different.push({ path, reader, text: readFileSync(path, 'utf8').slice(0, 3000) })
     }
   return { accepted, different, rejected }

@@ -59,8 +59,8 @@ function createTemplate(now: number): Template {
     qosClass: 'Burstable',
   }
   const shared = withManagers(base, [
-    { manager: 'kube-controller-manager', at: now, fields: { spec } },
-    { manager: 'kubelet', subresource: 'status', at: now, fields: { status } },
+    { manager: 'kube-controller-manager', time: now, fields: { spec } },
+    { manager: 'kubelet', subresource: 'status', time: now, fields: { status } },
   ])
   return { spec, status, managedFields: shared.metadata.managedFields ?? [] }
 }

@@ -174,8 +174,9 @@ export class AuditSession {
     const ownEngines = this.#engines()
     const findings =
       ownEngines === undefined ? [] : (await this.findings()).filter(({ engine }) => engine !== undefined)
-    const added = engines ?? (ownEngines && { engines: { ...ownEngines, findings }, countsEngines: true })
-    const job = { type: 'exportAudit', format, remarks: { ...this.remarks(), ...added } } as const
+    const engineResults =
+      engines ?? (ownEngines && { engines: { ...ownEngines, findings }, countsEngines: true })
+    const job = { type: 'exportAudit', format, caveats: { ...this.getCaveats(), ...engineResults } } as const
     const file = await this.#readResults(job, signal)
     return { ...file, text: maskTexts(file.text, this.#loader.loadedSecrets()) }
   }
@@ -221,7 +222,7 @@ export class AuditSession {
     return { ...engines, notEvaluated, gaps: [...new Set([...engines.gaps, ...this.#engineGaps])] }
   }
 
-  remarks(): AuditCaveats {
+  getCaveats(): AuditCaveats {
     const gaps = this.#gaps.map(({ message }) => message)
     return {
       gaps: this.#state === 'done' ? gaps : [...gaps, formatIncompleteMessage(this.#done, this.#total)],

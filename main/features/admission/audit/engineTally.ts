@@ -19,10 +19,10 @@ export class EngineTally {
   /** Shares its entries with `#notEvaluated`. */
   readonly #byObject = new Map<string, NotEvaluated[]>()
   readonly #gaps = new Set<string>()
-  #policies: number | null = null
+  #policyCount: number | null = null
 
   begin({ isInstalled, policyCount, gaps }: EngineAuditor): void {
-    this.#policies = isInstalled ? policyCount : null
+    this.#policyCount = isInstalled ? policyCount : null
     this.#gaps.clear()
     this.addGaps(gaps)
   }
@@ -63,10 +63,10 @@ export class EngineTally {
 
   /** Null if the cluster has no policy engine. */
   result(): EngineAudit | null {
-    if (this.#policies === null) return null
+    if (this.#policyCount === null) return null
     const { totals } = this.#tally
     return {
-      policies: this.#policies,
+      policies: this.#policyCount,
       totals,
       notEvaluated: [...this.#notEvaluated.values()].map(entry => ({ ...entry })),
       gaps: [...this.#gaps],

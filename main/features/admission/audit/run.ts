@@ -62,7 +62,7 @@ export class AuditRun {
   #resources: readonly ResourceInfo[] = []
   #engineResources: readonly string[] = []
   #engineNames: readonly string[] = []
-  #policies = 0
+  #policyCount = 0
   #skipsSecrets = false
 
   /** @param isCancelled returns true if the current batch was canceled, in which case it is not counted */
@@ -78,7 +78,7 @@ export class AuditRun {
     const { review } = this.#config
     const scenarios = this.#createScenarios(cluster, () => undefined)
     const last = scenarios[1] ?? scenarios[0]
-    this.#policies = policyKinds
+    this.#policyCount = policyKinds
       .map(kind => last.cluster.objects(admissionKindQuery(kind)))
       .reduce((count, list) => count + (list.state === 'known' ? list.items.length : 0), 0)
     for (const kind of bindingKinds) last.cluster.objects(admissionKindQuery(kind))
@@ -93,12 +93,12 @@ export class AuditRun {
     ]
     const byName = new Map(native.map(info => [resourceName(info), info]))
     const rules = scenarios.flatMap(({ engines }) => engines.rules)
-    const added = engineRuleResources(cluster, rules).filter(info => !byName.has(resourceName(info)))
-    for (const info of added) byName.set(resourceName(info), info)
+    const engineOnly = engineRuleResources(cluster, rules).filter(info => !byName.has(resourceName(info)))
+    for (const info of engineOnly) byName.set(resourceName(info), info)
     // Listing Secrets raises alerts in many clusters, so reviews skip them.
     if (review !== undefined) this.#skipsSecrets = byName.delete('/secrets')
     this.#resources = [...byName.values()].sort((a, b) => (review ? ownerDepth(a) - ownerDepth(b) : 0))
-    this.#engineResources = added.map(resourceName)
+    this.#engineResources = engineOnly.map(resourceName)
     this.#byKind.clear()
     for (const info of this.#resources) this.#byKind.set(`${apiVersionOf(info)} ${info.kind}`, info)
     return this.#progress(getDependencies())
@@ -168,7 +168,7 @@ export class AuditRun {
     info: ResourceInfo,
     native: readonly ObjectAuditResult[],
     engines: readonly ObjectAuditResult[],
-    sources: EngineAuditor,
+    engineAuditor: EngineAuditor,
   ): void {
     const add = (
       tally: Pick<AuditTally, 'add' | 'findings'>,
@@ -177,7 +177,7 @@ export class AuditRun {
     ): void => {
       const [before = [], after] = results.map(({ findings }) => findings)
       const newFindings = (after === undefined ? before : compareFindings(before, after)).map(item =>
-        sources.withSource(item),
+        engineAuditor.withSource(item),
       )
       const previousCount = tally.findings.length
       tally.add(
@@ -191,9 +191,9 @@ export class AuditRun {
     add(this.#engines, engines, engines.some(({ coverage }) => coverage.length > 0) ? 1 : 0)
   }
 
-  exportFile(format: 'csv' | 'json' | 'sarif', remarks: AuditCaveats): AuditFile {
+  exportFile(format: 'csv' | 'json' | 'sarif', caveats: AuditCaveats): AuditFile {
     const { findings, totals } = this.#tally
-    const report = { ...remarks, findings, totals }
+    const report = { ...caveats, findings, totals }
     const formatter = { csv: formatAuditCsv, json: formatAuditJson }
     const text = format === 'sarif' ? formatAuditSarif(report, version) : formatter[format](report)
     return { name: `audit.${format}`, mediaType: mediaTypes[format], text }
@@ -277,7 +277,7 @@ export class AuditRun {
       isWaiting: this.#isWaiting(dependencies),
       resources: this.#resources,
       engineResources: this.#engineResources,
-      policies: this.#policies,
+      policies: this.#policyCount,
       engines: this.#engines.result(),
       engineNames: this.#engineNames,
       queries: [],

@@ -2,16 +2,16 @@ import { expect, it } from 'vitest'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import { rbacCause } from './builtIn.ts'
 
-const denied =
+const forbiddenText =
   'is forbidden: User "ada" cannot get resource "secrets" in API group "" in the namespace "shop"'
-const named = `Error from server (Forbidden): secrets "db.key" ${denied}`
+const namedError = `Error from server (Forbidden): secrets "db.key" ${forbiddenText}`
 
 it.each([
-  ['a named object', named, ['db.key']],
-  ['JSON', JSON.stringify({ message: named }), ['db.key']],
-  ['wrapped lines', named.replace(/.{7}/g, '$&\n'), ['db.key']],
-  ['a quoted file name', `error when reading "app.yaml": secrets ${denied}`, ['']],
-  ['two errors', `${named}\nsecrets ${denied}`, ['db.key', '']],
+  ['a named object', namedError, ['db.key']],
+  ['JSON', JSON.stringify({ message: namedError }), ['db.key']],
+  ['wrapped lines', namedError.replace(/.{7}/g, '$&\n'), ['db.key']],
+  ['a quoted file name', `error when reading "app.yaml": secrets ${forbiddenText}`, ['']],
+  ['two errors', `${namedError}\nsecrets ${forbiddenText}`, ['db.key', '']],
 ])('reads the object name of a Forbidden error: %s', (_, text, names) => {
   expect(findDenials(text).flatMap(denial => rbacCause(denial).targets)).toMatchObject(
     names.map(name => ({
@@ -20,12 +20,15 @@ it.each([
   )
 })
 
-it.each([named, JSON.stringify({ message: named })])('keeps the spaces in a user name: %s', text => {
-  const denials = findDenials(text.replace('ada', 'Platform Operator'))
-  expect(denials.flatMap(denial => rbacCause(denial).targets)).toMatchObject([
-    { request: { subject: 'User:Platform Operator' } },
-  ])
-})
+it.each([namedError, JSON.stringify({ message: namedError })])(
+  'keeps the spaces in a user name: %s',
+  text => {
+    const denials = findDenials(text.replace('ada', 'Platform Operator'))
+    expect(denials.flatMap(denial => rbacCause(denial).targets)).toMatchObject([
+      { request: { subject: 'User:Platform Operator' } },
+    ])
+  },
+)
 
 it.each([
   '',
@@ -45,7 +48,7 @@ it.each([
     for (const pattern of [`.{1,${width}}`, `.{1,${width + 20}}(?: |$)`]) {
       const lines = text.match(new RegExp(pattern, 'g')) ?? []
       const log = lines.map((line, index) => prefix.replace('N', String(index + 8)) + line).join('\r\n')
-      for (const form of [log, `$ ./deploy.sh\n${log}\n$ `])
-        expect(findDenials(form).map(rbacCause), form).toEqual(expected)
+      for (const variant of [log, `$ ./deploy.sh\n${log}\n$ `])
+        expect(findDenials(variant).map(rbacCause), variant).toEqual(expected)
     }
 })

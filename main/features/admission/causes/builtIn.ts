@@ -93,7 +93,7 @@ export function podSecurityCause(denial: Denial, sources: Sources): DenialCause 
       const key = `pod-security.kubernetes.io/${mode}`
       return `${textAt(labels, key)}:${textAt(labels, `${key}-version`) || 'latest'}` === level
     })
-  const namespaces = sources.readKind('', 'Namespace', { form: 'metadata' })
+  const namespaces = sources.readKind('', 'Namespace', { format: 'metadata' })
   const subject = denial.namespace ? `Namespace ${denial.namespace}` : `Namespace with Pod Security ${level}`
   // A user who cannot list namespaces can often still read their own.
   if (namespaces.state === 'unreadable' && denial.namespace !== '')

@@ -35,10 +35,10 @@ const selections = (text: string): readonly string[] =>
     ),
   )
 
-const denied = (webhook: string, message: string): string =>
+const webhookDenial = (webhook: string, message: string): string =>
   `Error from server: admission webhook "${webhook}" denied the request: ${message}`
 
-const legacy = denied(
+const kyvernoDenial = webhookDenial(
   'validate.kyverno.svc-fail',
   `
 
@@ -51,18 +51,18 @@ always-deny-pattern:
   agent-services: 'validation error: Agents need an approval. rule agent-services failed at path /metadata/labels/'
 `,
 )
-const legacyRules = [
+const kyvernoRules = [
   'ClusterPolicy/host-access rules[0].validate.cel.expressions[0]',
   'Policy/shop/always-deny-pattern rules[0]',
 ]
-const code = 'targets[0].code[0].source'
+const sourcePath = 'targets[0].code[0].source'
 
 test.each([
-  ['a ClusterPolicy and a Policy', legacy, legacyRules],
-  ['the same in a JSON log line', JSON.stringify({ error: legacy }), legacyRules],
+  ['a ClusterPolicy and a Policy', kyvernoDenial, kyvernoRules],
+  ['the same in a JSON log line', JSON.stringify({ error: kyvernoDenial }), kyvernoRules],
   [
     'two ValidatingPolicies',
-    denied(
+    webhookDenial(
       'vpol.validate.kyverno.svc-fail',
       'Policy no-debug failed: Trace mode is not allowed.; Policy keep-owned error: x',
     ),
@@ -70,20 +70,20 @@ test.each([
   ],
   [
     'two constraints',
-    denied(
+    webhookDenial(
       'validation.gatekeeper.sh',
       '[prod-labels] Label [team] is required.\n[pinned-images] hostNetwork is not allowed.',
     ),
     [
       expect.stringMatching(/^ConstraintTemplate\/needslabels NeedsLabels\/prod-labels targets\[0\].*rego$/),
-      `ConstraintTemplate/pinnedimages PinnedImages/pinned-images ${code}.validations[1]`,
+      `ConstraintTemplate/pinnedimages PinnedImages/pinned-images ${sourcePath}.validations[1]`,
     ],
   ],
   [
     'warnings',
     'Warning: [dev-replicas] Too many.\nWarning: Policy prod-team failed: No.\nWarning: policy config-owner.team-label: No.',
     [
-      `ConstraintTemplate/replicalimit ReplicaLimit/dev-replicas ${code}.validations[0]`,
+      `ConstraintTemplate/replicalimit ReplicaLimit/dev-replicas ${sourcePath}.validations[0]`,
       'ValidatingPolicy/prod-team validations[0]',
       'ClusterPolicy/config-owner rules[0].validate.cel.expressions[0]',
     ],
@@ -96,9 +96,9 @@ test.each([
   [
     'a policy that Gatekeeper generated',
     "ValidatingAdmissionPolicy 'gatekeeper-replicalimit' with binding 'gatekeeper-replicalimit-replica-limit' denied request: No",
-    [`ConstraintTemplate/replicalimit ReplicaLimit/replica-limit ${code}.validations[0]`],
+    [`ConstraintTemplate/replicalimit ReplicaLimit/replica-limit ${sourcePath}.validations[0]`],
   ],
-  ['an unknown constraint', denied('validation.gatekeeper.sh', '[deleted] No.'), ['webhook']],
+  ['an unknown constraint', webhookDenial('validation.gatekeeper.sh', '[deleted] No.'), ['webhook']],
   ['a failed call', 'failed calling webhook "validation.gatekeeper.sh": [prod-labels] timeout', ['webhook']],
 ])('finds the cause for %s', (_, text, expected) => {
   expect(selections(text)).toEqual(expected)

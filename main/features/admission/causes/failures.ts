@@ -20,7 +20,7 @@ const apiServices = { group: 'apiregistration.k8s.io', kind: 'APIService' }
 export function failureCause(denial: Denial, sources: Sources, releases: RevisionReader): DenialCause | null {
   const { failure } = denial.attribution
   const find = ({ group, kind }: typeof crds, namePattern: string, detail: string): DenialCause => {
-    const list = sources.readKind(group, kind, { form: 'metadata' })
+    const list = sources.readKind(group, kind, { format: 'metadata' })
     const resource = { group, version: 'v1', resource: `${kind.toLowerCase()}s` }
     const targets = itemsOf(list)
       .map(({ metadata }) => metadata.name)

@@ -22,8 +22,8 @@ export class BackgroundSources {
   readonly #clock: Clock
   readonly #onChange: () => void
   readonly #release: () => void
-  #stored: ServingCertificates | null = null
-  #presented: CertificateProber | null = null
+  #secretCerts: ServingCertificates | null = null
+  #prober: CertificateProber | null = null
 
   constructor(api: ApiClient, worker: AdmissionWorker, clock: Clock, onChange: () => void) {
     const { calls, release } = ObservedCalls.acquire(api, clock, onChange)
@@ -36,50 +36,50 @@ export class BackgroundSources {
   }
 
   readSecrets(): void {
-    this.#stored ??= new ServingCertificates(this.#api, this.#clock, this.#onChange)
+    this.#secretCerts ??= new ServingCertificates(this.#api, this.#clock, this.#onChange)
   }
 
   /** Starts or restarts the TLS handshakes. */
   probeServers(openPort: OpenPort): void {
-    this.#presented?.close()
-    this.#presented = new CertificateProber(this.#api, openPort, this.#clock, this.#onChange)
+    this.#prober?.close()
+    this.#prober = new CertificateProber(this.#api, openPort, this.#clock, this.#onChange)
   }
 
   /** Starts loading the data needed for the current webhooks and policies. */
   update(input: CheckInput): void {
     const { webhooks } = input.webhooks
-    this.#stored?.update(webhooks, ({ webhook }) =>
+    this.#secretCerts?.update(webhooks, ({ webhook }) =>
       input.getObject(
         webhook.phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration',
         webhook.configuration,
       ),
     )
-    this.#presented?.update(webhooks)
+    this.#prober?.update(webhooks)
     this.trials.update(input)
   }
 
   getServingCertificate(entry: WebhookEntry): ServingCertificate {
-    const presented = this.#presented?.get(entry)
+    const presented = this.#prober?.get(entry)
     if (presented?.state === 'known') return presented
     // Fall back to the certificate in the Secret.
-    const stored = this.#stored?.get(entry)
+    const stored = this.#secretCerts?.get(entry)
     return stored?.state === 'known' ? stored : (presented ?? stored ?? { state: 'notChecked' })
   }
 
   /** The number of pending reads. */
   get loading(): number {
     const { metricsPoller, warnings } = this.calls
-    const certificates = (this.#stored?.pendingCount ?? 0) + (this.#presented?.pendingCount ?? 0)
-    return Number(metricsPoller.note.state === 'notRead') + Number(!warnings.isLoaded) + certificates
+    const certificates = (this.#secretCerts?.pendingCount ?? 0) + (this.#prober?.pendingCount ?? 0)
+    return Number(metricsPoller.status.state === 'notRead') + Number(!warnings.isLoaded) + certificates
   }
 
   get notes(): readonly string[] {
-    const certificates = this.#presented?.notes ?? [this.#stored === null ? notCheckedNote : notProbedNote]
+    const certificates = this.#prober?.notes ?? [this.#secretCerts === null ? notCheckedNote : notProbedNote]
     return [...certificates, this.calls.warnings.gap, ...this.trials.notes].filter(note => note !== '')
   }
 
   close(): void {
     this.#release()
-    for (const source of [this.trials, this.#stored, this.#presented]) source?.close()
+    for (const source of [this.trials, this.#secretCerts, this.#prober]) source?.close()
   }
 }

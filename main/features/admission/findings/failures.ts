@@ -123,11 +123,12 @@ function policyFailure(
   const isParameter = id.startsWith('parameter-')
   const isBlocking =
     severity === 'high' && policy.failurePolicy.value !== 'Ignore' && (isEnforcing || isParameter)
-  const missing = id === 'parameter-missing' && params.type === 'resolved' ? params : undefined
-  const lookup = missing?.lookup.name && !missing.lookup.perNamespace ? missing.lookup : undefined
+  const missingParam = id === 'parameter-missing' && params.type === 'resolved' ? params : undefined
+  const lookup =
+    missingParam?.lookup.name && !missingParam.lookup.perNamespace ? missingParam.lookup : undefined
   // A missing optional per-namespace parameter only means that the namespace has not opted in.
-  if (!isBlocking && (!isEnforcing || !isParameter || missing?.lookup.perNamespace)) return null
-  const namespaces = missing?.missingIn ?? getAffectedNamespaces(reach)
+  if (!isBlocking && (!isEnforcing || !isParameter || missingParam?.lookup.perNamespace)) return null
+  const namespaces = missingParam?.missingIn ?? getAffectedNamespaces(reach)
   const rules =
     params.type !== 'kindNotServed' && binding.match?.rules.length ? binding.match.rules : policy.match.rules
   return {

@@ -45,9 +45,9 @@ export function openFindings(
 ): OpenState<FindingsOptIns, { readonly view: FindingsView; readonly report: FailureReport }> {
   const { api, clock, worker, decode, wrapSources, secretReadOptIns, serverProbeOptIns } = options
   const live = new LiveView({ ...options, debounceMs })
-  const expressions = live.own(new WorkerExpressions(worker, live.onChange))
-  const background = live.own(new BackgroundSources(api, worker, clock, live.onChange))
-  const crds = live.own(new CrdSummaryWatch(live))
+  const expressions = live.register(new WorkerExpressions(worker, live.onChange))
+  const background = live.register(new BackgroundSources(api, worker, clock, live.onChange))
+  const crds = live.register(new CrdSummaryWatch(live))
   const applyOptIns = ({ readsSecrets, probesServers }: FindingsOptIns): void => {
     if (readsSecrets === true) secretReadOptIns.add(api)
     if (probesServers === true) serverProbeOptIns.add(api)
@@ -66,13 +66,13 @@ export function openFindings(
     const { checkInput, ...result } = await slicer.run(
       findingSteps(wrapSources(crds.apply(sources)), { decode, expressions, minor }, background),
     )
-    const { done, wanted } = background.trials.progress
-    const { metrics, note } = background.calls.metricsPoller
+    const { done, total } = background.trials.progress
+    const { metrics, status } = background.calls.metricsPoller
     const view: FindingsView = {
       ...result,
       // Stay in the loading state if data arrived while the checks were running.
       loading: result.loading || before.loading || expressions.completedJobs - before.completedJobs,
-      trials: { total: wanted, done: Math.min(done, before.done) },
+      trials: { total, done: Math.min(done, before.done) },
       readsSecrets: secretReadOptIns.has(api),
       probesServers: serverProbeOptIns.has(api),
       webhooks: checkInput.health,
@@ -80,7 +80,7 @@ export function openFindings(
         id,
         counts: metrics?.series.get(`policy/${id}`) ?? null,
       })),
-      metrics: note,
+      metrics: status,
     }
     await slicer.pause()
     return { view, report: admissionFailures(view, checkInput) }

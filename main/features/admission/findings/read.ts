@@ -111,6 +111,6 @@ function findEngines(sources: Sources, input: FindingSources): Steps<readonly En
   return detectEngines({
     objects: kinds.flatMap(itemsOf),
     served: sources.served,
-    read: info => sources.read({ info, form: 'metadata' }),
+    read: info => sources.read({ info, format: 'metadata' }),
   })
 }

@@ -95,10 +95,10 @@ export class Trials {
     return [...this.#results.values()].flatMap(({ trials }) => trials)
   }
 
-  get progress(): { readonly done: number; readonly wanted: number } {
+  get progress(): { readonly done: number; readonly total: number } {
     return {
       done: this.#tasks.filter(({ key }) => this.#results.has(key)).length,
-      wanted: this.#tasks.length,
+      total: this.#tasks.length,
     }
   }
 

@@ -70,7 +70,7 @@ function webhookFailure(
     effect: isBlocking ? 'blocked' : 'bypassed',
     title: isBlocking ? formatBlockedTitle(webhook.rules, reach, namespaces, input) : `${subject} bypassed`,
     detail: `Webhook ${webhook.name} is failing: ${reason}.`,
-    evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, at: observedAt })),
+    evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, observedAt })),
     errorKey: `webhook|${webhook.name}`,
     dependency: serviceDependency(findings),
     service: observedAt ? path.service && toLinkedObject({ kind: 'Service', ref: path.service.ref }) : null,

@@ -27,7 +27,7 @@ export class ObservedCalls {
   readonly #revisions = new LRUCache<string, Revision>({ max: maxEntries })
   readonly #unsubscribe: Unsubscribe
   readonly #notifyChanged = (): void => this.#version.set(this.#version.get() + 1)
-  #users = 0
+  #refCount = 0
 
   static acquire(
     api: ApiClient,
@@ -36,11 +36,11 @@ export class ObservedCalls {
   ): { calls: ObservedCalls; release: Unsubscribe } {
     const calls = instances.get(api) ?? new ObservedCalls(api, clock)
     instances.set(api, calls)
-    calls.#users++
+    calls.#refCount++
     const unsubscribe = calls.#version.subscribe(onChange)
     const release = (): void => {
       unsubscribe()
-      if (--calls.#users > 0) return
+      if (--calls.#refCount > 0) return
       instances.delete(api)
       calls.metricsPoller.close()
       calls.warnings.close()

@@ -40,7 +40,7 @@ export class CertificateProber {
   readonly #openPort: OpenPort
   readonly #clock: Clock
   readonly #onChange: () => void
-  readonly #cache = new Map<string, { readonly at: number; readonly result: ProbeResult }>()
+  readonly #cache = new Map<string, { readonly fetchedAt: number; readonly result: ProbeResult }>()
   readonly #queue = new Map<string, WebhookEntry>()
   readonly #abortController = new AbortController()
   readonly #running = new Set<string>()
@@ -58,7 +58,7 @@ export class CertificateProber {
       const key = keyOf(entry)
       if (key === '' || this.#queue.has(key)) continue
       const cached = this.#cache.get(key)
-      if (cached !== undefined && this.#clock.now() - cached.at < cacheTtlMs) continue
+      if (cached !== undefined && this.#clock.now() - cached.fetchedAt < cacheTtlMs) continue
       if (cached === undefined && this.#cache.size + this.#queue.size >= maxServices) continue
       this.#queue.set(key, entry)
     }
@@ -111,7 +111,7 @@ export class CertificateProber {
     this.#running.delete(key)
     this.#queue.delete(key)
     if (this.#abortController.signal.aborted) return
-    this.#cache.set(key, { at: this.#clock.now(), result })
+    this.#cache.set(key, { fetchedAt: this.#clock.now(), result })
     this.#onChange()
     this.#drainQueue()
   }

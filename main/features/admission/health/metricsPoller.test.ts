@@ -60,9 +60,9 @@ it('reports forbidden metrics without retrying', async () => {
   const before = server.requestsTo('/metrics').length
   const changed = Promise.withResolvers<void>()
   const poller = new MetricsPoller(session, systemClock, changed.resolve)
-  expect(poller.note.state).toBe('notRead')
+  expect(poller.status.state).toBe('notRead')
   await changed.promise
-  expect(poller.note).toMatchObject({ state: 'unreadable', error: { kind: 'denied' } })
+  expect(poller.status).toMatchObject({ state: 'unreadable', error: { kind: 'denied' } })
   expect(poller.metrics).toBeNull()
   poller.close()
   expect(server.requestsTo('/metrics').length - before).toBe(1)

@@ -25,7 +25,7 @@ const transientErrorKinds: ReadonlySet<AppErrorKind> = new Set<AppErrorKind>([
 
 /** Scrapes the API server's metrics periodically and records the webhook calls between scrapes. */
 export class MetricsPoller {
-  note: MetricsStatus = { state: 'notRead', reason: 'Loading metrics…' }
+  status: MetricsStatus = { state: 'notRead', reason: 'Loading metrics…' }
   metrics: AdmissionMetrics | null = null
   /** By series, oldest first. Intervals without calls are omitted. */
   readonly observations = new Map<string, readonly Observation[]>()
@@ -37,7 +37,7 @@ export class MetricsPoller {
   readonly #onChange: () => void
   readonly #poll: Poll
   #queue: Promise<unknown> = Promise.resolve()
-  #baselines = 0
+  #baselineCount = 0
   #isBaselineDue = false
 
   constructor(session: ClusterSession, clock: Clock, onChange: () => void) {
@@ -46,12 +46,12 @@ export class MetricsPoller {
     this.#onChange = onChange
     let isFollowUp = false
     this.#poll = new Poll(session, clock, intervalMs, async () => {
-      this.#baselines = 0
+      this.#baselineCount = 0
       const added = [...(await this.read()).values()]
       // If an interval has both successes and failures, scrape again soon to learn the current state.
       isFollowUp =
         !isFollowUp && added.some(({ counts: { calls = 0, failed = 0 } }) => failed > 0 && failed < calls)
-      const isRetry = this.note.state === 'unreadable' && transientErrorKinds.has(this.note.error.kind)
+      const isRetry = this.status.state === 'unreadable' && transientErrorKinds.has(this.status.error.kind)
       return isFollowUp || isRetry ? 'soon' : 'later'
     })
   }
@@ -65,7 +65,11 @@ export class MetricsPoller {
 
   /** Starts a new interval, to separate the calls before a configuration change from those after it. */
   resetBaseline(): void {
-    if (this.#isBaselineDue || this.note.state !== 'read' || this.#baselines++ >= maxBaselinesPerInterval)
+    if (
+      this.#isBaselineDue ||
+      this.status.state !== 'read' ||
+      this.#baselineCount++ >= maxBaselinesPerInterval
+    )
       return
     this.#isBaselineDue = true
     getRequestBudget(this.#session, this.#clock).spend(1)
@@ -83,15 +87,15 @@ export class MetricsPoller {
     this.#isBaselineDue = false
     try {
       added = this.#record(this.#clock.now(), await fetchAdmissionMetrics(this.#session, signal))
-      if (this.note.state === 'notRead' && [...added.values()].some(({ counts }) => counts.failed)) {
+      if (this.status.state === 'notRead' && [...added.values()].some(({ counts }) => counts.failed)) {
         await pause(this.#clock, confirmMs, signal)
         added = this.#record(this.#clock.now(), await fetchAdmissionMetrics(this.#session, signal))
       }
-      this.note = { state: 'read', at: this.#clock.now() }
+      this.status = { state: 'read', sampledAt: this.#clock.now() }
     } catch (error) {
       if (signal.aborted || isCancelled(error)) return added
       if (!isAppError(error)) throw error
-      this.note = { state: 'unreadable', error: error.body }
+      this.status = { state: 'unreadable', error: error.body }
     }
     this.#onChange()
     return added

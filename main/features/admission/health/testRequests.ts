@@ -28,12 +28,14 @@ export async function* testRequests(
     return (await api.list(info, { limit: 500, signal }).catch(ignoreErrors()))?.items ?? []
   }
   const allNamespaces = await list(api.findKind('', 'Namespace'))
-  const selected = allNamespaces.filter(
+  const matchingNamespaces = allNamespaces.filter(
     ({ metadata }) =>
       !metadata.deletionTimestamp && selectorMatches(webhook.namespaceSelector, metadata.labels ?? {}),
   )
   const namespaces =
-    allNamespaces.length > 0 ? selected.map(item => item.metadata.name) : api.session.knownNamespaces()
+    allNamespaces.length > 0
+      ? matchingNamespaces.map(item => item.metadata.name)
+      : api.session.knownNamespaces()
   const namespace =
     api.session.knownNamespaces().find(name => namespaces.includes(name)) ?? namespaces[0] ?? 'default'
   const operationsOf = (info: ResourceInfo): readonly TraceQuery['operation'][] =>

@@ -22,25 +22,25 @@ import { type FindingChanges, findingChanges, scopedExpressions } from './findin
 import { computeScope, getEngineKinds, type Scope } from './scope.ts'
 
 export function admissionImpact(
-  setup: AuditDependencies,
+  deps: AuditDependencies,
 ): (planned: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> {
   const worker = new AdmissionWorker()
-  return (planned, notify) => openImpact(setup, worker, planned, notify)
+  return (planned, notify) => openImpact(deps, worker, planned, notify)
 }
 
 const noImpact: Impact = { state: 'none', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
 const debounceMs = 150
 
 function openImpact(
-  setup: AuditDependencies,
+  deps: AuditDependencies,
   worker: AdmissionWorker,
   planned: PlannedChanges,
   notify: () => void,
 ): OpenState<unknown, Impact> {
-  const { watches, clock } = setup
+  const { watches, clock } = deps
   const { context } = planned
-  const api = setup.contexts.get(context)
-  const isSnapshot = setup.fromSnapshot(context)
+  const api = deps.contexts.get(context)
+  const isSnapshot = deps.fromSnapshot(context)
   const changes = planned.changes.map(({ before, after }) => ({
     before,
     after: after && stripServerMetadata(after),
@@ -54,23 +54,23 @@ function openImpact(
     .some(object => isAdmissionKind(object.kind) || isEngineObject(object))
   const view = new LiveView({ api, watches, clock, notify, debounceMs })
   const { onChange } = view
-  const expressions = view.own(new WorkerExpressions(worker, onChange))
-  const owners = view.own(new OwnerIndex({ api, watches, clock }))
+  const expressions = view.register(new WorkerExpressions(worker, onChange))
+  const owners = view.register(new OwnerIndex({ api, watches, clock }))
   const decode = createBundleDecoder()
   const minor = minorOf(api.session.state.get().serverVersion)
   let scope: Scope | null = null
   let audit: AuditSession | null = null
   let findings: FindingChanges | null = null
-  view.own({ close: () => audit?.close() })
+  view.register({ close: () => audit?.close() })
   return view.start((live): Impact => {
-    const sources = setup.sourcesFor(context, live)
+    const sources = deps.sourcesFor(context, live)
     scope ??= computeScope(changes, sources)
     if (scope === null) return { ...noImpact, state: isAdmissionChange ? 'running' : 'pending' }
     const gaps = [...dryRunGaps, ...scope.gaps]
     if (scope.changes.length === 0) return gaps.length === 0 ? noImpact : { ...noImpact, state: 'done', gaps }
     const review = { changes: scope.changes, webhooks: scope.webhooks }
     audit ??= new AuditSession(
-      { ...setup, api, isSnapshot, onChange, owners, review },
+      { ...deps, api, isSnapshot, onChange, owners, review },
       {
         context,
         namespaces: [...scope.namespaces],

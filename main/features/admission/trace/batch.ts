@@ -31,7 +31,7 @@ export class TraceBatch {
   #session: TraceSession | null = null
   /** The latest result, without masking. */
   #latest: TraceResult | null = null
-  #hasEarlier = false
+  #hasPriorObjects = false
 
   constructor(setup: TraceSetup, api: ApiClient, options: BatchOptions) {
     this.#setup = setup
@@ -62,7 +62,7 @@ export class TraceBatch {
     const result = requireTrace(await waitForResult(session, this.#setup.clock, signal))
     this.#latest = result
     const sizedTrace = applySizeLimits(result.trace, result.request)
-    const trace = this.#hasEarlier
+    const trace = this.#hasPriorObjects
       ? { ...sizedTrace, assumptions: [...sizedTrace.assumptions, earlierAssumption] }
       : sizedTrace
     return { ...result, trace: maskTrace(trace, session.loadedSecrets(), this.#setup.maskSecret) }
@@ -80,7 +80,7 @@ export class TraceBatch {
   add(object: KubeObject | undefined): void {
     if (object === undefined || textAt(object, 'metadata', 'name') === '') return
     this.#state.add(object)
-    this.#hasEarlier = true
+    this.#hasPriorObjects = true
   }
 
   close(): void {

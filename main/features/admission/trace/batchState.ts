@@ -14,7 +14,7 @@ export class BatchState {
   readonly #resources: ResourceInfo[] = []
   readonly #retained = new LRUCache<string, Dependency>({ max: maxRetained })
   #loaded: ReadonlyMap<string, Dependency> = new Map()
-  #sent = { generation: 0, count: 0 }
+  #lastSync = { generation: 0, count: 0 }
 
   /** Resources that earlier CRDs define. */
   get resources(): readonly ResourceInfo[] {
@@ -36,8 +36,8 @@ export class BatchState {
 
   /** The objects that this generation of the worker has not received yet. */
   updates(generation: number): readonly StateUpdate[] {
-    const from = this.#sent.generation === generation ? this.#sent.count : 0
-    this.#sent = { generation, count: this.#objects.length }
+    const from = this.#lastSync.generation === generation ? this.#lastSync.count : 0
+    this.#lastSync = { generation, count: this.#objects.length }
     return this.#objects.slice(from).map(object => ({ type: 'earlier', object }))
   }
 

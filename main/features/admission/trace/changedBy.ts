@@ -50,10 +50,10 @@ function predictedChanges({ steps, objects }: Trace): readonly FieldChange[] {
 
 /** Changes that defaults and policies do not explain are attributed to the called webhooks. */
 function otherChanges({ steps, objects }: Trace, stored: KubeObject): readonly FieldChange[] {
-  const by = [...new Set(steps.filter(mayHaveChanged).map(describeStep))].join(' or ') || null
+  const changedBy = [...new Set(steps.filter(mayHaveChanged).map(describeStep))].join(' or ') || null
   return differingFields(objects.at(-1) ?? {}, stored as unknown as JsonObject)
     .filter(field => !allocatedFieldPattern.test(field))
-    .map(field => ({ field, changedBy: by }))
+    .map(field => ({ field, changedBy }))
 }
 
 function describeStep({ phase, kind, name, webhook, children = [] }: TraceStep): string {

@@ -62,7 +62,7 @@ export class EarlierObjects {
     if (exactMatch !== undefined) return { state: 'known', staleSince: null, items: [exactMatch] }
     const cluster = readCluster()
     if (group === '' && kind === 'ServiceAccount' && name === 'default')
-      return this.#withDefault(cluster, namespace)
+      return this.#withDefaultAccount(cluster, namespace)
     if (entry === undefined || name !== '') return cluster
     if (cluster.state === 'loading' || cluster.state === 'unreadable') return cluster
     const cached = entry.merged.get(objectQueryKey(query))
@@ -81,7 +81,7 @@ export class EarlierObjects {
   }
 
   /** A new namespace gets its default ServiceAccount. */
-  #withDefault(cluster: ObjectListState, namespace: string): ObjectListState {
+  #withDefaultAccount(cluster: ObjectListState, namespace: string): ObjectListState {
     const isNew = this.#byKind.get('/Namespace')?.objects.has(`/${namespace}`) === true
     if (!isNew || cluster.state !== 'known' || cluster.items.length > 0) return cluster
     return { state: 'known', staleSince: null, items: [defaultServiceAccount(namespace)] }

@@ -120,12 +120,12 @@ function createTextMasker(values: ReadonlySet<string>): (text: string) => string
     // Longer values come first, because they may contain shorter ones.
     .sort((a, b) => b.length - a.length)
   const distinct = [...new Set(candidates)]
-  const parts = new FragmentMatcher(distinct)
+  const fragmentMatcher = new FragmentMatcher(distinct)
   return text => {
     const replaced = distinct.some(value => text.includes(value))
       ? distinct.reduce((result, value) => result.replaceAll(value, placeholder), text)
       : text
-    return parts.replace(replaced).replaceAll(placeholder, maskedText)
+    return fragmentMatcher.replace(replaced).replaceAll(placeholder, maskedText)
   }
 }
 

@@ -99,7 +99,7 @@ export type Job =
   | {
       readonly type: 'exportAudit'
       readonly format: 'csv' | 'json' | 'sarif'
-      readonly remarks: AuditCaveats
+      readonly caveats: AuditCaveats
     }
   | FindingJob
   | { readonly type: 'findings'; readonly jobs: readonly FindingJob[] }

@@ -117,9 +117,9 @@ function withPlaceholderSuffix(value: unknown, names: ReadonlySet<string>): unkn
 }
 
 function formatFields(fields: readonly string[]): string {
-  const listed = fields.slice(0, maxFields).join(', ')
+  const fieldList = fields.slice(0, maxFields).join(', ')
   const omitted = fields.length - maxFields
-  return omitted > 0 ? `${listed} and ${omitted} more fields` : listed
+  return omitted > 0 ? `${fieldList} and ${omitted} more fields` : fieldList
 }
 
 /** Removes the UID, timestamps and generation, which the API server sets outside admission. */

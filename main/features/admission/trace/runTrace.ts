@@ -69,7 +69,7 @@ export async function runOnce(
   const session = openSession(setup, api, query, { ...options, worker })
   try {
     const state = await waitForResult(session, setup.clock, signal)
-    return { state, secrets: [...session.loadedSecrets()], loaded: session.loaded() }
+    return { state, secrets: [...session.loadedSecrets()], loaded: session.getLoadedObjects() }
   } finally {
     session.close()
   }
@@ -190,7 +190,7 @@ export async function waitForResult(
 }
 
 /** Errors that make the dry run inconclusive, such as an existing Pod or a missing controller role. */
-const inconclusive = /already exists|cannot create resource "pods"|does not support dry run/
+const inconclusivePattern = /already exists|cannot create resource "pods"|does not support dry run/
 
 /**
  * Confirms the predicted trace of a workload's Pod with a dry run as the controller. Keeps the prediction if
@@ -213,7 +213,7 @@ async function dryRunPod(
   })
   try {
     const response = await dryRun(api, request, { username: request.user.username, groups: [] }, signal)
-    return inconclusive.test(response.message)
+    return inconclusivePattern.test(response.message)
       ? unconfirmed(response.message)
       : mergeDryRun(predicted, response).trace
   } catch (error) {

@@ -125,7 +125,7 @@ export class TraceSession {
   }
 
   /** The objects that the trace read. */
-  loaded(): readonly LoadedObjects[] {
+  getLoadedObjects(): readonly LoadedObjects[] {
     const loader = this.#loader
     return this.#dependencies.flatMap(dependency =>
       dependency.type === 'objects' && loader !== null

@@ -68,7 +68,7 @@ function runJob(job: Job, stateKey: string, isCancelled: () => boolean): JobResu
     case 'auditNotEvaluated':
       return requireAudit(audit).notEvaluatedFor(job.object)
     case 'exportAudit':
-      return requireAudit(audit).exportFile(job.format, job.remarks)
+      return requireAudit(audit).exportFile(job.format, job.caveats)
     case 'findings':
       return job.jobs.map(findingJob => runFindingJob(findingJob, () => getStore(stateKey)))
     case 'compile':

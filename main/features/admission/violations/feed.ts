@@ -48,7 +48,7 @@ export class ViolationFeed {
   readonly #unsubscribe: Unsubscribe
   #timer: Timer | null = null
   #state: 'idle' | 'refreshing' | 'outdated' | 'closed' = 'idle'
-  #size = 0
+  #resultCount = 0
 
   constructor(
     deps: FeedDependencies,
@@ -59,7 +59,7 @@ export class ViolationFeed {
     this.#deps = deps
     this.#scope = scope
     this.#publish = publish
-    const onChange = (): void => this.#schedule(minDebounceMs + this.#size / resultsPerMs)
+    const onChange = (): void => this.#schedule(minDebounceMs + this.#resultCount / resultsPerMs)
     this.#reports = new Reports({ api, watches: deps.watches, onChange }, scope.object?.namespace)
     this.#owners = new OwnerIndex({ ...deps, api, onChange })
     this.#unsubscribe = deps.audits.revision.subscribe(onChange)
@@ -104,7 +104,7 @@ export class ViolationFeed {
     const isOutdated = this.#state === 'outdated'
     this.#state = 'idle'
     const { reported } = state
-    this.#size = reported.reduce((sum, item) => sum + item.findings.length, findings.length)
+    this.#resultCount = reported.reduce((sum, item) => sum + item.findings.length, findings.length)
     const all = once(() => mergeResults(findings, notEvaluated, reported))
     this.#publish({
       isLoading: state.isLoading,
@@ -113,7 +113,7 @@ export class ViolationFeed {
       ...{ run, audit, all, ownerOf: this.#owners.ownerOf },
       reportedOnly: audit === undefined ? all : once(() => mergeResults([], [], reported)),
     })
-    if (isOutdated) this.#schedule(minDebounceMs + this.#size / resultsPerMs)
+    if (isOutdated) this.#schedule(minDebounceMs + this.#resultCount / resultsPerMs)
   }
 }
 

@@ -37,11 +37,11 @@ export { filterByScope, mergeResults } from './results.ts'
 type OpenView = OpenState<ViolationQuery, ViolationsView> & { csv(): string }
 
 export function violationHandlers(
-  setup: FeedDependencies & { readonly contexts: OpenContexts },
+  deps: FeedDependencies & { readonly contexts: OpenContexts },
 ): HandlersOf<'violations'> {
   const views = new Map<string, OpenView>()
   let lastViewId = 0
-  const csv = (id: string): string => {
+  const exportCsv = (id: string): string => {
     const view = views.get(id)
     if (view === undefined) throw appError('gone', 'The Violations view was closed. Open it again.')
     return view.csv()
@@ -49,7 +49,7 @@ export function violationHandlers(
   return {
     'violations.view': ({ query, ...scope }, notify) => {
       const id = `violations-${++lastViewId}`
-      const view = openView(setup, setup.contexts.get(scope.context), { id, scope, query, notify })
+      const view = openView(deps, deps.contexts.get(scope.context), { id, scope, query, notify })
       views.set(id, view)
       return {
         ...view,
@@ -61,7 +61,7 @@ export function violationHandlers(
     },
     'violations.summary': (scope, notify) => {
       let pending: Snapshot | null = null
-      const feed = new ViolationFeed(setup, setup.contexts.get(scope.context), scope, snapshot => {
+      const feed = new ViolationFeed(deps, deps.contexts.get(scope.context), scope, snapshot => {
         pending = snapshot
         notify()
       })
@@ -73,12 +73,12 @@ export function violationHandlers(
       }
       return { take, update: () => undefined, close: () => feed.close() }
     },
-    'violations.export': async ({ id }) => csv(id),
+    'violations.export': async ({ id }) => exportCsv(id),
     'violations.save': async ({ id, folder }) => ({
       path: await writeNewFile({
         folder,
         name: 'violations.csv',
-        content: csv(id),
+        content: exportCsv(id),
         description: 'The violation list',
       }),
     }),
@@ -93,7 +93,7 @@ interface ViewRequest {
 }
 
 function openView(
-  setup: FeedDependencies,
+  deps: FeedDependencies,
   api: ApiClient,
   { id, scope, query: initialQuery, notify }: ViewRequest,
 ): OpenView {
@@ -109,7 +109,7 @@ function openView(
     isChanged = true
     notify()
   }
-  const feed = new ViolationFeed(setup, api, scope, next => {
+  const feed = new ViolationFeed(deps, api, scope, next => {
     snapshot = next
     invalidate(true)
   })
@@ -141,7 +141,7 @@ function openView(
         ...[
           ...gaps,
           ...caps.map(formatViolationCap),
-          ...(audit?.remarks().gaps ?? []),
+          ...(audit?.getCaveats().gaps ?? []),
           ...engineGaps(engines),
         ],
       ]

@@ -22,14 +22,14 @@ export interface ReportsState {
 
 /** Watches the report and constraint kinds that the cluster serves. */
 export class Reports {
-  readonly #setup: KindWatchOptions
+  readonly #options: KindWatchOptions
   readonly #namespace: string | undefined
   readonly #kinds = new Map<string, KindWatch<ReportedFindings>>()
   readonly #unsubscribe: Unsubscribe
 
   /** @param namespace watches only the reports of this namespace, or only cluster-scoped reports if empty */
   constructor(setup: KindWatchOptions, namespace?: string) {
-    this.#setup = setup
+    this.#options = setup
     this.#namespace = namespace
     this.#syncWatches()
     this.#unsubscribe = setup.api.discovery.subscribe(() => {
@@ -50,7 +50,7 @@ export class Reports {
         ? `Listing ${kind} objects is forbidden.`
         : `Cannot list ${kind} objects. ${error.message}`
     })
-    for (const { groupVersion, error } of this.#setup.api.discovery.get().failures)
+    for (const { groupVersion, error } of this.#options.api.discovery.get().failures)
       if (groupVersion.startsWith(constraintGroup)) gaps.push(`Cannot list constraints. ${error.message}`)
     return {
       isLoading:
@@ -71,13 +71,13 @@ export class Reports {
     const reports = reportKinds
       .filter(({ namespaced }) => namespace === undefined || namespaced === (namespace !== ''))
       .map(({ group, kind }) => ({ group, kind, stores: reportStores, ...(namespace ? { namespace } : {}) }))
-    const constraints = this.#setup.api.discovery
+    const constraints = this.#options.api.discovery
       .get()
       .resources.filter(({ group }) => group === constraintGroup)
       .map(({ group, kind }) => ({ group, kind, stores: constraintStores }))
-    for (const options of [...reports, ...constraints]) {
-      const key = `${options.group}/${options.kind}`
-      if (!this.#kinds.has(key)) this.#kinds.set(key, new KindWatch(this.#setup, options))
+    for (const query of [...reports, ...constraints]) {
+      const key = `${query.group}/${query.kind}`
+      if (!this.#kinds.has(key)) this.#kinds.set(key, new KindWatch(this.#options, query))
     }
   }
 }

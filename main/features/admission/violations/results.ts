@@ -41,7 +41,7 @@ export function mergeResults(
     ),
   ]
   const capped = reported.flatMap(({ cap }) => cap ?? [])
-  const listed = countBy(capped.length === 0 ? [] : rows.filter(isViolation), row => {
+  const listedCounts = countBy(capped.length === 0 ? [] : rows.filter(isViolation), row => {
     const { kind, policy, binding } = sourceRule(row)
     return kind === 'ConstraintTemplate' ? `${policy}/${binding}` : undefined
   })
@@ -50,7 +50,7 @@ export function mergeResults(
       policy,
       binding,
       total,
-      listed: listed[`${policy}/${binding}`] ?? 0,
+      listed: listedCounts[`${policy}/${binding}`] ?? 0,
     }))
     .filter(cap => cap.listed < cap.total)
   return { rows, caps }
@@ -81,10 +81,10 @@ export function filterByScope(
   { policies = [], policyKind, namespaces = [], object }: Omit<ViolationScope, 'context'>,
   ownerOf: OwnerResolver = item => item,
 ): Results {
-  const isNamed = (...names: readonly (string | undefined)[]): boolean =>
+  const matchesPolicy = (...names: readonly (string | undefined)[]): boolean =>
     policies.length === 0 || policies.some(name => names.includes(name))
-  const isKind = (kind: string): boolean => policyKind === undefined || policyKind === kind
-  const isObject = ({ apiVersion, kind, namespace, name }: Violation['object']): boolean =>
+  const matchesKind = (kind: string): boolean => policyKind === undefined || policyKind === kind
+  const matchesObject = ({ apiVersion, kind, namespace, name }: Violation['object']): boolean =>
     object === undefined ||
     (name === object.name &&
       kind === object.kind &&
@@ -94,13 +94,15 @@ export function filterByScope(
     rows: rows.filter(row => {
       const { kind, policy, binding } = sourceRule(row)
       return (
-        (isObject(row.object) || isObject(ownerOf(row.object))) &&
-        isKind(kind) &&
-        isNamed(row.policy, policy, kind === 'ConstraintTemplate' ? binding : undefined) &&
+        (matchesObject(row.object) || matchesObject(ownerOf(row.object))) &&
+        matchesKind(kind) &&
+        matchesPolicy(row.policy, policy, kind === 'ConstraintTemplate' ? binding : undefined) &&
         (namespaces.length === 0 || row.objects !== undefined || namespaces.includes(row.object.namespace))
       )
     }),
-    caps: caps.filter(({ policy, binding }) => isKind('ConstraintTemplate') && isNamed(policy, binding)),
+    caps: caps.filter(
+      ({ policy, binding }) => matchesKind('ConstraintTemplate') && matchesPolicy(policy, binding),
+    ),
   }
 }
 

@@ -14,7 +14,7 @@ const bulkThreshold = 10
 
 /** Plans one DELETE per object and previews the dependents that will also be deleted. */
 export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => {
-  const { grace, preconditions } = operation
+  const { grace: graceSeconds, preconditions } = operation
   if (!ctx.info.verbs.includes('delete'))
     throw operationError(
       'NoDelete',
@@ -24,7 +24,7 @@ export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => 
     const { ref, kind, object } = target
     const name = formatObjectName(kind, ref)
     // Deleting again is useful only to shorten the grace period.
-    if (object.metadata.deletionTimestamp !== undefined && grace < 0)
+    if (object.metadata.deletionTimestamp !== undefined && graceSeconds < 0)
       throw operationError('Deleting', `${name} is already being deleted.`)
     return {
       ref,
@@ -41,10 +41,10 @@ export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => 
   return {
     ...plan,
     consequences,
-    typed: getTypedConfirmation(
+    confirmation: getTypedConfirmation(
       ctx,
       targets.found,
-      grace,
+      graceSeconds,
       [...targets.found, ...dependents].some(isHighImpactKind),
     ),
   }
@@ -53,12 +53,12 @@ export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => 
 function getTypedConfirmation(
   { info }: OperationContext,
   targets: readonly Target[],
-  grace: number,
+  graceSeconds: number,
   isHighImpact: boolean,
 ): Plan['confirmation'] {
   const [first] = targets
   if (first === undefined) return null
-  const isForced = grace === 0 && info.kind === 'Pod'
+  const isForced = graceSeconds === 0 && info.kind === 'Pod'
   if (targets.length >= bulkThreshold || ((isHighImpact || isForced) && targets.length > 1))
     return {
       text: String(targets.length),

@@ -22,14 +22,14 @@ export async function planDeleteCollection(
   const { info } = ctx
   const { namespace, labelSelector, fieldSelector } = operation
   validate(ctx, operation)
-  const { found, total, isComplete, unreadable } = await listKind(ctx, info, {
+  const { found, total, isComplete, listError } = await listKind(ctx, info, {
     namespace,
     labelSelector,
     fieldSelector,
     limit: maxPreviewed,
   })
-  if (unreadable !== null)
-    throw operationError('Unreadable', `Cannot list the objects to delete. ${unreadable}`)
+  if (listError !== null)
+    throw operationError('Unreadable', `Cannot list the objects to delete. ${listError}`)
   if (total === 0) throw operationError('NothingToDo', `No ${pluralOf(info)} match the selectors.`)
   const description = `${pluralize(total, info.kind, pluralOf(info))}${namespace === '' ? '' : ` in namespace ${namespace}`}`
   const { consequences } = await previewDeletion(ctx, found, operation)
@@ -46,7 +46,7 @@ export async function planDeleteCollection(
       ...consequences,
       ...warningIf(!isComplete, `Dependents were checked for only the first ${found.length} objects.`),
     ],
-    typed: {
+    confirmation: {
       text: String(total),
       reason: 'The delete request currently matches this number of objects.',
     },

@@ -53,19 +53,19 @@ export async function findDependents(ctx: OperationContext, targets: readonly Ta
     ...(await listKind(ctx, info, { namespace, metadataOnly: true, limit: maxObjectsPerKind })),
   }))
   const objects = lists.flatMap(({ found }) => found)
-  const { deleted, retained } = await collect(ctx, targets, objects)
+  const { deleted, retained } = await simulateGc(ctx, targets, objects)
   const names = (subset: typeof lists): readonly string[] => [
     ...new Set(subset.map(({ info }) => info.resource)),
   ]
   return {
     deleted,
     retained,
-    unreadable: names(lists.filter(({ unreadable }) => unreadable !== null)),
-    truncated: names(lists.filter(({ isComplete, unreadable }) => !isComplete && unreadable === null)),
+    unreadable: names(lists.filter(({ listError }) => listError !== null)),
+    truncated: names(lists.filter(({ isComplete, listError }) => !isComplete && listError === null)),
   }
 }
 
-async function collect(
+async function simulateGc(
   ctx: OperationContext,
   targets: readonly Target[],
   objects: readonly Target[],

@@ -77,7 +77,7 @@ export async function getDependentEffects(
 }
 
 /** Warns if a list failed, so that the failure is not mistaken for an empty result. */
-function warnIfUnreadable({ unreadable: error }: Listing, text: string): readonly Consequence[] {
+function warnIfUnreadable({ listError: error }: Listing, text: string): readonly Consequence[] {
   return error ? [consequence('danger', `${text} Could not list the affected objects: ${error}`)] : []
 }
 
@@ -118,7 +118,7 @@ function describeContents(
   counts: readonly (Listing & { readonly info: ResourceInfo })[],
 ): Consequence {
   const nonEmpty = counts.filter(({ total }) => total > 0).sort((a, b) => b.total - a.total)
-  const unlisted = counts.filter(({ unreadable }) => unreadable !== null).map(({ info }) => info.resource)
+  const unlisted = counts.filter(({ listError }) => listError !== null).map(({ info }) => info.resource)
   const summary = nonEmpty.map(({ info, total }) => pluralize(total, info.kind, pluralOf(info))).join(', ')
   const text =
     summary === '' && unlisted.length === 0
@@ -152,7 +152,7 @@ async function describeDataLoss(
   const info = ctx.api.findKind('', 'PersistentVolume')
   const bound = claims.filter(({ object }) => textAt(object, 'spec', 'volumeName') !== '')
   if (info === null || bound.length === 0) return []
-  const { found, unreadable } = await listKind(ctx, info)
+  const { found, listError } = await listKind(ctx, info)
   const policyOf = ({ object }: Target): string => {
     const name = textAt(object, 'spec', 'volumeName')
     const volume = found.find(({ ref }) => ref.name === name)
@@ -174,7 +174,7 @@ async function describeDataLoss(
     ),
     ...warningIf(
       unknownCount > 0,
-      `The reclaim policy for ${pluralize(unknownCount, 'PVC')} is unknown, so data may be lost.${unreadable === null ? '' : ` ${unreadable}`}`,
+      `The reclaim policy for ${pluralize(unknownCount, 'PVC')} is unknown, so data may be lost.${listError === null ? '' : ` ${listError}`}`,
     ),
   ]
 }
@@ -277,18 +277,18 @@ const crdEffects: Effect = async (ctx, targets) => {
     const kind = textAt(target.object, 'spec', 'names', 'kind')
     const groupKind = { group: textAt(target.object, 'spec', 'group'), kind }
     if (ctx.api.findKind(groupKind.group, kind) === null)
-      return { target, kind, found: [], total: 0, unreadable: 'the CRD has no served version.' }
+      return { target, kind, found: [], total: 0, listError: 'the CRD has no served version.' }
     return {
       target,
       kind,
       ...(await listIfReadable(ctx, groupKind, { metadataOnly: true, limit: maxObjectsPerKind })),
     }
   })
-  const consequences = results.map(({ target, kind, found, total, unreadable }) => {
-    if (unreadable !== null)
+  const consequences = results.map(({ target, kind, found, total, listError }) => {
+    if (listError !== null)
       return consequence(
         'danger',
-        `All ${kind} objects will be deleted. Could not count them: ${unreadable}`,
+        `All ${kind} objects will be deleted. Could not count them: ${listError}`,
         [target],
       )
     return total === 0

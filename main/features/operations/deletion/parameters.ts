@@ -10,7 +10,7 @@ export async function getParameterWarnings(
   targets: readonly Target[],
 ): Promise<Consequence[]> {
   const list = (kind: string) => listIfReadable(ctx, { group: 'admissionregistration.k8s.io', kind })
-  const uses = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'].map(async kind => {
+  const lookups = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'].map(async kind => {
     const [policies, { found }] = await Promise.all([list(kind), list(`${kind}Binding`)])
     const bindings = [{ state: 'known', staleSince: null, items: found.map(({ object }) => object) } as const]
     return policies.found.filter(policy =>
@@ -18,5 +18,5 @@ export async function getParameterWarnings(
     )
   })
   const text = 'These policies may lose a parameter. The review shows which objects they would deny.'
-  return [...consequenceIfAny((await Promise.all(uses)).flat(), 'warning', text)]
+  return [...consequenceIfAny((await Promise.all(lookups)).flat(), 'warning', text)]
 }

@@ -34,7 +34,7 @@ export const planRemoveFinalizers: Planner<'removeFinalizers'> = async (
   return {
     ...plan,
     consequences: await describeRisks(ctx, targets.found, names),
-    typed: getTypedConfirmation(targets),
+    confirmation: getTypedConfirmation(targets),
   }
 }
 

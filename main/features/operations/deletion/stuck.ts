@@ -110,11 +110,11 @@ async function podCauses(ctx: OperationContext, { object, ref }: Target): Promis
   const deadline = Date.parse(object.metadata.deletionTimestamp ?? '')
   const remainingMs = deadline - ctx.clock.now()
   if (remainingMs > 0) {
-    const grace = numberAt(object, 'metadata', 'deletionGracePeriodSeconds') ?? 0
+    const graceSeconds = numberAt(object, 'metadata', 'deletionGracePeriodSeconds') ?? 0
     return [
       consequence(
         'info',
-        `The Pod is terminating, with ${formatAge(remainingMs)} left of its ${grace}-second grace period.`,
+        `The Pod is terminating, with ${formatAge(remainingMs)} left of its ${graceSeconds}-second grace period.`,
       ),
     ]
   }

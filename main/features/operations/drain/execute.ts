@@ -24,9 +24,9 @@ interface DrainSteps {
   readonly cordonCount: number
   readonly pods: readonly Target[]
   /** -1 uses each Pod's default. */
-  readonly grace: number
+  readonly graceSeconds: number
   /** 0 means no limit. */
-  readonly timeout: number
+  readonly timeoutSeconds: number
 }
 
 /** Evictions that are waiting for a PDB do not count toward this limit. */
@@ -53,10 +53,10 @@ export function createDrainExecutor(ctx: OperationContext, drain: DrainSteps): E
     setMaxListeners(0, signal)
     const nodeErrors = new Map<string, AppErrorBody | null>()
     for (const node of drain.nodes) {
-      const cordon = indices.find(
+      const cordonIndex = indices.find(
         index => index < drain.cordonCount && steps[index]?.ref?.name === node.ref.name,
       )
-      nodeErrors.set(node.ref.name, await cordonNode(runCtx, drain, run, node, cordon))
+      nodeErrors.set(node.ref.name, await cordonNode(runCtx, drain, run, node, cordonIndex))
     }
     const pending: number[] = []
     for (const index of indices) {
@@ -67,12 +67,12 @@ export function createDrainExecutor(ctx: OperationContext, drain: DrainSteps): E
       else pending.push(index)
     }
     const pods = pending.flatMap(index => drain.pods[index - drain.cordonCount] ?? [])
-    const watch = new PodTracker(runCtx, pods)
+    const tracker = new PodTracker(runCtx, pods)
     try {
-      const drainRun = new DrainRun(runCtx, drain, run, watch)
+      const drainRun = new DrainRun(runCtx, drain, run, tracker)
       await Promise.all(pending.map(index => drainRun.evict(index)))
     } finally {
-      watch.close()
+      tracker.close()
     }
   }
 }
@@ -86,10 +86,10 @@ async function cordonNode(
   drain: DrainSteps,
   run: RunHandle,
   node: Target,
-  cordon: number | undefined,
+  cordonIndex: number | undefined,
 ): Promise<AppErrorBody | null> {
   try {
-    if (cordon !== undefined) await run.send(cordon)
+    if (cordonIndex !== undefined) await run.send(cordonIndex)
     else if (!isCordoned(await readTarget(ctx, node.ref))) {
       const text = `The Pod was not evicted because node ${node.ref.name} is not cordoned.`
       return operationError('NotCordoned', text).body
@@ -101,8 +101,8 @@ async function cordonNode(
     if (newPods.length === 0) return null
     const text = `The node is cordoned, but ${pluralize(newPods.length, 'Pod')} scheduled after your review will not be evicted: ${newPods.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain the node again.`
     const error = operationError('CameLater', text).body
-    if (cordon === undefined) return error
-    run.set(cordon, { phase: 'failed', error })
+    if (cordonIndex === undefined) return error
+    run.set(cordonIndex, { phase: 'failed', error })
     return null
   } catch (error) {
     if (!isAppError(error) || ctx.signal.aborted) throw error
@@ -114,19 +114,21 @@ class DrainRun {
   readonly #ctx: OperationContext
   readonly #drain: DrainSteps
   readonly #run: RunHandle
-  readonly #watch: PodTracker
+  readonly #tracker: PodTracker
   readonly #semaphore = new Semaphore(maxConcurrentEvictions)
   readonly #pdbGuard: PdbGuard
   readonly #deadline: number
 
-  constructor(ctx: OperationContext, drain: DrainSteps, run: RunHandle, watch: PodTracker) {
+  constructor(ctx: OperationContext, drain: DrainSteps, run: RunHandle, tracker: PodTracker) {
     this.#ctx = ctx
     this.#pdbGuard = new PdbGuard(ctx)
     this.#drain = drain
     this.#run = run
-    this.#watch = watch
+    this.#tracker = tracker
     this.#deadline =
-      drain.timeout === 0 ? Number.POSITIVE_INFINITY : ctx.clock.elapsed() + drain.timeout * 1000
+      drain.timeoutSeconds === 0
+        ? Number.POSITIVE_INFINITY
+        : ctx.clock.elapsed() + drain.timeoutSeconds * 1000
   }
 
   async evict(index: number): Promise<void> {
@@ -145,11 +147,11 @@ class DrainRun {
     const delays = backoffDelays(pdbBackoff, Math.random)
     for (;;) {
       if (this.#ctx.signal.aborted) return false
-      if (this.#watch.isDeleted(pod)) {
+      if (this.#tracker.isDeleted(pod)) {
         this.#run.set(index, { phase: 'done', note: 'The Pod was already deleted.' })
         return false
       }
-      const result = await this.#tryEvict(index, this.#watch.latest(pod))
+      const result = await this.#tryEvict(index, this.#tracker.latest(pod))
       if (result.type === 'evicted') return true
       if (result.type === 'blocked') {
         const error = { kind: 'throttled', reason: 'NeverMet', message: result.text } as const
@@ -188,23 +190,24 @@ class DrainRun {
 
   /** A deleted or replaced Pod counts as done. Other errors are already recorded on the step. */
   #handleRejection(index: number, pod: Target, { kind }: AppErrorBody): false {
-    const isGone = kind === 'gone' || (kind === 'conflict' && this.#watch.isDeleted(pod))
+    const isGone = kind === 'gone' || (kind === 'conflict' && this.#tracker.isDeleted(pod))
     if (isGone) this.#run.set(index, { phase: 'done', note: 'The Pod was already deleted.' })
     return false
   }
 
   /** Waits for the Pod with this UID to be deleted. */
   async #waitForTermination(index: number, pod: Target): Promise<void> {
-    const grace = this.#drain.grace < 0 ? getGracePeriod(this.#watch.latest(pod)) : this.#drain.grace
+    const graceSeconds =
+      this.#drain.graceSeconds < 0 ? getGracePeriod(this.#tracker.latest(pod)) : this.#drain.graceSeconds
     this.#run.set(index, {
       phase: 'sending',
-      note: `Evicted. Waiting up to ${pluralize(grace, 'second')} for the Pod to terminate.`,
+      note: `Evicted. Waiting up to ${pluralize(graceSeconds, 'second')} for the Pod to terminate.`,
     })
-    const overdueAt = this.#ctx.clock.elapsed() + grace * 1000 + terminationSlackMs
-    const isInTime = await this.#watch.waitForDeletion(pod, Math.min(overdueAt, this.#deadline))
+    const overdueAt = this.#ctx.clock.elapsed() + graceSeconds * 1000 + terminationSlackMs
+    const isInTime = await this.#tracker.waitForDeletion(pod, Math.min(overdueAt, this.#deadline))
     const note = `The Pod was evicted but is still terminating.${isInTime ? '' : await this.#explainDelay(pod)}`
     if (!isInTime) this.#run.set(index, { phase: 'held', note })
-    const isGone = await this.#watch.waitForDeletion(pod, this.#deadline)
+    const isGone = await this.#tracker.waitForDeletion(pod, this.#deadline)
     if (isGone) this.#run.set(index, { phase: 'done', note: 'Evicted and terminated.' })
     else if (!this.#ctx.signal.aborted) this.#failWithTimeout(index, note)
   }
@@ -212,7 +215,7 @@ class DrainRun {
   async #explainDelay(pod: Target): Promise<string> {
     const info = this.#ctx.api.find(pod.ref.resource)
     if (info === null || this.#ctx.signal.aborted) return ''
-    const stuck = await explainStuck({ ...this.#ctx, info }, this.#watch.latest(pod))
+    const stuck = await explainStuck({ ...this.#ctx, info }, this.#tracker.latest(pod))
     return [
       ...(stuck?.finalizers ?? []).map(
         ({ name, owner }) => ` Waiting for finalizer ${name} to be removed by ${owner}.`,
@@ -225,12 +228,12 @@ class DrainRun {
   async #pause(delayMs: number, pod: Target): Promise<boolean> {
     const until = this.#ctx.clock.elapsed() + delayMs
     if (this.#deadline <= this.#ctx.clock.elapsed()) return false
-    await this.#watch.waitForDeletion(pod, Math.min(until, this.#deadline))
-    return until <= this.#deadline || this.#watch.isDeleted(pod)
+    await this.#tracker.waitForDeletion(pod, Math.min(until, this.#deadline))
+    return until <= this.#deadline || this.#tracker.isDeleted(pod)
   }
 
   #failWithTimeout(index: number, text: string): void {
-    const message = `Timed out after ${pluralize(this.#drain.timeout, 'second')}. ${text}`
+    const message = `Timed out after ${pluralize(this.#drain.timeoutSeconds, 'second')}. ${text}`
     const pod = this.#drain.pods[index - this.#drain.cordonCount]
     const resource = pod === undefined ? 'drain' : `evict ${formatObjectName('Pod', pod.ref)}`
     this.#run.set(index, {

@@ -33,7 +33,7 @@ const pdb = ({ name = 'b', spec = {}, status = {}, generation = 1 }: PdbOverride
 const evaluate = (
   target: ReturnType<typeof pod>,
   ...all: readonly ReturnType<typeof pdb>[]
-): EvictionVerdict => evaluateEviction(target, { all, pending: [], unreadable: null })
+): EvictionVerdict => evaluateEviction(target, { all, pending: [], listError: null })
 const textOf = (verdict: EvictionVerdict): string => (verdict.type === 'allowed' ? '' : verdict.text)
 
 describe('evaluateEviction', () => {
@@ -133,7 +133,7 @@ describe('evaluateEviction', () => {
     ['other', '', {}, /Currently healthy: 2 of 3\.$/],
   ])('describes only the pending Pods that the PDB selects: %s on "%s"', (app, nodeName, status, text) => {
     const pending = [targetFixture('Pod', { spec: { nodeName }, status }, { name: 'next', labels: { app } })]
-    expect(textOf(evaluateEviction(pod(), { all: [pdb()], pending, unreadable: null }))).toMatch(text)
+    expect(textOf(evaluateEviction(pod(), { all: [pdb()], pending, listError: null }))).toMatch(text)
   })
 
   it("includes the PDB's name and counts in the message", () => {

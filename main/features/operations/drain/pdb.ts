@@ -19,7 +19,7 @@ export interface PdbState {
   /** Pending Pods in namespaces where a PDB has too few healthy Pods. */
   readonly pending: readonly Target[]
   /** The error if the PDBs could not be listed. The API server still enforces them. */
-  readonly unreadable: string | null
+  readonly listError: string | null
 }
 
 /** Whether the PDBs currently allow a Pod's eviction. */
@@ -33,13 +33,13 @@ export type EvictionVerdict =
 /** Loads the PDBs in the Pods' namespaces. */
 export async function loadPdbs(ctx: OperationContext, pods: readonly Target[]): Promise<PdbState> {
   const kind = { group: 'policy', kind: 'PodDisruptionBudget' }
-  const { found: all, unreadable } = await listInNamespaces(ctx, kind, pods)
+  const { found: all, listError } = await listInNamespaces(ctx, kind, pods)
   const degraded = all.filter(pdb => {
     const { allowed, healthy, expected } = getPdbStatus(pdb)
     return allowed === 0 && healthy < expected
   })
   const options = { fieldSelector: 'status.phase=Pending', limit: 500 }
-  return { all, pending: (await listInNamespaces(ctx, kinds.pod, degraded, options)).found, unreadable }
+  return { all, pending: (await listInNamespaces(ctx, kinds.pod, degraded, options)).found, listError }
 }
 
 /** In policy/v1, an empty selector matches all Pods and a null selector matches none. */

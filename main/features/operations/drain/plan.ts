@@ -64,7 +64,7 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
       after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(entry.pod) ? [index] : [])),
       // Skip the dry run if a PDB may reject it now. The plan already warns about the wait.
       dryRun:
-        entry.verdict.type === 'delayed' || pdbs.unreadable !== null ? ('none' as const) : ('query' as const),
+        entry.verdict.type === 'delayed' || pdbs.listError !== null ? ('none' as const) : ('query' as const),
       ...getBlocker(entry),
     })),
   ]
@@ -89,8 +89,8 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
         (await classifyPods({ ...ctx, signal }, [node], drain))
           .filter(({ skipReason }) => !isNodeBound(skipReason))
           .map(({ pod }) => pod),
-      grace: drain.grace,
-      timeout: drain.timeout,
+      graceSeconds: drain.grace,
+      timeoutSeconds: drain.timeout,
     }),
   }
 }
@@ -113,10 +113,10 @@ async function classifyPods(
   const lists = await mapConcurrent(nodes, 4, async ({ ref }) => {
     const options = { fieldSelector: `spec.nodeName=${ref.name}`, labelSelector: drain.podSelector }
     const list = await listIfReadable(ctx, kinds.pod, options)
-    if (list.unreadable !== null)
+    if (list.listError !== null)
       throw operationError(
         'Unreadable',
-        `Cannot drain node ${ref.name} because its Pods cannot be listed. ${list.unreadable}`,
+        `Cannot drain node ${ref.name} because its Pods cannot be listed. ${list.listError}`,
       )
     return list.found
   })
@@ -182,14 +182,14 @@ function describeSkipped(evaluated: readonly ClassifiedPod[]): readonly Conseque
 /** Describes the Pods blocked by PDBs, grouped by reason. */
 function describePdbBlocks(
   evaluated: readonly ClassifiedPod[],
-  { unreadable }: PdbState,
+  { listError }: PdbState,
 ): readonly Consequence[] {
   const candidates = evaluated.filter(({ skipReason }) => skipReason === null)
-  const held = candidates.flatMap(({ pod, verdict }) =>
+  const blocked = candidates.flatMap(({ pod, verdict }) =>
     verdict.type === 'allowed' ? [] : { pod, ...verdict },
   )
   return [
-    ...[...Map.groupBy(held, ({ text }) => text)].map(([text, group]) => {
+    ...[...Map.groupBy(blocked, ({ text }) => text)].map(([text, group]) => {
       const pods = group.map(({ pod }) => pod)
       const isBlocked = group[0]?.type === 'blocked'
       const head = `${pluralize(pods.length, 'Pod')} ${isBlocked ? 'cannot be evicted' : 'must wait for eviction'}.`
@@ -197,8 +197,8 @@ function describePdbBlocks(
     }),
     ...describePdbLimits(candidates),
     ...warningIf(
-      unreadable !== null,
-      `Could not list PodDisruptionBudgets. The API server still enforces them. ${unreadable}`,
+      listError !== null,
+      `Could not list PodDisruptionBudgets. The API server still enforces them. ${listError}`,
     ),
   ]
 }

@@ -17,8 +17,8 @@ export class CellReader {
   readonly #tickingWhile: KindInfo['tickingWhile']
   readonly #isAge: readonly boolean[]
   readonly #creationColumn: number
-  readonly #tickingAge: number
-  readonly #tickingColumn: number
+  readonly #durationColumn: number
+  readonly #statusColumn: number
   readonly #columnPools: readonly Map<string, string>[]
   readonly #sharedPool = new Map<string, string>()
 
@@ -33,8 +33,8 @@ export class CellReader {
       (name, index) => ages.includes(name) || (columns[index]?.type === 'date' && name !== 'created at'),
     )
     this.#creationColumn = names.indexOf('age')
-    this.#tickingAge = names.indexOf(tickingWhile?.age ?? '\0')
-    this.#tickingColumn = names.indexOf(tickingWhile?.column ?? '\0')
+    this.#durationColumn = names.indexOf(tickingWhile?.age ?? '\0')
+    this.#statusColumn = names.indexOf(tickingWhile?.column ?? '\0')
     this.#columnPools = columns.map(() => new Map())
     this.columns = columns.map(({ name, type, description, priority }, index) => ({
       name,
@@ -75,7 +75,7 @@ export class CellReader {
     if (typeof value !== 'string') return intern(pool, JSON.stringify(value))
     if (value === item.name) return item.name
     if (this.#isAge[index]) return ageToTimestamp(value, item.created, now) ?? intern(pool, value)
-    if (index === this.#tickingAge && item.cells[this.#tickingColumn] === this.#tickingWhile?.value) {
+    if (index === this.#durationColumn && item.cells[this.#statusColumn] === this.#tickingWhile?.value) {
       const age = parseAge(value)
       if (age !== null) return { prefix: '', since: now - age, suffix: '' }
     }

@@ -52,11 +52,11 @@ async function formatRows(
   const { columns } = view
   const separator = format === 'csv' ? '' : '\n'
   const parts: string[] = format === 'csv' ? [csvHeader(columns)] : []
-  let joined = 0
+  let chunkCount = 0
   for (const row of view.rows(0, Number.POSITIVE_INFINITY)) {
-    if (slicer.isSpent()) {
+    if (slicer.shouldYield()) {
       // Join the lines of each slice now, so that the final join only copies a few large strings.
-      if (parts.length > joined) joined = parts.push(parts.splice(joined).join(separator))
+      if (parts.length > chunkCount) chunkCount = parts.push(parts.splice(chunkCount).join(separator))
       await slicer.pause()
       signal.throwIfAborted()
     }
@@ -64,9 +64,9 @@ async function formatRows(
     parts.push(format === 'csv' ? csvRow(columns, view.toRow(row)) : row.name)
   }
   // Joining and encoding the reply are slow too, so each gets its own slice.
-  if (joined > 0) await slicer.pause()
+  if (chunkCount > 0) await slicer.pause()
   const text = parts.join(separator)
-  if (joined > 0) await slicer.pause()
+  if (chunkCount > 0) await slicer.pause()
   return text
 }
 

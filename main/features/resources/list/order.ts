@@ -53,7 +53,7 @@ export class Ordering {
     for (const rows of sources)
       for (const row of rows) {
         this.put(row, undefined)
-        if (!slicer.isSpent()) continue
+        if (!slicer.shouldYield()) continue
         await slicer.pause()
         if (this.#isCancelled) return false
       }

@@ -6,7 +6,7 @@ export class Rate {
   #second = 0
 
   /** @param now monotonic time in milliseconds, from `Clock.elapsed` */
-  count(now: number): void {
+  record(now: number): void {
     this.#advance(now)
     const index = this.#second % bucketCount
     this.#counts[index] = (this.#counts[index] ?? 0) + 1

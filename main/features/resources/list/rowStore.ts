@@ -54,7 +54,7 @@ export class RowStore implements WatchStore {
   readonly #listeners = new Set<RowListener>()
   #cells: CellReader
   /** Keys seen during a relist, used to delete stale rows. */
-  #listed: Set<string> | null = null
+  #relistedKeys: Set<string> | null = null
   #isComplete = false
   #hasStoredHealth = false
 
@@ -103,12 +103,12 @@ export class RowStore implements WatchStore {
   }
 
   begin(): void {
-    this.#listed = this.#rows.size === 0 ? null : new Set()
+    this.#relistedKeys = this.#rows.size === 0 ? null : new Set()
   }
 
   put(item: ReceivedItem): void {
     const key = keyOf(item.namespace, item.name)
-    this.#listed?.add(key)
+    this.#relistedKeys?.add(key)
     const previous = this.#rows.get(key)
     const row = this.#toRow(item, previous)
     if (row === previous) return
@@ -124,15 +124,15 @@ export class RowStore implements WatchStore {
 
   commit(): void {
     this.#isComplete = true
-    const listed = this.#listed
-    this.#listed = null
-    if (listed === null) return
-    for (const key of this.#rows.keys()) if (!listed.has(key)) this.#delete(key)
+    const relistedKeys = this.#relistedKeys
+    this.#relistedKeys = null
+    if (relistedKeys === null) return
+    for (const key of this.#rows.keys()) if (!relistedKeys.has(key)) this.#delete(key)
   }
 
   clear(): void {
     this.#isComplete = false
-    this.#listed = null
+    this.#relistedKeys = null
     for (const key of this.#rows.keys()) this.#delete(key)
   }
 
@@ -181,7 +181,8 @@ export class RowStore implements WatchStore {
     )
       return previous
     // Printed ages differ from one poll to the next, although the object has not changed.
-    const isRelisted = this.#listed !== null && item.version !== '' && item.version === previous?.version
+    const isRelisted =
+      this.#relistedKeys !== null && item.version !== '' && item.version === previous?.version
     return {
       store: this,
       namespace: this.#cells.intern(item.namespace),

@@ -39,7 +39,7 @@ export class ViewSource {
   readonly #listener: SourceListener
   #subscriptions: readonly Unsubscribe[] = []
   /** The target, with a version that the server supports. */
-  #served: WatchTarget
+  #servedTarget: WatchTarget
   #handle: WatchHandle | null = null
   #fallback: NamespaceFallback<WatchHandle> | null = null
   #timer: Timer | null = null
@@ -53,7 +53,7 @@ export class ViewSource {
     this.#environment = environment
     this.#context = context
     this.#target = target
-    this.#served = target
+    this.#servedTarget = target
     this.#listener = listener
   }
 
@@ -91,7 +91,7 @@ export class ViewSource {
   }
 
   #status(namespace: string, status: SourcePhase): SourceStatus {
-    const { resource } = this.#served
+    const { resource } = this.#servedTarget
     const isRequestedVersion = resource.version === this.#target.resource.version
     return { context: this.#context, namespace, status, ...(isRequestedVersion ? {} : { resource }) }
   }
@@ -102,17 +102,18 @@ export class ViewSource {
       // Discovery can arrive late or change after a server upgrade.
       api.discovery.subscribe(() => {
         if (
-          resourceKey(resolveServedVersion(api, this.#target.resource)) !== resourceKey(this.#served.resource)
+          resourceKey(resolveServedVersion(api, this.#target.resource)) !==
+          resourceKey(this.#servedTarget.resource)
         )
           this.#reconnect()
       }),
     ]
-    this.#served = { ...this.#target, resource: resolveServedVersion(api, this.#target.resource) }
+    this.#servedTarget = { ...this.#target, resource: resolveServedVersion(api, this.#target.resource) }
     this.#fallback = new NamespaceFallback(
-      namespace => this.#acquireWatch(api, { ...this.#served, namespace }),
+      namespace => this.#acquireWatch(api, { ...this.#servedTarget, namespace }),
       Number.POSITIVE_INFINITY,
     )
-    this.#handle = this.#acquireWatch(api, this.#served)
+    this.#handle = this.#acquireWatch(api, this.#servedTarget)
     this.#fallback.update(this.#handle.shared.phase.get())
   }
 
@@ -134,7 +135,7 @@ export class ViewSource {
     const { watches, stores } = this.#environment
     const shared = watches.share(api, target, stores)
     const { store } = shared
-    const isMain = target === this.#served
+    const isMain = target === this.#servedTarget
     const subscriptions = [
       store.subscribe(this.#listener),
       shared.phase.subscribe(phase => {

@@ -231,7 +231,7 @@ export class View implements SourceListener {
 
   #recordChange(): void {
     const { clock } = this.#options.environment
-    this.#rate.count(clock.elapsed())
+    this.#rate.record(clock.elapsed())
     if (this.#rateTimer === null) this.#watchRate()
   }
 

@@ -2,7 +2,14 @@
 import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { type KindName, kinds, type LinkedObject, webhookKinds } from '#shared/kinds/index.ts'
 import { listAt, textAt } from '#shared/kube/index.ts'
-import { type Explanation, explanation, idOfObject, type RuleContext, toLink, unlinked } from './causes.ts'
+import {
+  type Explanation,
+  explanation,
+  idOfObject,
+  type RuleContext,
+  toLink,
+  toUnlinkedObject,
+} from './causes.ts'
 import { type Fact, kindFor, linkByName, linkedObject } from './facts.ts'
 
 interface FailedRequest {
@@ -68,7 +75,7 @@ export function findObject(
 ): LinkedObject {
   const link = linkByName(reader.api, kind, namespace, name)
   const [fact] = reader.find(link).facts
-  return fact === undefined ? unlinked(link) : linkedObject(fact)
+  return fact === undefined ? toUnlinkedObject(link) : linkedObject(fact)
 }
 
 function findBlocker(

@@ -68,12 +68,12 @@ export class Canvas {
       edges.filter(edge => this.#isDependency(edge)),
       edge => edge.to,
     )
-    const below = new Map<string, HealthState | null>()
+    const worstBelow = new Map<string, HealthState | null>()
     const propagate = (id: string, state: HealthState | null, origin: string): void => {
       for (const { from } of incoming.get(id) ?? []) {
-        const before = below.get(from) ?? null
+        const before = worstBelow.get(from) ?? null
         if (from === origin || worse(before, state) === before) continue
-        below.set(from, state)
+        worstBelow.set(from, state)
         propagate(from, state, origin)
       }
     }
@@ -81,7 +81,7 @@ export class Canvas {
       if (!this.superseded.has(id)) propagate(id, health.state, id)
     const nodes = [...this.#nodes.values()].map(node => ({
       ...node,
-      descendantHealth: below.get(node.id) ?? null,
+      descendantHealth: worstBelow.get(node.id) ?? null,
     }))
     const { workloads, superseded } = this
     const graph = foldIntoCards({ nodes, edges }, { workloads, superseded, expanded: new Set(expanded) })

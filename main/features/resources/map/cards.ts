@@ -67,11 +67,11 @@ function findParts(
 ): Parts {
   const isAttachment = ({ type, label }: MapEdge): boolean =>
     type === 'selects' || type === 'scales' || label === 'grants to'
-  const steps = Map.groupBy(edges, edge => (isAttachment(edge) ? edge.to : edge.from))
+  const edgesByNode = Map.groupBy(edges, edge => (isAttachment(edge) ? edge.to : edge.from))
   const partsOf = (workload: string): ReadonlySet<MapNode> => {
     const ids = new Set([workload])
     for (const id of ids)
-      for (const { from, to } of steps.get(id) ?? []) {
+      for (const { from, to } of edgesByNode.get(id) ?? []) {
         const next = from === id ? to : from
         if (!workloads.has(next)) ids.add(next)
       }
@@ -126,8 +126,9 @@ function withCard(
     folded: total(hidden),
   }
   // Folding must not hide that a part is pending or could not be read.
-  let below: HealthState | null = node.descendantHealth
+  let descendantHealth: HealthState | null = node.descendantHealth
   for (const { id, health } of hidden)
-    if (isProblem(health.state) && !superseded.has(id)) below = worse(below, health.state)
-  return { ...node, descendantHealth: below, card }
+    if (isProblem(health.state) && !superseded.has(id))
+      descendantHealth = worse(descendantHealth, health.state)
+  return { ...node, descendantHealth, card }
 }

@@ -22,7 +22,7 @@ export interface RuleContext {
   explain(fact: Fact): Explanation | null
 }
 
-export const minutes = 60_000
+export const minuteMs = 60_000
 
 const severity: Readonly<Record<HealthState, number>> = {
   healthy: 1,
@@ -61,7 +61,7 @@ export function explanation(
 }
 
 /** Describes a link's target without a `ref`, so the UI does not offer to open it. */
-export function unlinked({ kind, namespace, name }: Link): LinkedObject {
+export function toUnlinkedObject({ kind, namespace, name }: Link): LinkedObject {
   return { kind: kind.kind, group: kind.group, namespace, name, ref: null }
 }
 
@@ -76,14 +76,14 @@ export function toLink(
   return linkByName(api, { group: ref?.resource.group ?? group, kind }, namespace, name)
 }
 
-export function missingTarget(from: Fact | null, link: Link, since = 0): Explanation {
+export function explainMissing(from: Fact | null, link: Link, since = 0): Explanation {
   if (from !== null && link.selector !== null)
     return explanation('selector', from, {
       title: `${from.kind.kind} ${from.name} selects no Pods`,
       detail: `No Pod or workload in namespace ${from.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels.`,
     })
   const scope = link.namespace === '' ? '' : ` in namespace ${link.namespace}`
-  return explanation('missing', unlinked(link), {
+  return explanation('missing', toUnlinkedObject(link), {
     title: `${link.kind.kind} ${link.name} not found`,
     detail: `Create ${link.kind.kind} ${link.name}${scope}, or correct the reference to it.`,
     since,

@@ -4,45 +4,45 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import { type KindName, kinds } from '#shared/kinds/index.ts'
 import { admissionGroup, explainBlockedRequest, findObject, withoutPrefix } from './blockedRequests.ts'
-import { type Explanation, explanation, missingTarget, type RuleContext } from './causes.ts'
+import { type Explanation, explainMissing, explanation, type RuleContext } from './causes.ts'
 import { type Fact, linkByName, linkedObject, refOf } from './facts.ts'
 import { workloadOf } from './podCauses.ts'
 import type { Symptom } from './symptoms.ts'
 
 /** Admission error patterns that capture the name of a missing object. */
-const missingObjects: readonly (readonly [RegExp, KindName])[] = [
+const notFoundPatterns: readonly (readonly [RegExp, KindName])[] = [
   [/serviceaccount "([^"]+)" not found/, kinds.serviceAccount],
   [/no PriorityClass with name (\S+) was found/, { group: 'scheduling.k8s.io', kind: 'PriorityClass' }],
   [/RuntimeClass "([^"]+)" not found/, { group: 'node.k8s.io', kind: 'RuntimeClass' }],
 ]
 
-export function creationCause(blocked: Fact, symptom: Symptom, context: RuleContext): Explanation {
+export function creationCause(owner: Fact, symptom: Symptom, context: RuleContext): Explanation {
   const { message, since } = symptom
   const blocker = explainBlockedRequest(
-    { object: linkedObject(blocked), action: 'new Pods', message, since },
+    { object: linkedObject(owner), action: 'new Pods', message, since },
     context,
   )
   if (blocker !== null) return blocker
-  for (const [pattern, kind] of missingObjects) {
+  for (const [pattern, kind] of notFoundPatterns) {
     const name = pattern.exec(message)?.[1]
     if (name !== undefined)
-      return missingTarget(blocked, linkByName(context.reader.api, kind, blocked.namespace, name), since)
+      return explainMissing(owner, linkByName(context.reader.api, kind, owner.namespace, name), since)
   }
-  const workload = workloadOf(blocked, context)
+  const workload = workloadOf(owner, context)
   const title = `${workload.kind.kind} ${workload.name} cannot create Pods`
   return (
-    tracedCause(blocked, symptom, context) ??
+    tracedCause(owner, symptom, context) ??
     explanation('create', workload, { title, detail: withoutPrefix(message), since })
   )
 }
 
 /** Timeout and validation errors do not identify a webhook or policy, so find it with a trace. */
-function tracedCause(blocked: Fact, { message, since }: Symptom, context: RuleContext): Explanation | null {
+function tracedCause(owner: Fact, { message, since }: Symptom, context: RuleContext): Explanation | null {
   const isTimeout = findDenials(message).some(({ attribution }) => attribution.failure?.type === 'timeout')
   if (!isTimeout && !message.includes(' is invalid: ')) return null
-  const trace = context.reader.evidence.trace(`${blocked.id}|${blocked.uid}|${since}`, {
+  const trace = context.reader.evidence.trace(`${owner.id}|${owner.uid}|${since}`, {
     type: 'pod',
-    ref: refOf(blocked),
+    ref: refOf(owner),
   })
   // If the Pod is invalid without any webhook, only a policy or the template can be the cause.
   const suspects = (trace?.matches ?? []).filter(({ kind, webhook }) =>
@@ -64,7 +64,7 @@ function tracedCause(blocked: Fact, { message, since }: Symptom, context: RuleCo
     ...explanation('create', chain[0], { title, detail: withoutPrefix(message), since, key: title }),
     effect: 'blocked',
     chain,
-    blockedId: blocked.id,
+    blockedId: owner.id,
     errorKeys: isTimeout ? suspects.map(({ webhook }) => `webhook|${webhook}`) : [],
   }
 }

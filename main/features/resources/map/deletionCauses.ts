@@ -1,13 +1,13 @@
 /** Explains why an object is still terminating. */
 import { explainBlockedRequest } from './blockedRequests.ts'
-import { type Explanation, explanation, minutes, type RuleContext } from './causes.ts'
+import { type Explanation, explanation, minuteMs, type RuleContext } from './causes.ts'
 import { byId, type Fact, kindFor, linkedObject, podKind, refOf } from './facts.ts'
 import { nodeCause } from './podCauses.ts'
 import type { Symptom } from './symptoms.ts'
 
 /** A deletion is reported after `slowDeletionMs`, and counts as stuck after `stuckDeletionMs`. */
 const slowDeletionMs = 15_000
-const stuckDeletionMs = 5 * minutes
+const stuckDeletionMs = 5 * minuteMs
 
 export function deletionCause(fact: Fact, symptom: Symptom, context: RuleContext): Explanation | null {
   const { subject: finalizers, message, since } = symptom

@@ -3,9 +3,9 @@ import { textAt } from '#shared/kube/index.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import {
   type Explanation,
+  explainMissing,
   explanation,
-  minutes,
-  missingTarget,
+  minuteMs,
   type RuleContext,
   severityOf,
 } from './causes.ts'
@@ -28,7 +28,7 @@ import type { ClusterReader } from './reader.ts'
 import { RootCauses } from './rootCauses.ts'
 import { RouteCauses } from './routeCauses.ts'
 
-const stuckProgressMs = 15 * minutes
+const stuckProgressMs = 15 * minuteMs
 /** Bounds the search below one object. Its remaining children are still diagnosed individually. */
 const maxChildren = 50
 /** Errors of Argo CD and Flux themselves, which the health of the managed objects does not explain. */
@@ -66,7 +66,7 @@ export class Diagnosis implements RuleContext {
     if (cached !== undefined) return cached
     // Ends the recursion in a cycle of owners.
     this.#explanations.set(fact, null)
-    const result = this.isSuperseded(fact) ? null : this.#find(fact)
+    const result = this.isSuperseded(fact) ? null : this.#diagnose(fact)
     this.#explanations.set(fact, result)
     return result
   }
@@ -89,34 +89,34 @@ export class Diagnosis implements RuleContext {
     )
   }
 
-  #find(fact: Fact): Explanation | null {
+  #diagnose(fact: Fact): Explanation | null {
     const { symptom, kind } = fact
     if (symptom?.type === 'deleting') return deletionCause(fact, symptom, this)
-    if (!isUnhealthy(fact)) return this.#brokenLink(fact)
+    if (!isUnhealthy(fact)) return this.#explainBrokenLink(fact)
     if (kind === podKind) return symptom && podCause(fact, symptom, this)
     // An unhealthy EndpointSlice is diagnosed through its Pods.
     if (kind === sliceKind) return null
-    if (kind === claimKind && fact.health.state === 'progressing') return this.#unboundClaim(fact)
+    if (kind === claimKind && fact.health.state === 'progressing') return this.#explainUnboundClaim(fact)
     if (!this.reader.isInScope(fact)) this.reader.requireChildren(fact)
     const children = this.reader.graph.childrenOf(fact)
     const { reason, message = '', since = 0 } = fact.health
     const isSyncError = syncErrors.test(reason) && fact.links.some(({ relation }) => relation === 'manages')
     return (
-      this.#rejectedPods(fact, children) ??
-      (isSyncError ? null : this.#inherited(fact, children)) ??
+      this.#explainRejectedPods(fact, children) ??
+      (isSyncError ? null : this.#explainChildren(fact, children)) ??
       explainBlockedRequest(
         { object: linkedObject(fact), action: `${kind.kind} ${fact.name}`, message, since },
         this,
       ) ??
-      this.#brokenLink(fact) ??
-      this.#ownStatus(fact, children)
+      this.#explainBrokenLink(fact) ??
+      this.#explainStatus(fact, children)
     )
   }
 
-  #unboundClaim(claim: Fact): Explanation | null {
+  #explainUnboundClaim(claim: Fact): Explanation | null {
     const { reader } = this
     const link = claim.links.find(({ relation }) => relation === 'uses class')
-    if (link !== undefined && reader.isMissing(link)) return missingTarget(claim, link, claim.created)
+    if (link !== undefined && reader.isMissing(link)) return explainMissing(claim, link, claim.created)
     const title = `PVC ${claim.name} is not bound`
     const warning = reader.warningOf(claim, 'ProvisioningFailed')
     if (warning !== null)
@@ -126,7 +126,7 @@ export class Diagnosis implements RuleContext {
       link === undefined ||
       (storageClass !== undefined &&
         textAt(storageClass.object, 'volumeBindingMode') !== 'WaitForFirstConsumer')
-    if (!isImmediate || this.now - claim.created < minutes) return null
+    if (!isImmediate || this.now - claim.created < minuteMs) return null
     return explanation('volume', claim, {
       title,
       detail: 'No PersistentVolume matches the claim, and none has been provisioned.',
@@ -135,7 +135,7 @@ export class Diagnosis implements RuleContext {
   }
 
   /** A Deployment copies the failure from its ReplicaSet. Other workloads report it only in an event. */
-  #rejectedPods(fact: Fact, children: readonly Fact[]): Explanation | null {
+  #explainRejectedPods(fact: Fact, children: readonly Fact[]): Explanation | null {
     if (fact.symptom?.type === 'createFailed') {
       const child = children.find(({ symptom }) => symptom?.type === 'createFailed')
       return (child && this.explain(child)) ?? creationCause(fact, fact.symptom, this)
@@ -149,7 +149,7 @@ export class Diagnosis implements RuleContext {
   }
 
   /** The worst cause among the objects that this one owns, manages or protects. */
-  #inherited(fact: Fact, children: readonly Fact[]): Explanation | null {
+  #explainChildren(fact: Fact, children: readonly Fact[]): Explanation | null {
     const managed = fact.links
       .filter(({ relation }) => relation === 'manages' || fact.kind.key === 'policy/PodDisruptionBudget')
       .flatMap(link => this.#targets(fact, link))
@@ -167,10 +167,10 @@ export class Diagnosis implements RuleContext {
       : []
   }
 
-  #brokenLink(fact: Fact): Explanation | null {
+  #explainBrokenLink(fact: Fact): Explanation | null {
     const links = requiredLinks(fact)
     const broken = links.find(link => this.reader.isMissing(link))
-    if (broken !== undefined) return missingTarget(fact, broken)
+    if (broken !== undefined) return explainMissing(fact, broken)
     if (isRoute(fact.kind)) return this.#routes.explain(fact)
     // Mark the object as checked, so that later updates do not resolve its references again.
     const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
@@ -179,13 +179,13 @@ export class Diagnosis implements RuleContext {
     return null
   }
 
-  #ownStatus(fact: Fact, children: readonly Fact[]): Explanation | null {
+  #explainStatus(fact: Fact, children: readonly Fact[]): Explanation | null {
     const { health, kind } = fact
     const { state, reason, message, since } = health
     const title = `${kind.kind} ${fact.name} is ${state === 'unknown' ? 'in an unknown state' : state}: ${reason || `${healthLabel(health)} ready`}`
     if (state === 'degraded') {
       // Ignore a workload that is still starting. A stuck Pod is reported separately.
-      const isStarting = reason === '' && (children.some(isUnhealthy) || this.now - fact.created < minutes)
+      const isStarting = reason === '' && (children.some(isUnhealthy) || this.now - fact.created < minuteMs)
       return isStarting
         ? null
         : explanation(kind.key === '/Node' ? 'node' : 'status', fact, { title, detail: message, since })
@@ -196,7 +196,7 @@ export class Diagnosis implements RuleContext {
     if (
       state === 'unknown' &&
       since === undefined &&
-      (fact.created === 0 || this.now - fact.created > minutes)
+      (fact.created === 0 || this.now - fact.created > minuteMs)
     )
       return explanation('status', fact, { title, detail: message, state })
     if (since === undefined || this.now - since < stuckProgressMs || kind.key === 'batch/Job') return null

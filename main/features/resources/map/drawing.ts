@@ -5,7 +5,7 @@ import { printLabelSelector } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Canvas } from './canvas.ts'
 import { blockerId } from './cards.ts'
-import { idOfObject, missingTarget, unlinked } from './causes.ts'
+import { explainMissing, idOfObject, toUnlinkedObject } from './causes.ts'
 import type { Diagnosis } from './diagnosis.ts'
 import { claimKind, type Fact, isUnhealthy, type Link, linkedObject, podKind, sliceKind } from './facts.ts'
 import type { Availability } from './loader.ts'
@@ -78,7 +78,7 @@ export class Drawing {
   }
 
   /** Draws the objects that reference a node, without their other descendants. */
-  addUsers(facts: readonly Fact[], target: string | undefined, relation: Relation): void {
+  addReferrers(facts: readonly Fact[], target: string | undefined, relation: Relation): void {
     this.#addObjects(target, facts, relation, null, 'to parent')
   }
 
@@ -115,7 +115,7 @@ export class Drawing {
         isMissing && link.isOptional && link.selector === null && link.relation !== 'manages'
           ? 'optional'
           : '',
-      object: link.selector === null ? unlinked(link) : null,
+      object: link.selector === null ? toUnlinkedObject(link) : null,
       health: {
         state: isFailure ? 'degraded' : isMissing || link.isOptional ? null : 'unknown',
         reason,
@@ -123,7 +123,7 @@ export class Drawing {
       },
       cause:
         isFailure && from !== null && link.relation !== 'owns'
-          ? this.#setup.diagnosis.roots.causeOf(link.id, missingTarget(from, link))
+          ? this.#setup.diagnosis.roots.causeOf(link.id, explainMissing(from, link))
           : null,
       isSubject: from === null,
       isMatch: this.#isMatch(title),
@@ -209,11 +209,11 @@ export class Drawing {
     const { kind, name } = fact
     const failure = this.#setup.diagnosis.roots.failureOf(fact.id)
     const health = failure === undefined || isUnhealthy(fact) ? fact.health : healthOfFailure(failure)
-    const detail = kind.key === '/Service' ? this.#endpoints(fact) : fact.detail
+    const detail = kind.key === '/Service' ? this.#formatEndpoints(fact) : fact.detail
     return { type: 'object', kind: kind.kind, title: name, detail, object: linkedObject(fact), health }
   }
 
-  #endpoints(service: Fact): string {
+  #formatEndpoints(service: Fact): string {
     const slices = this.#setup.diagnosis.reader.graph
       .childrenOf(service)
       .filter(({ kind }) => kind === sliceKind)

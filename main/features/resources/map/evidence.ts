@@ -13,20 +13,20 @@ interface Subscription<Value> {
   value?: Value | undefined
 }
 
-const loading: FailureReport = { failures: [], complete: false, unreadable: [], staleSince: null }
+const loadingReport: FailureReport = { failures: [], complete: false, unreadable: [], staleSince: null }
 /** Limits concurrent traces, because each one opens watches on admission objects. */
 const maxTraces = 20
 
 /** Holds the latest failure reports and traces. Call `releaseUnused` after each computation. */
 export class LiveEvidence {
-  readonly #open: (request: StalledRequest) => OpenState<never, StalledTrace>
+  readonly #openTrace: (request: StalledRequest) => OpenState<never, StalledTrace>
   readonly #unopened: (() => OpenState<never, FailureReport>)[]
   readonly #reports: Subscription<FailureReport>[] = []
   readonly #traces = new Map<string, Subscription<StalledTrace>>()
-  readonly #used = new Set<string>()
+  readonly #usedKeys = new Set<string>()
 
   constructor(sources: EvidenceSources, api: ApiClient, onChange: () => void) {
-    this.#open = request => sources.trace(api, request, onChange)
+    this.#openTrace = request => sources.trace(api, request, onChange)
     this.#unopened = sources.reports.map(open => () => open(api, onChange))
   }
 
@@ -44,22 +44,22 @@ export class LiveEvidence {
   }
 
   get reports(): readonly FailureReport[] {
-    return this.#reports.map(({ value }) => value ?? loading)
+    return this.#reports.map(({ value }) => value ?? loadingReport)
   }
 
   /** Returns the trace for `key`, or undefined while it loads or if `maxTraces` is reached. */
   trace(key: string, request: StalledRequest): StalledTrace | undefined {
-    if (this.#used.size >= maxTraces && !this.#used.has(key)) return undefined
-    this.#used.add(key)
-    if (!this.#traces.has(key)) this.#traces.set(key, { state: this.#open(request) })
+    if (this.#usedKeys.size >= maxTraces && !this.#usedKeys.has(key)) return undefined
+    this.#usedKeys.add(key)
+    if (!this.#traces.has(key)) this.#traces.set(key, { state: this.#openTrace(request) })
     return this.#traces.get(key)?.value
   }
 
   /** Closes traces not requested since the last call. Returns whether everything has loaded. */
-  settle(): boolean {
+  releaseUnused(): boolean {
     for (const [key, { state }] of this.#traces)
-      if (!this.#used.has(key) && this.#traces.delete(key)) state.close()
-    this.#used.clear()
+      if (!this.#usedKeys.has(key) && this.#traces.delete(key)) state.close()
+    this.#usedKeys.clear()
     return (
       this.reports.every(({ complete }) => complete) && [...this.#traces.values()].every(({ value }) => value)
     )

@@ -87,7 +87,7 @@ export interface Fact {
 const knownKinds = new Map<string, Kind>()
 const emptyList: readonly never[] = []
 const noLabels: Labels = {}
-const keepsObject = /^(admissionregistration\.k8s\.io\/|storage\.k8s\.io\/StorageClass$)/
+const fullObjectKinds = /^(admissionregistration\.k8s\.io\/|storage\.k8s\.io\/StorageClass$)/
 
 export function kindFor({ group, kind }: KindName): Kind {
   const key = `${group}/${kind}`
@@ -189,7 +189,7 @@ export function toFact(
             .map(({ pod, addresses }) => pod?.name ?? addresses.join())
         : emptyList,
     networkSpec: reuse(extractNetworkSpec(kind, object), previous?.networkSpec),
-    object: keepsObject.test(kind.key) ? object : null,
+    object: fullObjectKinds.test(kind.key) ? object : null,
   }
 }
 
@@ -240,9 +240,9 @@ function detailOf(kind: Kind, object: KubeObject): string {
   return kind.kind.endsWith('Route') ? textAt({ host: listAt(object, 'spec', 'hostnames')[0] }, 'host') : ''
 }
 
-function storeKind(form: 'objects' | 'metadata'): StoreFactory<FactStore<Fact>> {
+function createStoreFactory(format: 'objects' | 'metadata'): StoreFactory<FactStore<Fact>> {
   return {
-    format: form,
+    format,
     create: (api, { resource }) => {
       const info = api.find(resource)
       let previous: Fact | null = null
@@ -254,8 +254,8 @@ function storeKind(form: 'objects' | 'metadata'): StoreFactory<FactStore<Fact>> 
   }
 }
 
-const objectStores = storeKind('objects')
-const metadataStores = storeKind('metadata')
+const objectStores = createStoreFactory('objects')
+const metadataStores = createStoreFactory('metadata')
 
 /** Kinds watched as metadata only, because their content is large or sensitive and not needed. */
 const metadataOnly =

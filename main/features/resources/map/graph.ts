@@ -3,7 +3,7 @@ import { eventKind, type Fact, isUnhealthy, type Kind, type Link, podKind } from
 
 const emptySet: ReadonlySet<Fact> = new Set()
 /** A longer chain of owners is treated as a cycle. */
-const maxOwners = 32
+const maxOwnerDepth = 32
 export const apiExtensions = /^(admissionregistration|apiextensions|apiregistration)\.k8s\.io$/
 
 /** Sets of facts by key. */
@@ -82,7 +82,7 @@ export class ResourceGraph {
   /** The topmost loaded owner, or the object itself. Null if the owners form a cycle. */
   rootOf(fact: Fact, isRoot: (fact: Fact) => boolean = () => false): Fact | null {
     let current = fact
-    for (let depth = 0; depth < maxOwners; depth++) {
+    for (let depth = 0; depth < maxOwnerDepth; depth++) {
       const owner = isRoot(current) ? undefined : this.ownerOf(current)
       if (owner === undefined) return current
       current = owner
@@ -157,13 +157,13 @@ export class ResourceGraph {
 
 /** Links whose target must exist. Webhook and APIService backends are left to the admission checks. */
 export function requiredLinks(fact: Fact): readonly Link[] {
-  return needsLinks(fact) && !apiExtensions.test(fact.kind.group)
+  return shouldCheckLinks(fact) && !apiExtensions.test(fact.kind.group)
     ? fact.links.filter(link => !link.isOptional)
     : []
 }
 
 /** Whether a missing target is reported on this object. For replicas, it is reported on their workload. */
-function needsLinks({ kind, owners, health }: Fact): boolean {
+function shouldCheckLinks({ kind, owners, health }: Fact): boolean {
   if (health.state === 'suspended' || health.ready === '0/0') return false
   if (kind.kind === 'Job') return health.state === 'progressing' && owners.length === 0
   return (kind !== podKind && kind.kind !== 'ReplicaSet') || (owners.length === 0 && health.ready !== '')

@@ -12,7 +12,7 @@ export class Grouping {
   readonly #groups = new Map<string, Group>()
   readonly #assigned = new Map<string, Group>()
   /** IDs of the objects that are grouped with the workload they select, by namespace. */
-  readonly #selecting = new Map<string, Set<string>>()
+  readonly #selectorIds = new Map<string, Set<string>>()
   #sorted: ReadonlyMap<Group, readonly Group[]> | null = null
 
   constructor(
@@ -43,29 +43,29 @@ export class Grouping {
     const queue = [id]
     for (const next of queue) {
       const fact = this.#graph.get(next)
-      if (fact !== undefined && followedLink(fact)?.selector)
-        this.#selecting.set(
+      if (fact !== undefined && findGroupingLink(fact)?.selector)
+        this.#selectorIds.set(
           fact.namespace,
-          (this.#selecting.get(fact.namespace) ?? new Set<string>()).add(next),
+          (this.#selectorIds.get(fact.namespace) ?? new Set<string>()).add(next),
         )
       const before = this.#assigned.get(next)?.members.get(next)
       if (!this.#assign(next, fact)) continue
-      queue.push(...this.#followersOf(fact ?? before))
+      queue.push(...this.#getAttachedIds(fact ?? before))
       for (const dependent of this.#graph.dependentsOf(next)) queue.push(dependent.id)
       for (const referrer of this.#graph.referrersOf({ id: next }))
-        if (followedLink(referrer) !== undefined) queue.push(referrer.id)
+        if (findGroupingLink(referrer) !== undefined) queue.push(referrer.id)
     }
   }
 
   /** The IDs of the PVCs that a Pod mounts, and of the unlabeled objects that select a Pod or workload. */
-  #followersOf(fact: Fact | undefined): readonly string[] {
+  #getAttachedIds(fact: Fact | undefined): readonly string[] {
     if (!fact?.podLabels) return []
     const { namespace, podLabels, links, kind } = fact
     const claims = kind === podKind ? links.filter(link => link.kind === claimKind).map(({ id }) => id) : []
-    const ids = this.#selecting.get(namespace) ?? new Set<string>()
+    const ids = this.#selectorIds.get(namespace) ?? new Set<string>()
     const selecting = [...ids].filter(id => {
       const other = this.#graph.get(id)
-      const selector = other && followedLink(other)?.selector
+      const selector = other && findGroupingLink(other)?.selector
       if (!selector) ids.delete(id)
       return !!selector && matchesLabels(selector, podLabels)
     })
@@ -110,7 +110,7 @@ export function byNamespace({ namespace }: Fact): GroupName {
 }
 
 /** Returns the link that determines the group of an unlabeled Service, route or autoscaler. */
-function followedLink({ application, owners, links }: Fact): Link | undefined {
+function findGroupingLink({ application, owners, links }: Fact): Link | undefined {
   if (application !== null || owners.length > 0) return undefined
   return links.find(
     ({ relation, selector }) =>
@@ -119,14 +119,14 @@ function followedLink({ application, owners, links }: Fact): Link | undefined {
 }
 
 /** Returns the object to inherit a group from: a PVC's Pod, or the `findGroupingLink` target. */
-function leaderOf(fact: Fact, graph: ResourceGraph): Fact | undefined {
+function findGroupSource(fact: Fact, graph: ResourceGraph): Fact | undefined {
   if (
     fact.kind === claimKind &&
     fact.owners.length === 0 &&
     (fact.application?.source ?? 'Labels') === 'Labels'
   )
     return [...graph.referrersOf(fact)].find(({ kind }) => kind === podKind)
-  const link = followedLink(fact)
+  const link = findGroupingLink(fact)
   return link?.selector
     ? graph.selected(link.namespace, link.selector).next().value
     : link && graph.target(link)
@@ -135,9 +135,9 @@ function leaderOf(fact: Fact, graph: ResourceGraph): Fact | undefined {
 /** Groups an object with its topmost owner. */
 export function byApplication(fact: Fact, graph: ResourceGraph): GroupName {
   // Resolve twice, to get from a route through its Service to the workload.
-  const first = leaderOf(fact, graph) ?? fact
-  const leader = leaderOf(first, graph) ?? first
-  const { application, namespace } = graph.rootOf(leader, isGitOpsObject) ?? fact
+  const source = findGroupSource(fact, graph) ?? fact
+  const finalSource = findGroupSource(source, graph) ?? source
+  const { application, namespace } = graph.rootOf(finalSource, isGitOpsObject) ?? fact
   return nameOfGroup(application, namespace)
 }
 

@@ -108,7 +108,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
     const start = clock.elapsed()
     const generation = this.#generation
     const computed = await this.#compute(this.#reader, now(), slicer)
-    const value = { ...computed, ...combineCoverage([this.#reader.settle(), computed]) }
+    const value = { ...computed, ...combineCoverage([this.#reader.releaseUnused(), computed]) }
     if (generation !== this.#generation) return 0
     const text = JSON.stringify(value)
     if (text !== this.#lastSentJson) this.#next = value

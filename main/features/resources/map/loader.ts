@@ -57,7 +57,7 @@ export class GraphLoader {
 
   /** Watches the objects, unless a wider watch already includes them. An empty namespace means all. */
   require(kind: Kind, namespace: string, filter?: () => Filter): Availability {
-    const watch = this.#unfiltered(kind, namespace) ?? this.#watch(kind, namespace, filter?.() ?? {})
+    const watch = this.#findUnfiltered(kind, namespace) ?? this.#watch(kind, namespace, filter?.() ?? {})
     if (watch === null) return 'unreadable'
     watch.isUsed = true
     return availabilityOf(watch, namespace)
@@ -65,19 +65,19 @@ export class GraphLoader {
 
   /** Whether all objects of a kind and namespace are loaded. Starts no watch. */
   has(kind: Kind, namespace: string): boolean {
-    const watch = this.#unfiltered(kind, namespace)
+    const watch = this.#findUnfiltered(kind, namespace)
     return watch !== undefined && availabilityOf(watch, namespace) === 'known'
   }
 
   /** Whether the cluster-wide watch of this kind has delivered objects or an error. */
   hasResponded(kind: Kind): boolean {
-    const source = this.#unfiltered(kind, '')?.source
+    const source = this.#findUnfiltered(kind, '')?.source
     return !!source && (source.state !== 'loading' || source.received > 0)
   }
 
   /** The namespaces watched individually because a cluster-wide list of this kind is forbidden. */
   fallbackNamespaces(kind: Kind): readonly string[] {
-    return this.#unfiltered(kind, '')?.source?.namespaces ?? []
+    return this.#findUnfiltered(kind, '')?.source?.namespaces ?? []
   }
 
   /** Applies all changes to the graph, pausing to keep the main thread responsive. */
@@ -87,7 +87,7 @@ export class GraphLoader {
         for (const key of keys) {
           keys.delete(key)
           this.#graph.set(`${kind.key}|${key}`, this.#findFact(store, kind, key))
-          if (slicer.isSpent()) await slicer.pause()
+          if (slicer.shouldYield()) await slicer.pause()
         }
         this.#pending.delete(store)
       }
@@ -100,7 +100,7 @@ export class GraphLoader {
   }
 
   /** Closes the watches that the last computation did not require, and returns the others' errors. */
-  settle(): Omit<Coverage, 'complete'> {
+  releaseUnused(): Omit<Coverage, 'complete'> {
     const unreadable = new Map([...this.#kindsOverLimit].map(kind => [kind, tooManyWatches]))
     let staleSince: number | null = null
     for (const [watch, close] of this.#watches) {
@@ -121,7 +121,7 @@ export class GraphLoader {
     this.#pending.clear()
   }
 
-  #unfiltered(kind: Kind, namespace: string): Watch | undefined {
+  #findUnfiltered(kind: Kind, namespace: string): Watch | undefined {
     const namespaces = this.#scopes.get(kind.key)
     return namespaces?.get('')?.get('') ?? namespaces?.get(namespace)?.get('')
   }

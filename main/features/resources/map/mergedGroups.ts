@@ -9,7 +9,7 @@ const maxComponents = 60
 export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Group, readonly Group[]> {
   const merged = new Map<string, { readonly group: Group; readonly parts: Group[] }>()
   for (const part of groups.values()) {
-    const group = releaseOf(part, groups) ?? parentOf(part) ?? part
+    const group = findRelease(part, groups) ?? findParent(part) ?? part
     const entry = merged.get(group.id) ?? { group, parts: [] }
     entry.parts.push(part)
     merged.set(group.id, entry)
@@ -25,7 +25,7 @@ export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Gro
 }
 
 /** Finds the release that a label or hook group belongs to. Hooks and PVCs carry only its labels. */
-function releaseOf({ application }: Group, groups: ReadonlyMap<string, Group>): Group | undefined {
+function findRelease({ application }: Group, groups: ReadonlyMap<string, Group>): Group | undefined {
   if (application?.source !== 'Labels' && application?.source !== 'Helm hook') return undefined
   const { source, namespace } = application
   // Helm does not record the release on a hook, but charts start a hook's name with the release name.
@@ -45,7 +45,7 @@ function releaseOf({ application }: Group, groups: ReadonlyMap<string, Group>): 
  * Returns the group that a label group merges into: the application in its `part-of` label, or the
  * namespace's default group if it has neither a `part-of` nor an `instance` label.
  */
-function parentOf(group: Group): Group | undefined {
+function findParent(group: Group): Group | undefined {
   const { application, namespace, members } = group
   if (application?.source !== 'Labels') return undefined
   const roots = [...members.values()].filter(({ owners }) => owners.length === 0)

@@ -95,7 +95,7 @@ function addOwners(drawing: Drawing, reader: ClusterReader, subject: Fact): void
       const { facts, availability } = reader.find(link)
       if (facts.length === 0)
         drawing.canvas.connect(drawing.addAbsent(link, availability, fact), drawing.nodeOf(fact), 'owns')
-      drawing.addUsers(facts, drawing.nodeOf(fact), 'owns')
+      drawing.addReferrers(facts, drawing.nodeOf(fact), 'owns')
       if (facts[0] !== undefined && visited.size < maxNodes) visited.add(facts[0])
     }
 }
@@ -131,7 +131,7 @@ function addUsers(drawing: Drawing, reader: ClusterReader, subject: Fact): void 
         namespace === subject.namespace &&
         links.some(({ selector }) => selector !== null && matchesLabels(selector, subject.podLabels ?? {})),
     )
-  drawing.addUsers(selecting, subject.id, 'selects')
+  drawing.addReferrers(selecting, subject.id, 'selects')
   for (const service of selecting.filter(({ kind }) => kind.key === '/Service')) {
     for (const kind of routeKinds) loader.require(kindFor(kind), service.namespace)
     addReferrers(drawing, reader, service)
@@ -152,7 +152,7 @@ function addReferrers(drawing: Drawing, { graph }: ClusterReader, target: Fact):
     links.find(({ id }) => id === target.id)?.relation ?? 'reads'
   const users = [...referrers].filter(fact => !isReplica(fact))
   for (const [relation, facts] of Map.groupBy(users, relationOf))
-    drawing.addUsers(facts, drawing.nodeOf(target), relation)
+    drawing.addReferrers(facts, drawing.nodeOf(target), relation)
   // Also draw each binding's role, subjects or parameters.
   for (const user of users.slice(0, maxNodes)) if (user.kind.kind.endsWith('Binding')) drawing.addLinks(user)
 }

@@ -1,17 +1,17 @@
 /** Explains why a Pod is not running or not ready. */
 import { kinds } from '#shared/kinds/index.ts'
-import { type Explanation, explanation, minutes, missingTarget, type RuleContext } from './causes.ts'
+import { type Explanation, explainMissing, explanation, minuteMs, type RuleContext } from './causes.ts'
 import { claimKind, type Fact, linkByName } from './facts.ts'
 import type { Symptom } from './symptoms.ts'
 
 /** How long a Pod can take to start or become ready before that is reported. */
-const startGraceMs = 2 * minutes
+const startGraceMs = 2 * minuteMs
 
 export function podCause(pod: Fact, symptom: Symptom, context: RuleContext): Explanation | null {
   const { type, subject, message: detail, since } = symptom
   const workload = workloadOf(pod, context)
   const owner = `${workload.kind.kind} ${workload.name}`
-  const blame = (code: 'start' | 'pod', title: string) =>
+  const explainAs = (code: 'start' | 'pod', title: string) =>
     explanation(code, workload, { title, detail, since })
   switch (type) {
     case 'unscheduled':
@@ -36,10 +36,10 @@ export function podCause(pod: Fact, symptom: Symptom, context: RuleContext): Exp
     case 'cannotStart':
       return (
         configurationCause(pod, symptom, context) ??
-        blame('start', `Container ${subject} of ${owner} cannot start`)
+        explainAs('start', `Container ${subject} of ${owner} cannot start`)
       )
     case 'rejected':
-      return blame('pod', `Pods of ${owner} failed: ${subject}`)
+      return explainAs('pod', `Pods of ${owner} failed: ${subject}`)
     case 'starting':
       return nodeCause(pod, context) ?? startCause(pod, workload, symptom, context)
     default:
@@ -69,7 +69,7 @@ function claimCause(
 ): Explanation | null {
   for (const link of pod.links) {
     if (link.kind !== claimKind) continue
-    if (reader.isMissing(link)) return missingTarget(pod, link, since)
+    if (reader.isMissing(link)) return explainMissing(pod, link, since)
     const [claim] = reader.find(link).facts
     if (claim === undefined || claim.health.state === 'healthy') continue
     const cause = explain(claim)
@@ -111,7 +111,7 @@ function crashCause(pod: Fact, workload: Fact, symptom: Symptom, { reader, now }
   const { subject, message, since, exitCode, isFinished } = symptom
   const container = `Container ${subject} of ${workload.kind.kind} ${workload.name}`
   const probe = reader.warningOf(pod, 'Unhealthy')
-  if (probe !== null && /^(Liveness|Startup) probe/.test(probe.message) && now - probe.since < 10 * minutes)
+  if (probe !== null && /^(Liveness|Startup) probe/.test(probe.message) && now - probe.since < 10 * minuteMs)
     return explanation('probe', workload, {
       title: `${container} is restarted by a failing probe`,
       detail: probe.message,
@@ -140,12 +140,12 @@ function configurationCause(
     )
   const [, kind, name = ''] = /\b(secret|configmap)s? "([^"]+)" not found/.exec(message) ?? []
   if (kind !== undefined && reader.find(linkFor(kind, name)).facts.length === 0)
-    return missingTarget(pod, linkFor(kind, name), since)
+    return explainMissing(pod, linkFor(kind, name), since)
   const [, key, keyKind, keyName = ''] =
     /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/.exec(message) ?? []
   if (keyKind !== undefined) {
     const link = linkFor(keyKind, keyName)
-    const responsible = reader.find(link).facts[0] ?? missingTarget(pod, link).cause.responsible
+    const responsible = reader.find(link).facts[0] ?? explainMissing(pod, link).cause.responsible
     return explanation('key', responsible, {
       title: `${keyKind} ${keyName} has no key ${key}`,
       detail: message,
@@ -154,7 +154,7 @@ function configurationCause(
     })
   }
   const missing = pod.links.find(link => !link.isOptional && reader.isMissing(link))
-  return missing === undefined ? null : missingTarget(pod, missing, since)
+  return missing === undefined ? null : explainMissing(pod, missing, since)
 }
 
 function startCause(pod: Fact, workload: Fact, symptom: Symptom, context: RuleContext): Explanation | null {
@@ -164,7 +164,7 @@ function startCause(pod: Fact, workload: Fact, symptom: Symptom, context: RuleCo
   // Most Pods start within seconds, so their references are not looked up before that.
   if (warning === null && waitedMs < 10_000) return null
   const cause = configurationCause(pod, { ...symptom, message: warning?.message ?? '' }, context)
-  if (cause !== null || waitedMs < (warning === null ? 5 * minutes : startGraceMs)) return cause
+  if (cause !== null || waitedMs < (warning === null ? 5 * minuteMs : startGraceMs)) return cause
   const owner = `${workload.kind.kind} ${workload.name}`
   if (warning === null)
     return explanation('start', workload, {

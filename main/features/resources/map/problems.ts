@@ -10,7 +10,7 @@ import { type Compute, combineCoverage } from './liveGraph.ts'
 import { effectOrder, type Outage } from './rootCauses.ts'
 import { problemKinds, requireScope } from './scope.ts'
 
-interface Tally extends Outage {
+interface CauseGroup extends Outage {
   cause: Cause
   /** The topmost owners of the affected objects, by ID. */
   readonly roots: Map<string, LinkedObject>
@@ -29,7 +29,7 @@ const maxAffected = 8
 const maxEvidence = 10
 /** In larger clusters, workloads are checked only while a view shows the result. */
 const maxBackgroundPods = 5000
-const pausedGap: Coverage['unreadable'] = [
+const pausedNotice: Coverage['unreadable'] = [
   {
     kind: 'Workloads',
     error: {
@@ -47,50 +47,53 @@ export function findProblems({ isBackground, listsAll }: ProblemOptions): Comput
     podCount ??= isBackground ? countPods(reader.api) : Promise.resolve(0)
     const isPaused = (await podCount) > maxBackgroundPods
     if (!isPaused) requireScope(reader, problemKinds, '')
-    const tallies = await tallyCauses(new Diagnosis(reader, now), isPaused, slicer)
+    const groups = await groupByCause(new Diagnosis(reader, now), isPaused, slicer)
     const { reports } = reader.evidence
     return {
-      ...combineCoverage([...reports, { unreadable: isPaused ? pausedGap : [] }]),
-      problems: tallies
+      ...combineCoverage([...reports, { unreadable: isPaused ? pausedNotice : [] }]),
+      problems: groups
         .slice(0, listsAll ? undefined : maxProblems)
-        .map(tally => toProblem(tally, listsAll ? undefined : maxAffected)),
-      total: tallies.length,
+        .map(group => toProblem(group, listsAll ? undefined : maxAffected)),
+      total: groups.length,
       risks: reports.reduce((sum, { risks = 0 }) => sum + risks, 0),
       isPaused,
     }
   }
 }
 
-async function tallyCauses(
+async function groupByCause(
   diagnosis: Diagnosis,
   isPaused: boolean,
   slicer: Slicer,
-): Promise<readonly Tally[]> {
+): Promise<readonly CauseGroup[]> {
   const { graph } = diagnosis.reader
-  const tallies = new Map<string, Tally>()
+  const groups = new Map<string, CauseGroup>()
   for (const [id, outage] of diagnosis.roots.outages) {
     const affected = outage.failures.flatMap(({ responsible, affected = [] }) => [responsible, ...affected])
-    tallies.set(id, createTally(outage, affected))
+    groups.set(id, createGroup(outage, affected))
   }
   for (const fact of isPaused ? [] : graph.suspects) {
-    if (slicer.isSpent()) await slicer.pause()
+    if (slicer.shouldYield()) await slicer.pause()
     const cause = diagnosis.causeOf(fact)
     if (cause === null) continue
     const explanation = diagnosis.explain(fact)
     const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = explanation ?? {}
-    const tally = tallies.get(cause.id) ?? createTally({ cause, effect, chain, failures: [], remedy: '' })
-    tallies.set(cause.id, tally)
+    const group = groups.get(cause.id) ?? createGroup({ cause, effect, chain, failures: [], remedy: '' })
+    groups.set(cause.id, group)
     if (explanation?.blockedId && explanation.cause.id !== cause.id)
-      tally.errors.set(explanation.cause.id, { text: explanation.cause.detail, at: explanation.cause.since })
-    if (isEarlier(cause, tally.cause)) tally.cause = cause
+      group.errors.set(explanation.cause.id, {
+        text: explanation.cause.detail,
+        observedAt: explanation.cause.since,
+      })
+    if (isEarlier(cause, group.cause)) group.cause = cause
     const root = graph.rootOf(fact) ?? fact
-    tally.roots.set(root.id, linkedObject(root))
-    if (fact.kind === podKind) tally.pods++
+    group.roots.set(root.id, linkedObject(root))
+    if (fact.kind === podKind) group.pods++
   }
-  return [...tallies.values()].sort(worstFirst)
+  return [...groups.values()].sort(worstFirst)
 }
 
-function createTally(outage: Outage, affected: readonly LinkedObject[] = []): Tally {
+function createGroup(outage: Outage, affected: readonly LinkedObject[] = []): CauseGroup {
   const roots = new Map(affected.map(item => [idOfObject(item), item]))
   return { ...outage, roots, errors: new Map(), pods: 0 }
 }
@@ -101,7 +104,7 @@ function isEarlier(a: Cause, b: Cause): boolean {
   return order === 0 ? `${a.responsible.name} ${a.title}` < `${b.responsible.name} ${b.title}` : order < 0
 }
 
-function worstFirst(a: Tally, b: Tally): number {
+function worstFirst(a: CauseGroup, b: CauseGroup): number {
   return (
     effectOrder.indexOf(a.effect) - effectOrder.indexOf(b.effect) ||
     severityOf(b.cause.state) - severityOf(a.cause.state) ||
@@ -113,12 +116,12 @@ function worstFirst(a: Tally, b: Tally): number {
 }
 
 function toProblem(
-  { cause, effect, chain, failures, remedy, roots, errors, pods }: Tally,
+  { cause, effect, chain, failures, remedy, roots, errors, pods }: CauseGroup,
   limit?: number,
 ): ClusterProblem {
   // The title and detail describe only the first failure.
   const evidence = failures.flatMap(({ title, detail, evidence = [] }, index) =>
-    index === 0 || detail === cause.detail ? evidence : [{ text: `${title}. ${detail}`, at: 0 }],
+    index === 0 || detail === cause.detail ? evidence : [{ text: `${title}. ${detail}`, observedAt: 0 }],
   )
   const namespaces = [
     ...failures.flatMap(item => item.namespaces ?? []),

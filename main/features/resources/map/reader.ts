@@ -120,14 +120,16 @@ export class ClusterReader {
    * Watches the kinds that an object owns.
    * @param scanAllKinds also scan kinds other than its usual children
    */
-  requireChildren(fact: Fact, scansAll = false): void {
+  requireChildren(fact: Fact, scanAllKinds = false): void {
     const { namespace, uid } = fact
     const { owns } = kindInfo(fact.kind)
     const kinds = new Set(owns?.map(kindFor))
-    for (const info of scansAll || owns === undefined ? getScannedKinds(this.api, namespace, 'owners') : []) {
+    for (const info of scanAllKinds || owns === undefined
+      ? getScannedKinds(this.api, namespace, 'owners')
+      : []) {
       const sample = this.#scan(namespace, 'owners').sampleOf(info)
       if (sample?.ownerUids.has(uid)) kinds.add(kindFor(info))
-      if (sample?.error && scansAll) this.#skipped.set(info.kind, sample.error)
+      if (sample?.error && scanAllKinds) this.#skipped.set(info.kind, sample.error)
     }
     for (const kind of kinds) this.loader.require(kind, namespace, () => this.#childFilter(fact, kind))
   }
@@ -168,23 +170,23 @@ export class ClusterReader {
   }
 
   /** Ends the watches and scans that the last computation did not use. */
-  settle(): Coverage {
-    const complete = this.evidence.settle() && this.isComplete
-    const { unreadable, staleSince } = this.loader.settle()
+  releaseUnused(): Coverage {
+    const complete = this.evidence.releaseUnused() && this.isComplete
+    const { unreadable, staleSince } = this.loader.releaseUnused()
     for (const [key, scan] of this.#scans)
-      if (!this.#usedScans.has(scan) && this.#scans.delete(key)) scan.leave(this.#onChange)
+      if (!this.#usedScans.has(scan) && this.#scans.delete(key)) scan.release(this.#onChange)
     const skipped = [...this.#skipped].map(([kind, error]) => ({ kind, error }))
-    const listed =
+    const skippedSummary =
       skipped.length > 10
         ? skipped.slice(0, 1).map(({ error }) => ({ kind: pluralize(skipped.length, 'kind'), error }))
         : skipped
     this.#usedScans.clear()
     this.#skipped.clear()
-    return { complete, unreadable: [...unreadable, ...listed], staleSince }
+    return { complete, unreadable: [...unreadable, ...skippedSummary], staleSince }
   }
 
   close(): void {
-    for (const scan of this.#scans.values()) scan.leave(this.#onChange)
+    for (const scan of this.#scans.values()) scan.release(this.#onChange)
     this.#scans.clear()
     this.loader.close()
     this.evidence.close()
@@ -208,7 +210,7 @@ export class ClusterReader {
   #scan(namespace: string, purpose: ScanPurpose): KindScan {
     const key = `${purpose}|${namespace}`
     const scan =
-      this.#scans.get(key) ?? KindScan.join(this.api, namespace, purpose, this.#clock, this.#onChange)
+      this.#scans.get(key) ?? KindScan.acquire(this.api, namespace, purpose, this.#clock, this.#onChange)
     this.#scans.set(key, scan)
     this.#usedScans.add(scan)
     return scan

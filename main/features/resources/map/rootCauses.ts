@@ -3,9 +3,9 @@ import type { Cause, Effect, Failure, LinkedObject } from '#shared/kinds/index.t
 import { explainBlockedRequest } from './blockedRequests.ts'
 import {
   type Explanation,
+  explainMissing,
   explanation,
   idOfObject,
-  missingTarget,
   type RuleContext,
   toLink,
 } from './causes.ts'
@@ -115,7 +115,7 @@ export class RootCauses {
       )
     if (dependency === undefined) return null
     const link = toLink(reader, dependency)
-    if (dependency.ref === null) return missingTarget(null, link)
+    if (dependency.ref === null) return explainMissing(null, link)
     const [service] = reader.find(link).facts
     return service === undefined ? null : explainService(service, this.#context)
   }
@@ -126,7 +126,7 @@ function explainService(service: Fact, context: RuleContext): Explanation | null
   const { reader, explain } = context
   const link = service.links.find(({ selector }) => selector !== null)
   if (link === undefined) return null
-  if (reader.isMissing(link)) return missingTarget(service, link)
+  if (reader.isMissing(link)) return explainMissing(service, link)
   const selected = reader.find(link).facts.toSorted(byId)
   for (const fact of selected) {
     const result = explain(fact)

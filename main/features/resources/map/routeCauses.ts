@@ -167,16 +167,16 @@ function evaluate(
     const [name, port] = [textAt(backend, 'name'), at(backend, 'port')]
     const id = `${textAt(backend, 'namespace') || route.namespace}/${textAt(backend, 'kind') || 'Service'}/${name}`
     const service = model.services.find(item => refId(refOf(item)) === id)
-    const cutOff =
+    const blocker =
       service && findBlockingPolicy(model, service, at(port, 'number') ?? at(port, 'name') ?? port, sources)
-    const policy = cutOff && objects.find(item => idOf(item) === refId(cutOff.policy))
-    if (!cutOff || !policy) continue
+    const policy = blocker && objects.find(item => idOf(item) === refId(blocker.policy))
+    if (!blocker || !policy) continue
     const result = explanation('networkPolicy', policy, {
       title: `${policy.kind.kind} ${policy.name} cuts off ${route.kind.kind} ${route.name}`,
       detail:
         proxies[0] === undefined
-          ? `No ingress rule allows ${cutOff.ports} on the Pods of Service ${name}. Allow this port for the proxy or load balancer.`
-          : `The proxy Pods in namespace ${proxies[0].namespace} cannot reach the Pods of Service ${name} on ${cutOff.ports}. Allow this connection in the policy’s ${cutOff.direction} rules.`,
+          ? `No ingress rule allows ${blocker.ports} on the Pods of Service ${name}. Allow this port for the proxy or load balancer.`
+          : `The proxy Pods in namespace ${proxies[0].namespace} cannot reach the Pods of Service ${name} on ${blocker.ports}. Allow this connection in the policy’s ${blocker.direction} rules.`,
     })
     return { ...result, blockedId: route.id }
   }

@@ -65,7 +65,7 @@ export class KindScan {
   }
 
   /** Returns a shared scan, starting it if needed. Call `release` with the same listener when done. */
-  static join(
+  static acquire(
     api: ApiClient,
     namespace: string,
     purpose: ScanPurpose,
@@ -82,7 +82,7 @@ export class KindScan {
     return scan
   }
 
-  leave(listener: () => void): void {
+  release(listener: () => void): void {
     if (!this.#listeners.delete(listener) || this.#listeners.size > 0) return
     scans.get(this.#api)?.delete(`${this.#purpose}|${this.#namespace}`)
     this.#abort.abort()

@@ -60,7 +60,7 @@ export class ScopeMap {
     const problems = await findProblems(grouping, diagnosis, prominent, slicer)
     const entries: GroupEntry[] = []
     for (const [group, parts] of selectGroups(grouping, options.group)) {
-      if (options.find !== '' && slicer.isSpent()) await slicer.pause()
+      if (options.find !== '' && slicer.shouldYield()) await slicer.pause()
       const isRelease = group.application?.source === 'Helm release'
       const release = isRelease
         ? diagnosis.roots.failureOf(`/HelmRelease|${group.namespace}/${group.application?.name}`)
@@ -77,7 +77,7 @@ export class ScopeMap {
     const notices: string[] = []
     let remainingNodes = maxNodes
     for (const entry of visible) {
-      if (slicer.isSpent()) await slicer.pause()
+      if (slicer.shouldYield()) await slicer.pause()
       const { id } = entry.group
       const isExpanded =
         options.group !== '' ||
@@ -175,7 +175,7 @@ async function findProblems(
   const { graph } = diagnosis.reader
   const problems = new Map<Group, HealthState | null>()
   for (const fact of new Set([...graph.suspects, ...diagnosis.roots.failingFacts])) {
-    if (slicer.isSpent()) await slicer.pause()
+    if (slicer.shouldYield()) await slicer.pause()
     const group = grouping.groupOf(fact)
     if (group === undefined || diagnosis.isSuperseded(fact)) continue
     const state = worse(isUnhealthy(fact) ? fact.health.state : null, diagnosis.causeOf(fact)?.state ?? null)

@@ -14,7 +14,7 @@ const pollIntervalMs = 10_000
 const pollsPerWatchAttempt = 6
 /** How often to check whether the context has opened. */
 const contextPollMs = 500
-const retry = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
+const retryBackoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
 
 export interface FeedOptions {
   readonly contexts: OpenContexts
@@ -120,13 +120,13 @@ export class ObjectFeed {
 
   async #runLoop(signal: AbortSignal): Promise<void> {
     let api: ApiClient | undefined
-    let delays = backoffDelays(retry, this.#options.random)
+    let delays = backoffDelays(retryBackoff, this.#options.random)
     while (!signal.aborted) {
       try {
         api ??= this.#options.contexts.get(this.#context)
         await this.#readAndWatch(api, signal)
         this.#consecutiveFailures = 0
-        delays = backoffDelays(retry, this.#options.random)
+        delays = backoffDelays(retryBackoff, this.#options.random)
       } catch (error) {
         if (signal.aborted || isCancelled(error)) return
         if (!isAppError(error)) throw error

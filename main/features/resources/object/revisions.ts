@@ -22,7 +22,7 @@ export class ObservedRevisions {
   #generations: readonly string[] = []
 
   /** Records a version. Returns false if it is the same as the latest one. */
-  add(object: KubeObject, at: number): boolean {
+  add(object: KubeObject, observedAt: number): boolean {
     const last = this.#entries.at(-1)?.object
     if (last !== undefined && isSameVersion(last, object)) return false
     const text = JSON.stringify(object)
@@ -32,7 +32,7 @@ export class ObservedRevisions {
         origin: 'observed',
         part: 'object',
         label: formatLabel(object, last),
-        at,
+        timestamp: observedAt,
         managers: last === undefined ? [] : getChangedManagers(last, object),
         isStatusOnly: last !== undefined && isStatusOnly(last, object),
         ...(this.#recordGeneration(object, last) >= 2 ? { isFlapping: true } : {}),

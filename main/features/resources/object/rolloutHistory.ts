@@ -36,24 +36,24 @@ export async function readRolloutRevisions(
   })
   return list.items
     .filter(item => item.metadata.ownerReferences?.some(reference => reference.uid === owner.metadata.uid))
-    .map(item => ({ item, number: getRevisionNumber(item) }))
-    .sort((a, b) => b.number - a.number)
-    .map(({ item, number }) => toRolloutRevision(owner, item, number))
+    .map(item => ({ item, revision: getRevisionNumber(item) }))
+    .sort((a, b) => b.revision - a.revision)
+    .map(({ item, revision }) => toRolloutRevision(owner, item, revision))
 }
 
 function getRevisionNumber(item: KubeObject): number {
-  const number = Number(textAt(item, 'metadata', 'annotations', revisionAnnotation) || at(item, 'revision'))
-  return Number.isFinite(number) ? number : 0
+  const revision = Number(textAt(item, 'metadata', 'annotations', revisionAnnotation) || at(item, 'revision'))
+  return Number.isFinite(revision) ? revision : 0
 }
 
-function toRolloutRevision(owner: KubeObject, item: KubeObject, number: number): RolloutRevision {
+function toRolloutRevision(owner: KubeObject, item: KubeObject, revision: number): RolloutRevision {
   return {
     revision: {
       id: `kept:${item.metadata.uid ?? item.metadata.name}`,
       origin: 'stored',
       part: 'template',
-      label: `${item.kind} ${item.metadata.name}, revision ${number}`,
-      at: Date.parse(String(item.metadata.creationTimestamp)) || 0,
+      label: `${item.kind} ${item.metadata.name}, revision ${revision}`,
+      timestamp: Date.parse(String(item.metadata.creationTimestamp)) || 0,
       managers: [],
       isStatusOnly: false,
     },

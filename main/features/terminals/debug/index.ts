@@ -60,7 +60,7 @@ export function createDebugging({
       release()
       const live = registry.open(createDebugSource(prepared, getWritableApi, clock), size)
       trackLeftover(prepared, live.terminal.id, created?.metadata.uid ?? '')
-      if (target.kind === 'node') live.setLeftBehind(`Pod ${namespace}/${pod}`)
+      if (target.kind === 'node') live.setLeftover(`Pod ${namespace}/${pod}`)
       return live.terminal.id
     } catch (error) {
       if (!isOutcomeUnknown(error)) throw error
@@ -92,7 +92,7 @@ export function createDebugging({
       if (leftover !== undefined) await deleteLeftover(getWritableApi, leftover, signal)
       leftovers.delete(id)
       publish()
-      registry.find(id)?.setLeftBehind('')
+      registry.find(id)?.setLeftover('')
       return null
     },
   }

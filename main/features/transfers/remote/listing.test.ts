@@ -25,7 +25,7 @@ function runScript(names: readonly string[]) {
     env: { PATH: tools },
     maxBuffer: 16 * 1024 * 1024,
   })
-  return { form: output.toString('latin1').split('\0')[0], ...parseListing(output) }
+  return { format: output.toString('latin1').split('\0')[0], ...parseListing(output) }
 }
 
 const unusualNames = [
@@ -44,11 +44,11 @@ const unusualNames = [
 
 describe.skipIf(process.platform !== 'linux')('listingScript', () => {
   const variants = [
-    { form: 'find', programs: ['find'] },
-    { form: 'stat', programs: ['stat', 'readlink'] },
-    { form: 'test', programs: ['readlink'] },
+    { format: 'find', programs: ['find'] },
+    { format: 'stat', programs: ['stat', 'readlink'] },
+    { format: 'test', programs: ['readlink'] },
   ]
-  it.each(variants)('handles unusual file names with $format', ({ form, programs }) => {
+  it.each(variants)('handles unusual file names with $format', ({ format, programs }) => {
     for (const name of unusualNames) {
       writeFileSync(path.join(folder, name), 'x'.repeat(7), { mode: 0o640 })
       utimesSync(path.join(folder, name), 1_700_000_000, 1_700_000_000)
@@ -57,12 +57,12 @@ describe.skipIf(process.platform !== 'linux')('listingScript', () => {
     symlinkSync('inner', path.join(folder, 'to\nfolder'))
     symlinkSync('a/b\nc', path.join(folder, 'nowhere'))
     const listing = runScript(programs)
-    expect([listing.form, listing.isComplete]).toEqual([form, true])
+    expect([listing.format, listing.isComplete]).toEqual([format, true])
     const byName = new Map(listing.files.map(file => [file.name, file]))
     expect([...byName.keys()].sort()).toEqual([...unusualNames, 'inner', 'to\nfolder', 'nowhere'].sort())
     for (const name of unusualNames) {
       const expected =
-        form === 'test'
+        format === 'test'
           ? { size: 0, mode: '', modified: null }
           : { size: 7, mode: '-rw-r-----', modified: 1.7e12 }
       expect(byName.get(name)).toEqual({ name, type: 'file', target: '', ...expected })
@@ -73,8 +73,8 @@ describe.skipIf(process.platform !== 'linux')('listingScript', () => {
     expect(byName.get('nowhere')?.isFolderLink).toBeUndefined()
   })
 
-  it.each(variants)('lists an empty folder with $format', ({ form, programs }) => {
-    expect(runScript(programs)).toEqual({ form, files: [], isComplete: true })
+  it.each(variants)('lists an empty folder with $format', ({ format, programs }) => {
+    expect(runScript(programs)).toEqual({ format, files: [], isComplete: true })
   })
 
   it('stops after the file limit', () => {

@@ -25,8 +25,8 @@ export function prometheusHandlers(deps: UsageDependencies): PrometheusHandlers 
       const api = contexts.get(context)
       const search = getSearch(api)
       const view = new LiveView({ api, watches, clock, notify, debounceMs: 100, isLazy: true })
-      view.own({ close: search.subscribe(view.onChange) })
-      view.own({ close: settings.value.subscribe(view.onChange) })
+      view.register({ close: search.subscribe(view.onChange) })
+      view.register({ close: settings.value.subscribe(view.onChange) })
       return view.start(() => toPrometheusState(search, getApprovedId(api), api.session.isReadOnly))
     },
     'usage.approvePrometheus': async ({ context, service }) => {

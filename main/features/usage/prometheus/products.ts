@@ -107,10 +107,10 @@ function findQueryPort(
     const port = tcpPorts.find(
       servicePort => at(servicePort, typeof candidate === 'string' ? 'name' : 'port') === candidate,
     )
-    const number = numberAt(port, 'port')
-    if (number === null) continue
+    const portNumber = numberAt(port, 'port')
+    if (portNumber === null) continue
     const isHttps = textAt(port, 'name').startsWith('https') || textAt(port, 'appProtocol') === 'https'
-    return { port: number, scheme: isHttps ? 'https' : 'http' }
+    return { port: portNumber, scheme: isHttps ? 'https' : 'http' }
   }
   return null
 }

@@ -87,9 +87,9 @@ it('ignores a missing folder when clearing, but reports disk errors', async () =
 
 it('never saves a draft that was opened with a Secret, even after the Secret is removed', async () => {
   const drafts = createDrafts()
-  const plain = await openDraft(drafts, 'a: 1')
+  const regularId = await openDraft(drafts, 'a: 1')
   await drafts.save(await openDraft(drafts, 'kind: Secret\ndata: { a: aHVudGVyMg== }'), 'a: 1')
-  expect(idsOnDisk()).toEqual(new Set([plain]))
+  expect(idsOnDisk()).toEqual(new Set([regularId]))
 })
 
 it('allows sending despite disk errors and saves everything after recovery', async () => {

@@ -34,10 +34,10 @@ export async function rebase(
       context,
       message: 'Cannot merge live changes because the object does not exist in the cluster.',
     })
-  const [before, theirs] = [withoutServerFields(base), withoutServerFields(live)]
+  const [before, current] = [withoutServerFields(base), withoutServerFields(live)]
   const schema = await createSchemaLookup(api)(live)
   const merged = await worker.run(
-    { type: 'merge', text, base: before, theirs, acceptedPaths, schema },
+    { type: 'merge', text, base: before, theirs: current, acceptedPaths, schema },
     signal,
   )
   if (merged === null)

@@ -4,8 +4,8 @@
  * a draft off disk.
  */
 export function findSecretHints(text: string): readonly string[] {
-  const plain = unescapeYaml(text)
-  return secretPattern.test(plain) ? plain.split('\n').filter(line => secretPattern.test(line)) : []
+  const unescaped = unescapeYaml(text)
+  return secretPattern.test(unescaped) ? unescaped.split('\n').filter(line => secretPattern.test(line)) : []
 }
 
 const secretPattern = /\b(?:Secret(?:List)?|stringData)\b(?<!\s[A-Za-z]+ \w+)(?!\.| [A-Za-z])/

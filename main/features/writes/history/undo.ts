@@ -102,7 +102,7 @@ export async function planUndo(
         deps,
         replanSignal,
       ),
-    typed:
+    confirmation:
       deletions
         .flatMap(({ confirmation }) => confirmation ?? [])
         .sort((a, b) => b.text.length - a.text.length)[0] ?? null,

@@ -30,22 +30,22 @@ export function isVersionConflict(error: unknown): boolean {
 /** Extracts field ownership conflicts from an apply error. Both objects must already be redacted. */
 export function parseConflicts(
   error: AppErrorBody,
-  mine: unknown,
-  theirs: KubeObject | null,
+  requested: unknown,
+  live: KubeObject | null,
 ): readonly FieldConflict[] {
   if (error.status !== 409) return []
   const byField = new Map<string, FieldConflict>()
   for (const cause of error.causes ?? []) {
     const [, serverPath = '', quoted = '""'] = conflictPattern.exec(cause) ?? []
     if (serverPath === '') continue
-    const path = parseServerPath(serverPath, [mine, theirs])
+    const path = parseServerPath(serverPath, [requested, live])
     const field = formatPath(path)
     const managers = [...(byField.get(field)?.managers ?? []), String(JSON.parse(quoted))]
     byField.set(field, {
       path,
       field,
       managers: [...new Set(managers)],
-      ...formatConflictValues(mine, theirs, path),
+      ...formatConflictValues(requested, live, path),
     })
   }
   return [...byField.values()]
@@ -61,13 +61,13 @@ export function isOwnConflict({ query }: PlannedRequest, { path, managers }: App
 }
 
 export function formatConflictValues(
-  mine: unknown,
-  theirs: unknown,
+  requested: unknown,
+  live: unknown,
   path: FieldConflict['path'],
-): Pick<FieldConflict, 'mine' | 'theirs'> {
-  const [mineText, theirsText] = [mine, theirs].map(value => formatValue(valueAt(value, path)))
+): Pick<FieldConflict, 'draftValue' | 'liveValue'> {
+  const [requestedText, liveText] = [requested, live].map(value => formatValue(valueAt(value, path)))
   return {
-    ...(mineText === undefined ? {} : { mine: mineText }),
-    ...(theirsText === undefined ? {} : { theirs: theirsText }),
+    ...(requestedText === undefined ? {} : { draftValue: requestedText }),
+    ...(liveText === undefined ? {} : { liveValue: liveText }),
   }
 }

@@ -98,6 +98,6 @@ function toEntry(path: FieldPath, live: unknown, intent: unknown): Immutable[num
   return {
     field: formatPath(path),
     before: formatValue(valueAt(live, path)) ?? '',
-    dependsOn: formatValue(valueAt(intent, path)) ?? '',
+    after: formatValue(valueAt(intent, path)) ?? '',
   }
 }

@@ -38,7 +38,7 @@ export function withoutOldSecretValues(
 ): PlannedRequest {
   const { body, contentType, refreshBody } = request
   const manifest = parseLastApplied(result)
-  if (manifest === null || typeof body !== 'string' || !isExtensible(body)) return request
+  if (manifest === null || typeof body !== 'string' || !isObjectOrArray(body)) return request
   if (replacesLastApplied(request, live)) return request
   if (JSON.stringify(live?.data) === JSON.stringify(result.data)) return request
   const annotation = JSON.stringify(withCurrentValues(manifest, textsAt(result, 'data') ?? {}))
@@ -67,13 +67,13 @@ export function withoutOldSecretValues(
   }
 }
 
-function isExtensible(body: string): boolean {
+function isObjectOrArray(body: string): boolean {
   const value = tryParseExact(body)
   return isMapping(value) || Array.isArray(value)
 }
 
 function withCurrentValues(manifest: object, data: Readonly<Record<string, string>>): object {
-  const current = (field: string, encoding: 'base64' | 'utf8'): object | undefined => {
+  const getCurrentValues = (field: string, encoding: 'base64' | 'utf8'): object | undefined => {
     const old = textsAt(manifest, field)
     if (old === null) return undefined
     const keys = Object.keys(old).filter(key => Object.hasOwn(data, key))
@@ -81,11 +81,15 @@ function withCurrentValues(manifest: object, data: Readonly<Record<string, strin
       keys.map(key => [key, Buffer.from(data[key] ?? '', 'base64').toString(encoding)]),
     )
   }
-  return { ...manifest, data: current('data', 'base64'), stringData: current('stringData', 'utf8') }
+  return {
+    ...manifest,
+    data: getCurrentValues('data', 'base64'),
+    stringData: getCurrentValues('stringData', 'utf8'),
+  }
 }
 
 /** Predicts a Secret's data and annotation after a write, for use when a dry run is unavailable. */
-export function expectedSecret(
+export function predictSecret(
   { method, contentType }: PlannedRequest,
   live: KubeObject,
   intent: unknown,

@@ -62,7 +62,7 @@ export class Plans {
     signal: AbortSignal,
     source: Pick<StoredPlan, 'draft' | 'draftText' | 'retries'> = { draft: null },
   ): Promise<Plan> {
-    const { title, requests, consequences = [], getConsequences, typed } = input
+    const { title, requests, consequences = [], getConsequences, confirmation } = input
     const api = this.#deps.contexts.get(context)
     const previewed = await this.#planSteps(api, requests, signal)
     const steps = input.previewsPods ? await withPodPreviews(previewed, api, this.#deps, signal) : previewed
@@ -77,7 +77,10 @@ export class Plans {
         ...groupEffects(steps, step => toolWarnings(step).map(text => ({ severity: 'warning', text }))),
         ...(isReadOnly ? [readOnlyNotice(this.#deps.settings.writeBlock)] : []),
       ],
-      confirmation: this.#applyConfirmationSettings(context, confirmIfNotPreviewed(steps, typed ?? null)),
+      confirmation: this.#applyConfirmationSettings(
+        context,
+        confirmIfNotPreviewed(steps, confirmation ?? null),
+      ),
       canSend:
         !isReadOnly &&
         steps.some(({ step }) => step.problem === undefined && !step.isUnchanged && !step.isOwnershipOnly),
@@ -161,11 +164,13 @@ export class Plans {
 /** A write that could not be previewed needs a typed confirmation. */
 function confirmIfNotPreviewed(
   steps: readonly PlannedStep[],
-  typed: Plan['confirmation'],
+  confirmation: Plan['confirmation'],
 ): Plan['confirmation'] {
-  if (!steps.some(({ step }) => step.isDryRunRejected)) return typed
+  if (!steps.some(({ step }) => step.isDryRunRejected)) return confirmation
   const reason = 'A webhook rejected the dry run, so the result of this change is unknown.'
-  return typed === null ? { text: 'no preview', reason } : { ...typed, reason: `${typed.reason} ${reason}` }
+  return confirmation === null
+    ? { text: 'no preview', reason }
+    : { ...confirmation, reason: `${confirmation.reason} ${reason}` }
 }
 
 /** Downgrades a dry-run failure to a warning if an earlier step creates what it depends on. */

@@ -25,7 +25,7 @@ import { formatBody, isSecretRequest, redactObject } from './display.ts'
 import { type DryRunResult, isDryRunRejection, readIfAllowed, sendDryRun } from './dryRun.ts'
 import { valueAt } from './fields.ts'
 import { findImmutableChanges, parseImmutableErrors } from './immutable.ts'
-import { expectedSecret, withoutOldSecretValues } from './lastApplied.ts'
+import { predictSecret, withoutOldSecretValues } from './lastApplied.ts'
 import { parseRequestBody, parseRequestPath } from './request.ts'
 import type { SchemaLookup } from './schemas.ts'
 
@@ -134,7 +134,7 @@ async function preview(
   const { live, isDryRunRejected } = outcome
   const result =
     live !== null && isDryRunRejected
-      ? expectedSecret(original, live, getIntent(original, live))
+      ? predictSecret(original, live, getIntent(original, live))
       : outcome.result
   const request = result === null ? original : withoutOldSecretValues(original, live, result)
   return { request, outcome: request === original ? outcome : await runDryRun(request, context) }

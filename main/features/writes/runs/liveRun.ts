@@ -36,10 +36,10 @@ export class LiveRun {
   #publishTimer: Timer | null = null
 
   /** @param selectedSteps indices of the steps to send, or null for all */
-  constructor(plan: StoredPlan, only: readonly number[] | null, deps: RunDependencies) {
+  constructor(plan: StoredPlan, selectedSteps: readonly number[] | null, deps: RunDependencies) {
     this.plan = plan
     this.#deps = deps
-    const selected = only === null ? null : new Set(only)
+    const selected = selectedSteps === null ? null : new Set(selectedSteps)
     this.#steps = initialSteps(plan.steps, selected)
     const { title, context } = plan.plan
     const base = { id: randomUUID(), title, context, startedAt: deps.clock.now() }

@@ -27,10 +27,10 @@ export async function planRetry(
   )
   const replanned = (await input.replan?.(origins, signal)) ?? input
   const { skipped, unknown } = previousRun.counts
-  const endsDraft = skipped + unknown === 0 && isOpen
+  const completesDraft = skipped + unknown === 0 && isOpen
   return plans.create(previousRun.context, replanned, signal, {
     retries: previousRun,
-    draft: endsDraft ? draft : null,
+    draft: completesDraft ? draft : null,
     draftText,
   })
 }

@@ -37,10 +37,10 @@ export class Runs {
     this.#deps = deps
   }
 
-  start(plan: StoredPlan, only: readonly number[] | null): LiveRun {
+  start(plan: StoredPlan, selectedSteps: readonly number[] | null): LiveRun {
     const deps = this.#deps
     const { context } = plan.plan
-    const run = new LiveRun(plan, only, {
+    const run = new LiveRun(plan, selectedSteps, {
       clock: deps.clock,
       onBug: deps.onBug,
       onEnd: deps.onEnd,
@@ -64,7 +64,7 @@ export class Runs {
   }
 
   /** Does nothing if the run is still active. */
-  forget(id: string): void {
+  remove(id: string): void {
     if (this.#runs.get(id)?.state.get().phase === 'running') return
     this.#runs.delete(id)
     this.#publish()

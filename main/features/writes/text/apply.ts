@@ -34,7 +34,7 @@ export function buildApplyRequests(
   base: PlannedRequest,
   name: string,
 ): readonly PlannedRequest[] {
-  const { live, edit, shape, release } = document
+  const { live, edit, shape, releasedPaths } = document
   const { force } = method
   const manager = managerFor(document, method)
   const update = { ...base, query: { ...base.query, fieldManager: manager } }
@@ -46,10 +46,11 @@ export function buildApplyRequests(
     releaseFields(
       edit === null ? migrateToServerSide(current, { manager, ownManager, shape }) : current,
       manager,
-      release,
+      releasedPaths,
     )
   const reassigned = reassign(live)
-  const title = release.length > 0 ? `stop managing fields of ${name}` : `migrate field ownership of ${name}`
+  const title =
+    releasedPaths.length > 0 ? `stop managing fields of ${name}` : `migrate field ownership of ${name}`
   const ownershipSteps = reassigned === live ? [] : [ownershipPatch({ ...update, title }, live, reassign)]
   const after = [...ownershipSteps.keys()]
   if (edit?.applied === null) {
@@ -75,7 +76,7 @@ export function buildApplyRequests(
     after,
     warnings,
     // Send even if no values change, because the apply also updates ownership and the annotation.
-    isAlwaysSent: release.length > 0 || manager !== kubectlManager || !isLastApplied(applied, live),
+    isAlwaysSent: releasedPaths.length > 0 || manager !== kubectlManager || !isLastApplied(applied, live),
     // A dry run would not reflect the ownership patch, so preview the predicted result instead.
     preview: current => ({
       ...apply,
@@ -109,20 +110,20 @@ function retentionWarnings(
   live: KubeObject,
   manager: string,
 ): readonly string[] {
-  const shared = retainedFields(live, object, manager, shape).map(
+  const sharedWarnings = retainedFields(live, object, manager, shape).map(
     ({ path, managers }) =>
       `${formatPath(path)} is not in the manifest, but will not be removed because it is also managed by ${managers.join(', ')}.`,
   )
-  if (object.kind !== 'Secret') return shared
-  const has = (secret: KubeObject, key: FieldPath): boolean =>
+  if (object.kind !== 'Secret') return sharedWarnings
+  const hasKey = (secret: KubeObject, key: FieldPath): boolean =>
     ['data', 'stringData'].some(field => valueAt(secret, [field, ...key]) !== undefined)
-  const keys = appliedFields(live, manager)
-    .filter(([field, ...key]) => field === 'stringData' && has(live, key) && !has(object, key))
+  const keyWarnings = appliedFields(live, manager)
+    .filter(([field, ...key]) => field === 'stringData' && hasKey(live, key) && !hasKey(object, key))
     .map(
       path =>
         `${formatPath(path)} is not in the manifest, but will stay in the Secret. Server-side apply cannot remove keys that were set with stringData. Edit the Secret to remove the key.`,
     )
-  return [...shared, ...keys]
+  return [...sharedWarnings, ...keyWarnings]
 }
 
 function isLastApplied(manifest: KubeObject, live: KubeObject): boolean {

@@ -21,17 +21,17 @@ async function openFiles(...contents: readonly (string | Buffer)[]): Promise<str
   return joinFilesForEditing(await readManifests([folder], {}), new ManifestWorker())
 }
 
-const plain = 'apiVersion: v1\nkind: A\nnote: |+\n  é\n'
+const manifest = 'apiVersion: v1\nkind: A\nnote: |+\n  é\n'
 const object = { apiVersion: 'v1', kind: 'A', note: 'é\n' }
 
 test('parses each file the same regardless of its neighbors', async () => {
   const variants = [
-    plain,
-    plain.trimEnd(),
-    `\ufeff${plain.replaceAll('\n', '\r\n')}`,
-    Buffer.from(`\ufeff${plain}`, 'utf16le'),
-    `# note\n%YAML 1.1\n---\n${plain}`,
-    `---\n${plain}...\n`,
+    manifest,
+    manifest.trimEnd(),
+    `\ufeff${manifest.replaceAll('\n', '\r\n')}`,
+    Buffer.from(`\ufeff${manifest}`, 'utf16le'),
+    `# note\n%YAML 1.1\n---\n${manifest}`,
+    `---\n${manifest}...\n`,
     JSON.stringify(object, null, '\t'),
   ]
   const files = variants.flatMap(first => variants.flatMap(second => [first, second]))
@@ -41,13 +41,13 @@ test('parses each file the same regardless of its neighbors', async () => {
 })
 
 test('reports an unclosed quote when joining files, but allows it in a single file', async () => {
-  const unclosed = `${plain}a: "b`
+  const unclosed = `${manifest}a: "b`
   expect(await openFiles(unclosed)).toBe(unclosed)
-  await expect(openFiles(plain, unclosed, `${plain}c: d"`)).rejects.toThrow(/1\.yaml:5:\d+: .*quote/)
+  await expect(openFiles(manifest, unclosed, `${manifest}c: d"`)).rejects.toThrow(/1\.yaml:5:\d+: .*quote/)
 })
 
 test('reports the position of invalid UTF-8', async () => {
-  const { problems } = readDocuments(await openFiles(Buffer.from(plain, 'latin1')))
+  const { problems } = readDocuments(await openFiles(Buffer.from(manifest, 'latin1')))
   expect(problems).toMatchObject([{ severity: 'error', line: 4, column: 3 }])
 })
 
@@ -64,12 +64,12 @@ test('stops reading at the size limit', async () => {
 test.skipIf(process.platform === 'win32')(
   'follows symlinks to files and reports unreadable entries',
   async () => {
-    await writeFile(join(folder, 'target'), plain)
+    await writeFile(join(folder, 'target'), manifest)
     for (const [name, target] of Object.entries({ a: 'target', b: 'nowhere', c: '/dev/zero' }))
       await symlink(target, join(folder, `${name}.yaml`))
     execFileSync('mkfifo', [join(folder, 'd.yaml')])
     expect(await readManifests([folder], {})).toMatchObject([
-      { text: plain },
+      { text: manifest },
       ...[/No such file/, /Not a regular file/, /Not a regular file/].map(pattern => ({
         readError: expect.stringMatching(pattern),
       })),

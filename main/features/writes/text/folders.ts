@@ -18,7 +18,7 @@ export interface ManifestFile {
 interface ReadOptions {
   readonly isRecursive?: boolean
   /** Reads `-` as standard input, and waits for pipes that are named explicitly. */
-  readonly allowsPipes?: boolean
+  readonly allowPipes?: boolean
   readonly onHiddenFolder?: (folder: string) => void
   readonly signal?: AbortSignal
 }
@@ -34,7 +34,7 @@ export async function readManifests(
   const files: ManifestFile[] = []
   const budget = { bytes: manifestLimits.bytes }
   for (const path of paths) {
-    if (path === '-' && options.allowsPipes) {
+    if (path === '-' && options.allowPipes) {
       files.push({ file: 'standard input', ...(await readText('standard input', process.stdin, budget)) })
       continue
     }
@@ -46,7 +46,7 @@ export async function readManifests(
     if (files.length + names.length > manifestLimits.files) throw tooManyFiles()
     for (const file of names) {
       options.signal?.throwIfAborted()
-      files.push(await readManifestFile(file, options.allowsPipes === true && file === path, budget))
+      files.push(await readManifestFile(file, options.allowPipes === true && file === path, budget))
     }
   }
   return files
@@ -77,11 +77,11 @@ async function listManifestFiles(
 
 async function readManifestFile(
   file: string,
-  allowsPipe: boolean,
+  allowPipe: boolean,
   budget: { bytes: number },
 ): Promise<ManifestFile> {
   try {
-    if (allowsPipe || (await stat(file)).isFile())
+    if (allowPipe || (await stat(file)).isFile())
       return { file, ...(await readText(file, createReadStream(file), budget)) }
     return {
       file,

@@ -97,7 +97,7 @@ async function buildPlanInput(
   services: Services,
   params: PlanParams,
   draftMetadata: DraftMetadata | null,
-  only: ReadonlySet<string> | null,
+  originFilter: ReadonlySet<string> | null,
   signal: AbortSignal,
 ): Promise<PlanInput> {
   const { deps, worker } = services
@@ -121,7 +121,7 @@ async function buildPlanInput(
   const defaultNamespace = params.namespace || deps.namespaceOf(context) || 'default'
   const items = await resolveItems(
     api,
-    parsed.objects.filter(entry => only?.has(originOf(entry)) ?? true),
+    parsed.objects.filter(entry => originFilter?.has(originOf(entry)) ?? true),
     defaultNamespace,
   )
   const planContext = {
@@ -248,7 +248,17 @@ async function loadDocument(
   const ignoresStatus = live !== null && object.status != null && hasStatusSubresource(api, resolved)
   const isStatusIgnored = ignoresStatus && !isContained(live.status ?? {}, object.status)
   const shape = getShape(schema)
-  const document = { object, ref, resolved, namespace, live, preservedPaths, release, shape, isStatusIgnored }
+  const document = {
+    object,
+    ref,
+    resolved,
+    namespace,
+    live,
+    preservedPaths,
+    releasedPaths: release,
+    shape,
+    isStatusIgnored,
+  }
   const base = isSameRef(draftMetadata?.ref) ? (draftMetadata?.base ?? null) : null
   if (base === null) return { ...document, edit: null }
   if (live === null || method.type === 'create')

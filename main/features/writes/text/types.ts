@@ -18,5 +18,5 @@ export interface Document {
   /** Fields to leave unchanged. */
   readonly preservedPaths: readonly FieldPath[]
   /** The subset of `preservedPaths` whose ownership is also released. */
-  readonly release: readonly FieldPath[]
+  readonly releasedPaths: readonly FieldPath[]
 }

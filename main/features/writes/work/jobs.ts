@@ -90,19 +90,19 @@ const maxReportedChanges = 200
 function mergeText({ text, base, theirs, acceptedPaths, schema }: Extract<Job, { type: 'merge' }>) {
   const shape = getShape(schema)
   const { objects, problems } = readDocuments(text)
-  const mine = objects.find(
+  const edited = objects.find(
     ({ object }) => object.kind === base.kind && object.metadata.name === base.metadata.name,
   )
-  if (mine === undefined || mine.path.length > 0 || problems.some(({ severity }) => severity === 'error'))
+  if (edited === undefined || edited.path.length > 0 || problems.some(({ severity }) => severity === 'error'))
     return null
   const resolved = acceptedPaths.reduce<unknown>(
     (object, path) => withFieldFrom(object, theirs, path),
-    mine.object,
+    edited.object,
   )
   const { merged: mergedObject, conflicts } = mergeThreeWay({ base, mine: resolved, theirs, shape })
   return {
-    mine: mine.object,
-    edits: computeEdits(text, mine.document, mergedObject, shape),
+    mine: edited.object,
+    edits: computeEdits(text, edited.document, mergedObject, shape),
     conflicts: conflicts.map(({ path }) => path),
     theirChanges: listChanges(compare(base, theirs, { shape }))
       .slice(0, maxReportedChanges)

@@ -65,9 +65,9 @@ function groupVersionOverride(kind: GroupVersionKind, group: string, version: st
 
 export function legacyGroup({ metadata, versions }: GroupDiscovery): object {
   const name = metadata.name ?? ''
-  const listed = versions.map(({ version }) => ({
+  const groupVersions = versions.map(({ version }) => ({
     groupVersion: apiVersionOf({ group: name, version }),
     version,
   }))
-  return { name, versions: listed, preferredVersion: listed[0] }
+  return { name, versions: groupVersions, preferredVersion: groupVersions[0] }
 }

@@ -7,17 +7,17 @@ import type { Catalog } from './catalog.ts'
 
 /** Bundled documents are gzipped, and generated ones are plain JSON. */
 export type OpenApiDocument =
-  | { readonly form: 'gzip'; readonly bytes: Buffer; readonly tag: string }
-  | { readonly form: 'json'; readonly text: string; readonly tag: string }
+  | { readonly format: 'gzip'; readonly bytes: Buffer; readonly tag: string }
+  | { readonly format: 'json'; readonly text: string; readonly tag: string }
 
 /** The document of `api/v1` or `apis/GROUP/VERSION`, or null when it is not served. */
 export function openApiDocument(catalog: Catalog, path: string): OpenApiDocument | null {
   if (!paths(catalog).includes(path)) return null
   const bytes = readOpenApiDocument(path)
-  if (bytes !== null) return { form: 'gzip', bytes, tag: hash(bytes) }
+  if (bytes !== null) return { format: 'gzip', bytes, tag: hash(bytes) }
   const [, group = '', version = ''] = path.split('/')
   const body = JSON.stringify(buildCrdDocument(catalog, group, version))
-  return { form: 'json', text: body, tag: hash(body) }
+  return { format: 'json', text: body, tag: hash(body) }
 }
 
 /** Cached because building an index reads every CRD. */

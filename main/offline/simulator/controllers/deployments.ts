@@ -30,15 +30,15 @@ const activeReplicaSets = (cluster: Cluster, deployment: KubeObject): readonly K
 
 const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[revisionKey] ?? 0)
 
-const size = (set: KubeObject): number => specNumber(set, 'replicas', 1)
-const available = (set: KubeObject): number => integer(at(set, 'status', 'availableReplicas'))
+const replicasOf = (set: KubeObject): number => specNumber(set, 'replicas', 1)
+const availableOf = (set: KubeObject): number => integer(at(set, 'status', 'availableReplicas'))
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, item) => total + item, 0)
 
 /** A paused Deployment is scaled but not rolled out. */
 function scalePaused(cluster: Cluster, deployment: KubeObject, sets: readonly KubeObject[]): void {
-  const [largest] = [...sets].sort((a, b) => size(b) - size(a) || revisionOf(b) - revisionOf(a))
+  const [largest] = [...sets].sort((a, b) => replicasOf(b) - replicasOf(a) || revisionOf(b) - revisionOf(a))
   if (largest === undefined) return
-  const rest = sum(sets.filter(set => set !== largest).map(size))
+  const rest = sum(sets.filter(set => set !== largest).map(replicasOf))
   scale(cluster, deployment, largest, Math.max(0, specNumber(deployment, 'replicas', 1) - rest))
 }
 
@@ -91,7 +91,7 @@ function renumber(
 }
 
 function scale(cluster: Cluster, deployment: KubeObject, set: KubeObject, replicas: number): void {
-  const before = size(set)
+  const before = replicasOf(set)
   if (before === replicas) return
   cluster.setSpec(resourceTypes.replicaSets, set, { replicas })
   const direction = replicas > before ? 'up' : 'down'
@@ -106,7 +106,7 @@ function rollOut(
   others: readonly KubeObject[],
 ): void {
   const replicas = specNumber(deployment, 'replicas', 1)
-  const old = others.filter(set => size(set) > 0)
+  const old = others.filter(set => replicasOf(set) > 0)
   if (text(at(deployment, 'spec', 'strategy', 'type')) === 'Recreate') {
     for (const set of old) scale(cluster, deployment, set, 0)
     const isEmpty = others.every(set => cluster.listControlled(resourceTypes.pods, set).length === 0)
@@ -118,10 +118,10 @@ function rollOut(
     return
   }
   const { surge, unavailable } = getRolloutLimits(deployment, replicas)
-  const headroom = replicas + surge - size(current) - sum(old.map(size))
-  const target = Math.min(replicas, size(current) + Math.max(0, headroom))
-  const spare = available(current) + sum(old.map(available)) - (replicas - unavailable)
-  if (target === size(current)) scaleDownOld(cluster, deployment, old, spare)
+  const headroom = replicas + surge - replicasOf(current) - sum(old.map(replicasOf))
+  const target = Math.min(replicas, replicasOf(current) + Math.max(0, headroom))
+  const spare = availableOf(current) + sum(old.map(availableOf)) - (replicas - unavailable)
+  if (target === replicasOf(current)) scaleDownOld(cluster, deployment, old, spare)
   else scale(cluster, deployment, current, target)
 }
 
@@ -134,10 +134,10 @@ function scaleDownOld(
 ): void {
   let remaining = Math.max(0, spare)
   for (const set of [...old].sort((a, b) => revisionOf(a) - revisionOf(b))) {
-    const unavailable = size(set) - Math.min(size(set), available(set))
-    const removed = Math.min(available(set), remaining)
+    const unavailable = replicasOf(set) - Math.min(replicasOf(set), availableOf(set))
+    const removed = Math.min(availableOf(set), remaining)
     remaining -= removed
-    scale(cluster, deployment, set, Math.max(0, size(set) - unavailable - removed))
+    scale(cluster, deployment, set, Math.max(0, replicasOf(set) - unavailable - removed))
   }
 }
 
@@ -155,7 +155,7 @@ export function resolveIntOrPercent(value: unknown, total: number, round: (value
 }
 
 function prune(cluster: Cluster, deployment: KubeObject, others: readonly KubeObject[]): void {
-  const empty = others.filter(set => size(set) === 0 && integer(at(set, 'status', 'replicas')) === 0)
+  const empty = others.filter(set => replicasOf(set) === 0 && integer(at(set, 'status', 'replicas')) === 0)
   const limit = specNumber(deployment, 'revisionHistoryLimit', 10)
   const oldest = [...empty].sort((a, b) => revisionOf(a) - revisionOf(b))
   for (const set of oldest.slice(0, Math.max(0, empty.length - limit)))

@@ -100,11 +100,11 @@ export class Kubelet {
 
   #terminate(pod: KubeObject): number | null {
     const cluster = this.#cluster
-    const grace = integer(at(pod, 'metadata', 'deletionGracePeriodSeconds')) * 1000
-    const requestedAt = Date.parse(pod.metadata.deletionTimestamp ?? '') - grace
-    const delayMs = requestedAt + Math.min(grace, maxTerminationMs) - cluster.now
+    const graceMs = integer(at(pod, 'metadata', 'deletionGracePeriodSeconds')) * 1000
+    const requestedAt = Date.parse(pod.metadata.deletionTimestamp ?? '') - graceMs
+    const delayMs = requestedAt + Math.min(graceMs, maxTerminationMs) - cluster.now
     if (delayMs > 0) return delayMs
-    if (grace > 0) {
+    if (graceMs > 0) {
       const metadata = { ...pod.metadata, deletionGracePeriodSeconds: 0 }
       cluster.update(resourceTypes.pods, { ...pod, metadata })
     }

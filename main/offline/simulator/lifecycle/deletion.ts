@@ -34,11 +34,11 @@ export function applyDeletion(
   const finalizers = [
     ...new Set([...computeFinalizers(metadata, resource, options), ...(isCrd ? [crdFinalizer] : [])]),
   ]
-  const grace = isResource(resource, '', 'pods') ? getGraceSeconds(object, options) : 0
+  const graceSeconds = isResource(resource, '', 'pods') ? getGraceSeconds(object, options) : 0
   // A CRD gets only a deletionTimestamp.
   const marked = isCrd
     ? { ...metadata, deletionTimestamp: metadata.deletionTimestamp ?? formatTimestamp(now) }
-    : markDeleted(metadata, grace, now)
+    : markDeleted(metadata, graceSeconds, now)
   const { finalizers: _before, ...rest } = marked
   const deleted = {
     ...object,
@@ -54,24 +54,24 @@ export function applyDeletion(
 /** The end of the year 9999, the latest time that RFC 3339 can represent. */
 const maxTimestampMs = 253_402_300_799_000
 
-export const formatTimestamp = (at: number): string =>
-  new Date(Math.min(at, maxTimestampMs)).toISOString().replace(/\.\d+Z$/, 'Z')
+export const formatTimestamp = (epochMs: number): string =>
+  new Date(Math.min(epochMs, maxTimestampMs)).toISOString().replace(/\.\d+Z$/, 'Z')
 
 /** A repeated delete can only shorten the grace period. */
-function markDeleted(metadata: JsonObject, grace: number, now: number): JsonObject {
+function markDeleted(metadata: JsonObject, graceSeconds: number, now: number): JsonObject {
   const before = text(metadata.deletionTimestamp)
   if (before !== '') {
     const previousGrace = Number(metadata.deletionGracePeriodSeconds ?? 0)
-    if (grace >= previousGrace) return metadata
-    const deletionTimestamp = formatTimestamp(Date.parse(before) - (previousGrace - grace) * 1000)
-    return { ...metadata, deletionTimestamp, deletionGracePeriodSeconds: grace }
+    if (graceSeconds >= previousGrace) return metadata
+    const deletionTimestamp = formatTimestamp(Date.parse(before) - (previousGrace - graceSeconds) * 1000)
+    return { ...metadata, deletionTimestamp, deletionGracePeriodSeconds: graceSeconds }
   }
   const { generation } = metadata
   return {
     ...metadata,
     ...(typeof generation === 'number' && generation > 0 ? { generation: generation + 1 } : {}),
-    deletionTimestamp: formatTimestamp(now + grace * 1000),
-    deletionGracePeriodSeconds: grace,
+    deletionTimestamp: formatTimestamp(now + graceSeconds * 1000),
+    deletionGracePeriodSeconds: graceSeconds,
   }
 }
 

@@ -45,11 +45,12 @@ export function negotiateFormat(
 ): ResponseFormat {
   for (const { type, parameters } of parseAccept(accept)) {
     if (!jsonTypes.has(type)) continue
-    const as = parameters.get('as')
-    if (as === undefined) return { kind: 'object' }
+    const targetKind = parameters.get('as')
+    if (targetKind === undefined) return { kind: 'object' }
     if (parameters.get('g') !== 'meta.k8s.io' || parameters.get('v') !== 'v1') continue
-    if (as === 'Table') return { kind: 'table', include: readInclude(includeObject) }
-    if (as === (isList ? 'PartialObjectMetadataList' : 'PartialObjectMetadata')) return { kind: 'metadata' }
+    if (targetKind === 'Table') return { kind: 'table', include: readInclude(includeObject) }
+    if (targetKind === (isList ? 'PartialObjectMetadataList' : 'PartialObjectMetadata'))
+      return { kind: 'metadata' }
   }
   throw new StatusError(
     406,

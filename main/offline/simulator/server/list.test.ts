@@ -91,16 +91,16 @@ describe('lists', () => {
   it('are gzipped if they are large and the client accepts gzip', async () => {
     for (let index = 0; index < 2000; index++)
       fixture.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(100) }))
-    const plain = await sendRequest(fixture.socket, '/api/v1/namespaces/many/pods')
+    const uncompressed = await sendRequest(fixture.socket, '/api/v1/namespaces/many/pods')
     const zipped = await sendRequest(fixture.socket, '/api/v1/namespaces/many/pods', {
       headers: { 'accept-encoding': 'gzip' },
     })
-    expect([plain.headers['content-encoding'], zipped.headers['content-encoding']]).toEqual([
+    expect([uncompressed.headers['content-encoding'], zipped.headers['content-encoding']]).toEqual([
       undefined,
       'gzip',
     ])
-    expect(zipped.text).toBe(plain.text)
-    expect((JSON.parse(plain.text) as List).items.length).toBe(2000)
+    expect(zipped.text).toBe(uncompressed.text)
+    expect((JSON.parse(uncompressed.text) as List).items.length).toBe(2000)
     expect(
       (await sendRequest(fixture.socket, '/api/v1/pods?limit=1', { headers: { 'accept-encoding': 'gzip' } }))
         .headers['content-encoding'],

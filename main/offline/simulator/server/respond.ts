@@ -99,9 +99,9 @@ export function sendDocument(
     response.end()
     return
   }
-  const isGzipped = document.form === 'gzip' && acceptsGzip(request)
+  const isGzipped = document.format === 'gzip' && acceptsGzip(request)
   const body =
-    document.form === 'json'
+    document.format === 'json'
       ? Buffer.from(document.text)
       : isGzipped
         ? document.bytes

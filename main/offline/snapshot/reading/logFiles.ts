@@ -7,7 +7,7 @@ export type LogBytes =
       readonly type: 'memory'
       readonly bytes: Buffer
       /** Number of bytes dropped from the start of the file. */
-      readonly missing: number
+      readonly droppedBytes: number
     }
 
 interface LogId {
@@ -56,10 +56,10 @@ export class LogFiles {
       this.skippedCount++
       return true
     }
-    const { bytes, missing } = await readTail(source)
-    if (missing > 0) this.truncatedCount++
+    const { bytes, droppedBytes } = await readTail(source)
+    if (droppedBytes > 0) this.truncatedCount++
     this.#bufferedBytes += bytes.length
-    this.#put({ ...id, bytes: { type: 'memory', bytes, missing } })
+    this.#put({ ...id, bytes: { type: 'memory', bytes, droppedBytes } })
     return true
   }
 
@@ -83,7 +83,7 @@ function keyOf({ namespace, pod, container, isPrevious }: LogId): string {
 /** Keeps the last `maxLogBytes`, starting at a line boundary. */
 async function readTail(
   source: AsyncIterable<Uint8Array>,
-): Promise<{ readonly bytes: Buffer; readonly missing: number }> {
+): Promise<{ readonly bytes: Buffer; readonly droppedBytes: number }> {
   let chunks: Buffer[] = []
   let length = 0
   let total = 0
@@ -97,11 +97,11 @@ async function readTail(
     }
   }
   const buffered = Buffer.concat(chunks)
-  if (total <= maxLogBytes) return { bytes: buffered, missing: 0 }
+  if (total <= maxLogBytes) return { bytes: buffered, droppedBytes: 0 }
   const tail = buffered.subarray(Math.max(0, buffered.length - maxLogBytes))
   const lineStart = tail.indexOf(0x0a) + 1
   // Copy the tail so that the larger buffer can be freed.
-  return { bytes: Buffer.from(tail.subarray(lineStart)), missing: total - tail.length + lineStart }
+  return { bytes: Buffer.from(tail.subarray(lineStart)), droppedBytes: total - tail.length + lineStart }
 }
 
 const namePattern = '[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?'

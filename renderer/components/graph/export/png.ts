@@ -25,24 +25,24 @@ function paint(
   element: Element,
   inherited: { readonly fill: string; readonly stroke: string },
 ): void {
-  const text = (name: string) => element.getAttribute(name)
-  const number = (name: string) => Number(text(name))
-  const fill = text('fill') ?? inherited.fill
-  const stroke = text('stroke') ?? inherited.stroke
+  const attr = (name: string) => element.getAttribute(name)
+  const numAttr = (name: string) => Number(attr(name))
+  const fill = attr('fill') ?? inherited.fill
+  const stroke = attr('stroke') ?? inherited.stroke
   context.save()
   if (element instanceof SVGGElement) context.translate(...offsetOf(element))
   if (element instanceof SVGSVGElement) {
     // Nested SVG elements are icons.
-    const scale = number('width') / element.viewBox.baseVal.width
-    context.transform(scale, 0, 0, scale, number('x'), number('y'))
-    Object.assign(context, { lineWidth: number('stroke-width'), lineCap: 'round', lineJoin: 'round' })
+    const scale = numAttr('width') / element.viewBox.baseVal.width
+    context.transform(scale, 0, 0, scale, numAttr('x'), numAttr('y'))
+    Object.assign(context, { lineWidth: numAttr('stroke-width'), lineCap: 'round', lineJoin: 'round' })
   }
   context.fillStyle = fill
   context.strokeStyle = stroke
-  context.setLineDash(text('stroke-dasharray')?.split(' ').map(Number) ?? [])
+  context.setLineDash(attr('stroke-dasharray')?.split(' ').map(Number) ?? [])
   if (element instanceof SVGTextElement) {
-    context.font = `${text('font-weight')} ${text('font-size')}px ${fontFamily}`
-    context.fillText(element.textContent ?? '', number('x'), number('y'))
+    context.font = `${attr('font-weight')} ${attr('font-size')}px ${fontFamily}`
+    context.fillText(element.textContent ?? '', numAttr('x'), numAttr('y'))
   } else if (element instanceof SVGGeometryElement) {
     const path = toPath(element)
     if (fill !== 'none') context.fill(path)
@@ -58,21 +58,21 @@ function offsetOf(group: SVGGElement): [x: number, y: number] {
 }
 
 function toPath(element: Element): Path2D {
-  const number = (name: string) => Number(element.getAttribute(name))
+  const numAttr = (name: string) => Number(element.getAttribute(name))
   const path = new Path2D(element.getAttribute('d') ?? '')
   const { localName } = element
   if (localName === 'rect')
-    path.roundRect(number('x'), number('y'), number('width'), number('height'), number('rx'))
-  else if (localName === 'line') return new Path2D(`M${['x1', 'y1', 'x2', 'y2'].map(number).join(' ')}`)
+    path.roundRect(numAttr('x'), numAttr('y'), numAttr('width'), numAttr('height'), numAttr('rx'))
+  else if (localName === 'line') return new Path2D(`M${['x1', 'y1', 'x2', 'y2'].map(numAttr).join(' ')}`)
   else if (localName === 'polyline') return new Path2D(`M${element.getAttribute('points')}`)
   else if (localName === 'polygon') return new Path2D(`M${element.getAttribute('points')}Z`)
   else if (localName !== 'path') {
-    const radius = number('r')
+    const radius = numAttr('r')
     path.ellipse(
-      number('cx'),
-      number('cy'),
-      radius || number('rx'),
-      radius || number('ry'),
+      numAttr('cx'),
+      numAttr('cy'),
+      radius || numAttr('rx'),
+      radius || numAttr('ry'),
       0,
       0,
       2 * Math.PI,

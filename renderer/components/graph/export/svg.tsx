@@ -11,7 +11,7 @@ import type { GraphGroup, GraphHeader, GraphNode, GraphStatus, Point } from '../
 
 export const fontFamily = '"Inter Variable", Inter, system-ui, sans-serif'
 
-const marks: Readonly<Record<Tone, string>> = { good: '●', warning: '▲', bad: '■', unknown: '◆' }
+const toneSymbols: Readonly<Record<Tone, string>> = { good: '●', warning: '▲', bad: '■', unknown: '◆' }
 
 export function drawSvg({ groups, layout }: PositionedGraph): SVGSVGElement {
   const { width, height } = layout
@@ -170,18 +170,18 @@ const small = (text: string, fontSize: number): Span => ({
 
 function statusSpan({ text, tone }: GraphStatus, fontSize: number): Span {
   if (tone === null || text === '') return small(text, fontSize)
-  return { ...small(`${marks[tone]} ${text}`, fontSize), fill: `var(--${tone})` }
+  return { ...small(`${toneSymbols[tone]} ${text}`, fontSize), fill: `var(--${tone})` }
 }
 
 /** Spans side by side, cut with an ellipsis at `width`. */
 function Line({ x, y, width, spans }: Point & { readonly width: number; readonly spans: readonly Span[] }) {
-  let used = 0
+  let usedWidth = 0
   return spans.map(({ text, ...style }) => {
-    const left = used
+    const left = usedWidth
     const font = `${style.fontWeight} ${style.fontSize}px ${fontFamily}`
     const fitted = fitText(text, font, width - left)
     if (fitted === '') return null
-    used += measure(fitted, font) + 8
+    usedWidth += measure(fitted, font) + 8
     return (
       <text key={left} x={Math.round(x + left)} y={y} {...style}>
         {fitted}

@@ -196,10 +196,10 @@ const maxColumns = 3
  * Returns the leaves to the left of each wrapped leaf.
  */
 export function wrapLeaves(edges: GroupShape['edges']): ReadonlyMap<string, readonly string[]> {
-  const ends = Map.groupBy(edges.flat(), id => id)
-  const toLeaves = edges.filter(([, to]) => ends.get(to)?.length === 1)
+  const endpoints = Map.groupBy(edges.flat(), id => id)
+  const leafEdges = edges.filter(([, to]) => endpoints.get(to)?.length === 1)
   const wrapped = new Map<string, readonly string[]>()
-  for (const siblings of Map.groupBy(toLeaves, ([from]) => from).values()) {
+  for (const siblings of Map.groupBy(leafEdges, ([from]) => from).values()) {
     const leaves = siblings.map(([, to]) => to)
     const columns = Math.min(maxColumns, Math.ceil(leaves.length / maxRows))
     for (const [index, id] of leaves.entries())

@@ -47,7 +47,7 @@ export function layoutGraph({
     const arrangeGroup = (group: GroupShape): Arrangement =>
       reused.get(group.id) ??
       pack(components.get(group.id) ?? [], rowWidth - 2 * padding, nodeSizeOf(group, width))
-    return { ...flow(ordered, rowWidth, arrangeGroup, previous), zoom }
+    return { ...layoutRows(ordered, rowWidth, arrangeGroup, previous), zoom }
   }
   if (previous !== null) return layoutAt(previous.zoom)
   const minZoom = minReadableZoom[groups.some(({ hasHeader }) => hasHeader) ? 'framed' : 'frameless']
@@ -61,7 +61,7 @@ function inStableOrder(groups: readonly GroupShape[], previous: Layout | null): 
   return groups.toSorted((a, b) => (ranks.get(a.id) ?? ranks.size) - (ranks.get(b.id) ?? ranks.size))
 }
 
-function flow(
+function layoutRows(
   groups: readonly GroupShape[],
   rowWidth: number,
   arrangeGroup: (group: GroupShape) => Arrangement,
@@ -74,8 +74,8 @@ function flow(
     const content = contents[index]
     if (!content) return false
     const before = previous?.groups.get(groups[index]?.id ?? '')
-    const spare = before?.content && before.box.width < rowWidth ? 0 : content.nodeSize.width + gap.x
-    return content.width + spare + 2 * padding <= (rowWidth - padding) / 2
+    const spareWidth = before?.content && before.box.width < rowWidth ? 0 : content.nodeSize.width + gap.x
+    return content.width + spareWidth + 2 * padding <= (rowWidth - padding) / 2
   }
   const placed = new Map<string, GroupLayout>()
   let row = { top: 0, columns: 0, used: 0, hasCards: false }

@@ -17,7 +17,7 @@ export function Outline(props: GraphProps): ReactNode {
   const scroller = useRef<HTMLDivElement>(null)
   const [folded, setFolded] = useState<ReadonlySet<string>>(new Set())
   const rows = useMemo(() => outlineRows(groups, folded), [groups, folded])
-  const active = rows.findIndex(row => row.id === selected)
+  const activeIndex = rows.findIndex(row => row.id === selected)
   const height = useSettings()?.density === 'comfortable' ? 32 : 26
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -27,7 +27,7 @@ export function Outline(props: GraphProps): ReactNode {
   })
   // biome-ignore lint/correctness/useExhaustiveDependencies: an update that moves the selected row must not scroll
   useEffect(() => {
-    if (active >= 0) virtualizer.scrollToIndex(active)
+    if (activeIndex >= 0) virtualizer.scrollToIndex(activeIndex)
   }, [virtualizer, selected])
   const onToggle = (target: string) => {
     if (rows.find(row => row.id === target)?.isFoldable)
@@ -36,9 +36,9 @@ export function Outline(props: GraphProps): ReactNode {
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
-    const row = rows[active]
-    const isInward = command === 'ArrowRight' && row?.isExpanded === true
-    const next = stepIndex(isInward ? 'ArrowDown' : command, active, rows.length)
+    const row = rows[activeIndex]
+    const movesToChild = command === 'ArrowRight' && row?.isExpanded === true
+    const next = stepIndex(movesToChild ? 'ArrowDown' : command, activeIndex, rows.length)
     if (next !== null) onSelect(rows[next]?.id ?? null)
     else if (command === 'ArrowRight' && row?.isExpanded === false) onToggle?.(row.id)
     else if (command === 'ArrowLeft' && row?.isExpanded === true) onToggle?.(row.id)
@@ -54,14 +54,14 @@ export function Outline(props: GraphProps): ReactNode {
       role="tree"
       aria-label={props.label}
       tabIndex={0}
-      aria-activedescendant={items.some(({ index }) => index === active) ? id : undefined}
+      aria-activedescendant={items.some(({ index }) => index === activeIndex) ? id : undefined}
       onKeyDown={onKeyDown}
       onContextMenu={event => event.preventDefault()}
     >
       <div className="relative" role="presentation" style={{ height: virtualizer.getTotalSize() }}>
         {items.map(({ index, start }) => {
           const row = rows[index]
-          const rowProps = { top: start, height, activeId: index === active ? id : undefined }
+          const rowProps = { top: start, height, activeId: index === activeIndex ? id : undefined }
           return row && <Row key={row.id} row={row} {...rowProps} actions={{ ...props, onToggle }} />
         })}
       </div>
@@ -90,7 +90,7 @@ function Row({ row, top, height, activeId, actions }: RowProps): ReactNode {
       aria-label={isNode ? `${relation} ${nodeLabel(content)}`.trim() : headerLabel(content)}
       aria-level={row.level}
       aria-posinset={row.position}
-      aria-setsize={row.siblings}
+      aria-setsize={row.siblingCount}
       aria-expanded={isExpanded}
       aria-selected={activeId !== undefined}
       className={styles.row}

@@ -23,7 +23,7 @@ function group(text: string, title: string | null = null): GraphGroup {
 
 const lines = (groups: readonly GraphGroup[], folded: readonly string[] = []) =>
   outlineRows(groups, new Set(folded)).map(
-    row => `${'-'.repeat(row.level - 1)}${row.id} ${row.position}/${row.siblings}`,
+    row => `${'-'.repeat(row.level - 1)}${row.id} ${row.position}/${row.siblingCount}`,
   )
 
 it('lists each group with its nodes, and counts siblings under their own parent', () => {

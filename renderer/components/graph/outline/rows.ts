@@ -1,4 +1,10 @@
-import { expansionOf, type GraphEdge, type GraphGroup, type GraphHeader, type GraphNode } from '../model.ts'
+import {
+  type GraphEdge,
+  type GraphGroup,
+  type GraphHeader,
+  type GraphNode,
+  getExpandedState,
+} from '../model.ts'
 
 export interface OutlineRow {
   readonly id: string
@@ -9,7 +15,7 @@ export interface OutlineRow {
   /** `level` and `position` start at 1. */
   readonly level: number
   readonly position: number
-  readonly siblings: number
+  readonly siblingCount: number
   /** Undefined if the row cannot be expanded. */
   readonly isExpanded: boolean | undefined
   /** True if the outline collapses the row locally, false if the data source handles the toggle. */
@@ -25,17 +31,17 @@ export function outlineRows(
   for (const [index, group] of groups.entries()) {
     const { id, header, isExpanded } = group
     if (header !== null) {
-      const treePosition = { parent: null, level: 1, position: index + 1, siblings: groups.length }
+      const treePosition = { parent: null, level: 1, position: index + 1, siblingCount: groups.length }
       rows.push({ id, content: header, relation: '', ...treePosition, isExpanded, isFoldable: false })
     }
     const parents = spanningTree(group)
-    const isWeak = (node: GraphNode) => Number(parents.get(node.id)?.isDashed ?? false)
-    const ordered = group.nodes.toSorted((a, b) => isWeak(a) - isWeak(b))
+    const sortRank = (node: GraphNode) => Number(parents.get(node.id)?.isDashed ?? false)
+    const ordered = group.nodes.toSorted((a, b) => sortRank(a) - sortRank(b))
     const children = Map.groupBy(ordered, node => parents.get(node.id)?.from ?? null)
     const addChildren = (parent: string | null, level: number) => {
       const nodes = children.get(parent) ?? []
       for (const [position, node] of nodes.entries()) {
-        const expansion = expansionOf(node)
+        const expansion = getExpandedState(node)
         const isFoldable = expansion === undefined && children.has(node.id)
         rows.push({
           id: node.id,
@@ -44,7 +50,7 @@ export function outlineRows(
           parent: parent ?? (header === null ? null : id),
           level,
           position: position + 1,
-          siblings: nodes.length,
+          siblingCount: nodes.length,
           isExpanded: isFoldable ? !folded.has(node.id) : expansion,
           isFoldable,
         })

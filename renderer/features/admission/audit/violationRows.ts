@@ -10,7 +10,7 @@ import { changeLabels } from './auditSummary.ts'
 
 type CellColumn = Extract<DisplayColumn, { readonly type: 'cell' }>
 
-function cell(
+function createColumn(
   index: number,
   name: string,
   description: string,
@@ -19,27 +19,27 @@ function cell(
   return { type: 'cell', index, name, description, isNumber: false, ...rest }
 }
 
-const age = { isNumber: true, isDate: true }
-const result = cell(
+const dateOptions = { isNumber: true, isDate: true }
+const resultColumn = createColumn(
   0,
   'Result',
   'What the policy does with the object, and the number of results in the row',
   { showsHealth: true },
 )
-const subject: readonly DisplayColumn[] = [
-  cell(1, 'Policy', 'The policy and its rule, or the constraint', { maxChars: 21 }),
-  cell(2, 'Kind', 'The kind of the object', { maxChars: 14 }),
-  cell(7, 'Namespace', 'The namespace of the object', { maxChars: 14 }),
+const subjectColumns: readonly DisplayColumn[] = [
+  createColumn(1, 'Policy', 'The policy and its rule, or the constraint', { maxChars: 21 }),
+  createColumn(2, 'Kind', 'The kind of the object', { maxChars: 14 }),
+  createColumn(7, 'Namespace', 'The namespace of the object', { maxChars: 14 }),
   { type: 'name', name: 'Name', description: 'The name of the object', maxChars: 26 },
 ]
-const message = cell(5, 'Message', 'The message of the policy', { maxChars: 90 })
+const messageColumn = createColumn(5, 'Message', 'The message of the policy', { maxChars: 90 })
 
 export const violationColumns: readonly DisplayColumn[] = [
-  result,
-  ...subject,
-  cell(3, 'Source', 'The audit, a PolicyReport, or the status of a constraint'),
-  cell(4, 'Age', 'When the result was evaluated or reported', age),
-  message,
+  resultColumn,
+  ...subjectColumns,
+  createColumn(3, 'Source', 'The audit, a PolicyReport, or the status of a constraint'),
+  createColumn(4, 'Age', 'When the result was evaluated or reported', dateOptions),
+  messageColumn,
 ]
 
 /** Drops columns to make room for the message. The selected result still shows their values. */
@@ -47,29 +47,31 @@ export const toNarrowColumns = (columns: readonly DisplayColumn[]): readonly Dis
   columns.filter(({ name }) => !['Kind', 'Source', 'Age'].includes(name))
 
 export const draftColumns: readonly DisplayColumn[] = [
-  result,
-  cell(6, 'Draft', 'What the draft changes'),
-  ...subject,
-  message,
+  resultColumn,
+  createColumn(6, 'Draft', 'What the draft changes'),
+  ...subjectColumns,
+  messageColumn,
 ]
 
-const counts = [
-  cell(1, 'Violations', 'The listed violations', { isNumber: true }),
-  cell(2, 'Other results', 'Errors, mutations, and objects that were not evaluated', { isNumber: true }),
-  cell(3, 'Age', 'The newest result', age),
+const countColumns = [
+  createColumn(1, 'Violations', 'The listed violations', { isNumber: true }),
+  createColumn(2, 'Other results', 'Errors, mutations, and objects that were not evaluated', {
+    isNumber: true,
+  }),
+  createColumn(3, 'Age', 'The newest result', dateOptions),
 ]
 
 export const groupColumns: Readonly<Record<'policy' | 'namespace', readonly DisplayColumn[]>> = {
   policy: [
     { type: 'name', name: 'Policy', description: 'The policy' },
-    cell(0, 'Engine', 'The policy engine'),
-    ...counts,
+    createColumn(0, 'Engine', 'The policy engine'),
+    ...countColumns,
   ],
-  namespace: [{ type: 'name', name: 'Namespace', description: 'The namespace' }, ...counts],
+  namespace: [{ type: 'name', name: 'Namespace', description: 'The namespace' }, ...countColumns],
 }
 
 /** The table draws a chip from a row's health, which is much faster than a React cell. */
-const states = { bad: 'degraded', warning: 'progressing', unknown: 'unknown', good: undefined } as const
+const healthByTone = { bad: 'degraded', warning: 'progressing', unknown: 'unknown', good: undefined } as const
 
 const rowDefaults = { uid: '', created: 0, deleting: false, changed: 0 }
 
@@ -88,7 +90,7 @@ function violationRow(context: ContextId, violation: Violation): Row {
     object.namespace,
   ]
   const name = objects === undefined ? object.name : pluralize(objects, 'object')
-  const state = states[effectDisplay[effect].tone ?? 'good']
+  const state = healthByTone[effectDisplay[effect].tone ?? 'good']
   const key = JSON.stringify({ ...violation, time: 0, members: null, count: 0 })
   return {
     ...rowDefaults,

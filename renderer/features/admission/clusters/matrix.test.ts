@@ -30,7 +30,7 @@ const binding = (policyName: string, actions: readonly string[]) =>
 const known = (items: readonly KubeObject[]): ObjectListState => ({ state: 'known', items, staleSince: null })
 const unreadable: ObjectListState = { state: 'unreadable', error: { kind: 'denied', message: 'no' } }
 
-function member(
+function createCluster(
   context: string,
   policies: readonly KubeObject[] | null,
   bindings: readonly KubeObject[] | null = [],
@@ -53,50 +53,54 @@ describe('compareClusters', () => {
   it.each<[string, ComparedCluster, ComparedCluster, readonly (readonly string[])[]]>([
     [
       'ignores server-set fields and explicit defaults',
-      member('a', [policy({ name: 'p' })], bound(['Deny'])),
-      member('b', [policy({ name: 'p', failurePolicy: 'Fail' })], bound(['Deny'])),
+      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
+      createCluster('b', [policy({ name: 'p', failurePolicy: 'Fail' })], bound(['Deny'])),
       [['reference'], ['same']],
     ],
     [
       'reports a different failurePolicy',
-      member('a', [policy({ name: 'p' })], bound(['Deny'])),
-      member('b', [policy({ name: 'p', failurePolicy: 'Ignore' })], bound(['Deny'])),
+      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
+      createCluster('b', [policy({ name: 'p', failurePolicy: 'Ignore' })], bound(['Deny'])),
       [['reference'], ['different', 'Ignore (reference: Fail)']],
     ],
     [
       'reports different validation actions',
-      member('a', [policy({ name: 'p' })], bound(['Deny'])),
-      member('b', [policy({ name: 'p' })], bound(['Warn'])),
+      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
+      createCluster('b', [policy({ name: 'p' })], bound(['Warn'])),
       [['reference'], ['different', 'Warn (reference: Deny)']],
     ],
     [
       'reports an unbound policy',
-      member('a', [policy({ name: 'p' })], bound(['Deny'])),
-      member('b', [policy({ name: 'p' })]),
+      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
+      createCluster('b', [policy({ name: 'p' })]),
       [['reference'], ['different', 'not bound', 'none (reference: Deny)']],
     ],
     [
       'reports a different expression and version',
-      member('a', [policy({ name: 'p' })], bound(['Deny'])),
-      member('b', [policy({ name: 'p', expression: 'false', apiVersion: 'v1beta1' })], bound(['Deny'])),
+      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
+      createCluster(
+        'b',
+        [policy({ name: 'p', expression: 'false', apiVersion: 'v1beta1' })],
+        bound(['Deny']),
+      ),
       [['reference'], ['different', 'v1beta1 (reference: v1)', 'different expressions']],
     ],
     [
       'reports a missing policy',
-      member('a', [policy({ name: 'p' })]),
-      member('b', []),
+      createCluster('a', [policy({ name: 'p' })]),
+      createCluster('b', []),
       [['reference'], ['absent']],
     ],
     [
       'does not report an unreadable policy as missing',
-      member('a', [policy({ name: 'p' })]),
-      member('b', null),
+      createCluster('a', [policy({ name: 'p' })]),
+      createCluster('b', null),
       [['reference'], ['unreadable']],
     ],
     [
       'uses the first context that has the policy as the reference',
-      member('a', []),
-      member('b', [policy({ name: 'p' })]),
+      createCluster('a', []),
+      createCluster('b', [policy({ name: 'p' })]),
       [['absent'], ['reference']],
     ],
   ])('%s', (_, first, second, cells) => expect(getFirstRowCells(first, second)).toEqual(cells))
@@ -104,8 +108,8 @@ describe('compareClusters', () => {
   it('does not report a policy as unbound if its bindings cannot be listed', () => {
     const [, cell] =
       getFirstRowCells(
-        member('a', [policy({ name: 'p' })], bound(['Deny'])),
-        member('b', [policy({ name: 'p' })], null),
+        createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
+        createCluster('b', [policy({ name: 'p' })], null),
       ) ?? []
     expect(cell).toContain('bindings unknown')
     expect(cell?.join()).not.toContain('not bound')
@@ -114,8 +118,8 @@ describe('compareClusters', () => {
 
 it('filters rows by name and by whether they differ', () => {
   const rows = compareClusters([
-    member('a', [policy({ name: 'even' }), policy({ name: 'uneven' })]),
-    member('b', [policy({ name: 'even' })]),
+    createCluster('a', [policy({ name: 'even' }), policy({ name: 'uneven' })]),
+    createCluster('b', [policy({ name: 'even' })]),
   ])
   const names = (text: string, onlyDifferences: boolean) =>
     filterComparisonRows(rows, { text, onlyDifferences }).map(({ name }) => name)
@@ -126,7 +130,7 @@ it('filters rows by name and by whether they differ', () => {
 
 it('handles policies named after Object.prototype properties', () => {
   const rows = compareClusters([
-    member('a', [policy({ name: '__proto__' }), policy({ name: 'constructor' })]),
+    createCluster('a', [policy({ name: '__proto__' }), policy({ name: 'constructor' })]),
   ])
   expect(rows).toHaveLength(2)
 })
@@ -143,7 +147,7 @@ it('compares engine policies, and does not report unreadable ones as missing', (
     digests: { spec: 'a', constraints, exceptions: 'none' },
   })
   const cluster = (context: string, catalog: Partial<PolicyCatalog>): ComparedCluster => ({
-    ...member(context, []),
+    ...createCluster(context, []),
     catalog: { sources: [], policies: [], namespaces: [], ...catalog },
   })
   expect(
@@ -164,11 +168,13 @@ it('compares engine policies, and does not report unreadable ones as missing', (
 })
 
 it('marks a policy whose parameters are not compared', () => {
-  const plain = policy({ name: 'a' })
+  const withoutParameter = policy({ name: 'a' })
   const withParameter = {
     ...policy({ name: 'b' }),
     spec: { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } },
   }
-  const rows = compareClusters(['one', 'two'].map(context => member(context, [plain, withParameter])))
+  const rows = compareClusters(
+    ['one', 'two'].map(context => createCluster(context, [withoutParameter, withParameter])),
+  )
   expect(rows.map(({ cells }) => cells[1]?.hasParameters)).toEqual([false, true])
 })

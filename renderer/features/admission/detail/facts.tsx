@@ -28,10 +28,10 @@ export function Writers({ writers }: { readonly writers: readonly Writer[] }) {
         <span key={writer.manager}>
           {index > 0 && ', '}
           <span className="mono-text mono-name">{writer.manager}</span>
-          {writer.at > 0 && (
+          {writer.writtenAt > 0 && (
             <span className="secondary-text">
               {' '}
-              <Age since={writer.at} /> ago
+              <Age since={writer.writtenAt} /> ago
             </span>
           )}
         </span>

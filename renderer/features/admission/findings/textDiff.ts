@@ -9,20 +9,23 @@ const maxLcsLines = 1500
 /** Computes a line diff of two texts. */
 export function textDiff(before: string, after: string): readonly TextLine[] {
   const [oldLines, newLines] = [splitLines(before), splitLines(after)]
-  const shorter = Math.min(oldLines.length, newLines.length)
+  const minLength = Math.min(oldLines.length, newLines.length)
   let start = 0
-  while (start < shorter && oldLines[start] === newLines[start]) start++
-  let end = 0
-  while (end < shorter - start && oldLines[oldLines.length - 1 - end] === newLines[newLines.length - 1 - end])
-    end++
+  while (start < minLength && oldLines[start] === newLines[start]) start++
+  let suffixLength = 0
+  while (
+    suffixLength < minLength - start &&
+    oldLines[oldLines.length - 1 - suffixLength] === newLines[newLines.length - 1 - suffixLength]
+  )
+    suffixLength++
   const toUnchanged = (lines: readonly string[]) => lines.map((text): TextLine => ({ kind: 'same', text }))
   return [
     ...toUnchanged(oldLines.slice(0, start)),
     ...diffChangedRegion(
-      oldLines.slice(start, oldLines.length - end),
-      newLines.slice(start, newLines.length - end),
+      oldLines.slice(start, oldLines.length - suffixLength),
+      newLines.slice(start, newLines.length - suffixLength),
     ),
-    ...toUnchanged(oldLines.slice(oldLines.length - end)),
+    ...toUnchanged(oldLines.slice(oldLines.length - suffixLength)),
   ]
 }
 
@@ -77,16 +80,16 @@ export type TextPart =
 
 /** Collapses runs of unchanged lines that are not near a change. */
 export function foldText(lines: readonly TextLine[]): readonly TextPart[] {
-  const near = lines.map((_, index) =>
+  const nearChange = lines.map((_, index) =>
     lines
       .slice(Math.max(0, index - contextLines), index + contextLines + 1)
       .some(({ kind }) => kind !== 'same'),
   )
   const parts: TextPart[] = []
   for (let index = 0; index < lines.length; ) {
-    const isNear = near[index] === true
+    const isNear = nearChange[index] === true
     let end = index
-    while (end < lines.length && (near[end] === true) === isNear) end++
+    while (end < lines.length && (nearChange[end] === true) === isNear) end++
     // Folding a single line would save no space.
     const isVisible = isNear || end - index < 2
     const last = parts.at(-1)

@@ -10,7 +10,7 @@ import { getPolicyViolations, type PolicyResults } from './violations.ts'
 interface BindingGraphProps extends ContextProps {
   readonly policy: CatalogPolicy
   readonly namespaces: PolicyCatalog['namespaces']
-  readonly run: PolicyResults | null
+  readonly results: PolicyResults | null
   readonly selected: string | null
   readonly onSelect: (node: string | null) => void
 }
@@ -23,12 +23,12 @@ export function BindingGraph({
   context,
   policy,
   namespaces,
-  run,
+  results,
   ...selection
 }: BindingGraphProps): ReactNode {
   const groups = useMemo(
-    () => [bindingGroup(policy, namespaces, getPolicyViolations(policy, run))],
-    [policy, namespaces, run],
+    () => [bindingGroup(policy, namespaces, getPolicyViolations(policy, results))],
+    [policy, namespaces, results],
   )
   const rows = Math.min(policy.bindings.length, maxRows)
   const open = (node: string): void => {

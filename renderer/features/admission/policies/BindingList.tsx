@@ -23,7 +23,7 @@ interface BindingListProps extends ContextProps {
 
 export function BindingList({ context, bindings, namespaces, selected }: BindingListProps): ReactNode {
   if (bindings.length === 0) return null
-  const select = createNamespaceResolver(namespaces)
+  const resolveNames = createNamespaceResolver(namespaces)
   return (
     <Section title={titles[bindings[0]?.role ?? ''] ?? 'Bindings'} aside={bindings.length}>
       <ul className="spaced-column">
@@ -40,7 +40,7 @@ export function BindingList({ context, bindings, namespaces, selected }: Binding
               ))}
               <ProblemChips problems={binding.problems} max={2} />
             </div>
-            <DefinitionList items={bindingFacts(context, binding, select(binding))} />
+            <DefinitionList items={bindingFacts(context, binding, resolveNames(binding))} />
             <ResourceRules name={binding.name} source={binding} />
           </li>
         ))}

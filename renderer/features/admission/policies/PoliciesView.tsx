@@ -89,8 +89,8 @@ interface PolicyBodyProps extends PoliciesViewProps {
 }
 
 function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps): ReactNode {
-  const run = usePolicyResults(context)
-  const allRows = useMemo(() => policyRows(catalog, run, isOutdated), [catalog, run, isOutdated])
+  const results = usePolicyResults(context)
+  const allRows = useMemo(() => policyRows(catalog, results, isOutdated), [catalog, results, isOutdated])
   const linked = selection && findLinkedKey(allRows, selection)
   const [{ filter, selectedKey }, change] = useLinkedSelection(linked, noFilter, addressOf.policies(context))
   const rows = useMemo(() => filterRows(allRows, filter, catalog.namespaces), [allRows, filter, catalog])
@@ -148,7 +148,7 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
           }
           second={
             <PolicyDetail
-              {...{ context, run }}
+              {...{ context, results }}
               policy={catalog.policies.find(({ id }) => id === selected.policy.id) ?? selected.policy}
               constraint={key === selected.policy.id ? undefined : selected.policy.bindings[0]}
               namespaces={catalog.namespaces}

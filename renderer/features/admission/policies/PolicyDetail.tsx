@@ -24,7 +24,7 @@ import type { PolicyResults } from './violations.ts'
 interface PolicyDetailProps extends ContextProps {
   readonly policy: CatalogPolicy
   readonly namespaces: PolicyCatalog['namespaces']
-  readonly run: PolicyResults | null
+  readonly results: PolicyResults | null
   /** The binding and rules that the URL selects. */
   readonly selection: PolicySelection | undefined
   readonly constraint: CatalogBinding | undefined
@@ -34,7 +34,7 @@ export function PolicyDetail({
   context,
   policy,
   namespaces,
-  run,
+  results,
   selection,
   constraint,
 }: PolicyDetailProps): ReactNode {
@@ -72,7 +72,7 @@ export function PolicyDetail({
         ))}
         {policy.bindings.length > 0 && (
           <BindingGraph
-            {...{ context, policy, namespaces, run }}
+            {...{ context, policy, namespaces, results }}
             selected={node}
             onSelect={next => setSelectedNode({ viewKey, node: next })}
           />
@@ -96,7 +96,7 @@ export function PolicyDetail({
             )}
           </div>
           <div className="stack gap-4">
-            <PolicyViolations {...{ context, policy, run }} constraint={constraint?.name} />
+            <PolicyViolations {...{ context, policy, results }} constraint={constraint?.name} />
             <PolicyCounts context={context} id={policy.id} />
             <RelatedObjects context={context} policy={policy} />
             <BindingList

@@ -30,12 +30,12 @@ export function usePolicyResults(context: ContextId): PolicyResults {
 
 interface PolicyViolationsProps extends ContextProps {
   readonly policy: CatalogPolicy
-  readonly run: PolicyResults | null
+  readonly results: PolicyResults | null
   readonly constraint: string | undefined
 }
 
 export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
-  const { context, policy, run: results, constraint } = props
+  const { context, policy, results, constraint } = props
   const policies = [constraint ?? policy.name]
   const violations = getPolicyViolations(policy, results, constraint)
   const namespaces = policy.ref?.namespace ? [policy.ref.namespace] : []

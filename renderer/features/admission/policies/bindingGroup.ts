@@ -26,7 +26,7 @@ export function bindingGroup(
   namespaces: PolicyCatalog['namespaces'],
   violations: Violations | null,
 ): GraphGroup {
-  const select = createNamespaceResolver(namespaces)
+  const resolveNames = createNamespaceResolver(namespaces)
   const isMissing = policy.ref === null && policy.resourceRules.length === 0
   const nodes: GraphNode[] = [
     {
@@ -42,7 +42,7 @@ export function bindingGroup(
     },
   ]
   const edges: GraphEdge[] = []
-  const add = (from: string, node: GraphNode): string => {
+  const addNode = (from: string, node: GraphNode): string => {
     nodes.push({
       ...node,
       title: visibleText(node.title),
@@ -53,7 +53,7 @@ export function bindingGroup(
   }
   for (const binding of policy.bindings) {
     const { id, name, role, actions, parameter } = binding
-    const from = add('policy', {
+    const from = addNode('policy', {
       id: `binding ${id}`,
       icon: Link,
       caption: `${role} · ${actions.join(', ')}`,
@@ -61,8 +61,8 @@ export function bindingGroup(
       status: problemStatus(binding.problems, parameter === null ? '' : `Parameter: ${parameter.name}`),
     })
     if (isMissing) continue
-    const names = select(binding)
-    const scope = add(from, {
+    const names = resolveNames(binding)
+    const scope = addNode(from, {
       id: `scope ${id}`,
       icon: Folder,
       caption: 'Namespaces',
@@ -76,7 +76,7 @@ export function bindingGroup(
                 names.length > 2 ? pluralize(names.length, 'namespace') : formatNameList(names) || 'None',
               ),
     })
-    add(scope, {
+    addNode(scope, {
       id: `objects ${id}`,
       icon: Layers,
       caption: 'Objects',

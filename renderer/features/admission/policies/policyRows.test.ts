@@ -29,7 +29,7 @@ const catalog = buildPolicyCatalog(namespaces, [
   }),
 ])
 
-function run(view: object, request: object = {}, counts: readonly object[] = []): PolicyResults {
+function createResults(view: object, request: object = {}, counts: readonly object[] = []): PolicyResults {
   const done = { run: 'a', state: 'done', durationMs: 10, gaps: [], totals: { omitted: 0 } }
   return {
     run: { request: { context: 'c', ...request }, view: { ...done, ...view }, error: null, endedAt: 100 },
@@ -60,16 +60,16 @@ it.each([
 })
 
 it.each([
-  ['a finished audit', run({}), '0'],
-  ['violations', run({}, {}, counts(3)), '3'],
-  ['an undecided result', run({}, {}, counts(0, { isPartial: true })), 'Unknown'],
-  ['a gap', run({ gaps: [{}] }, {}, counts(3)), '3+'],
-  ['counts that lag behind the audit', run({ run: 'b' }), 'Not audited'],
-  ['reported violations only', run({ state: 'cancelled' }, {}, counts(3, { reported: 2 })), '2'],
-  ['a canceled audit', run({ state: 'cancelled' }), 'Not audited'],
-  ['a draft', run({}, { draft: '' }), 'Not audited'],
-  ['another policy', run({}, { policies: ['keep'] }), 'Not audited'],
-  ['an audit older than the policy', run({ durationMs: 200 }), 'Not audited'],
+  ['a finished audit', createResults({}), '0'],
+  ['violations', createResults({}, {}, counts(3)), '3'],
+  ['an undecided result', createResults({}, {}, counts(0, { isPartial: true })), 'Unknown'],
+  ['a gap', createResults({ gaps: [{}] }, {}, counts(3)), '3+'],
+  ['counts that lag behind the audit', createResults({ run: 'b' }), 'Not audited'],
+  ['reported violations only', createResults({ state: 'cancelled' }, {}, counts(3, { reported: 2 })), '2'],
+  ['a canceled audit', createResults({ state: 'cancelled' }), 'Not audited'],
+  ['a draft', createResults({}, { draft: '' }), 'Not audited'],
+  ['another policy', createResults({}, { policies: ['keep'] }), 'Not audited'],
+  ['an audit older than the policy', createResults({ durationMs: 200 }), 'Not audited'],
 ])('never counts unchecked objects as passed: %s', (_, audit, text) => {
   expect(policyRows(catalog, audit, false).map(({ cells }) => cells[6])).toEqual([
     'Not audited',

@@ -57,10 +57,10 @@ const collator = new Intl.Collator('en', { numeric: true })
 /** Sorted by status, worst first, and then by name. */
 export function policyRows(
   catalog: PolicyCatalog,
-  run: PolicyResults | null,
+  results: PolicyResults | null,
   isStale: boolean,
 ): readonly PolicyRow[] {
-  const select = createNamespaceResolver(catalog.namespaces)
+  const resolveNames = createNamespaceResolver(catalog.namespaces)
   const rows = catalog.policies.flatMap(toListings).map(({ key, name, policy, constraint }): PolicyRow => {
     const current = getPolicyStatus(policy)
     const status: PolicyStatus =
@@ -71,8 +71,8 @@ export function policyRows(
       policy.engine,
       actionsOf(policy).join(', ') || '–',
       describeResources(policy.resourceRules) || '–',
-      namespacesText(policy, select, catalog.namespaces?.length ?? 0),
-      violationsText(getPolicyViolations(policy, run, constraint?.name)),
+      namespacesText(policy, resolveNames, catalog.namespaces?.length ?? 0),
+      violationsText(getPolicyViolations(policy, results, constraint?.name)),
     ]
     const text = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...searchTerms(policy)]
       .join('\n')
@@ -87,7 +87,7 @@ export function policyRows(
 
 function namespacesText(
   policy: CatalogPolicy,
-  select: ReturnType<typeof createNamespaceResolver>,
+  resolveNames: ReturnType<typeof createNamespaceResolver>,
   total: number,
 ): string {
   const bindings = policy.bindings.filter(
@@ -98,7 +98,7 @@ function namespacesText(
   // The engine's own exclusions may be unreadable.
   if (policy.digests && bindings.some(({ override }) => override?.state === 'unknown')) return 'Unknown'
   if (bindings.some(({ namespaces }) => namespaces?.length === 0)) return 'All'
-  const lists = bindings.map(select)
+  const lists = bindings.map(resolveNames)
   return lists.includes(null) ? 'Unknown' : `${new Set(lists.flat()).size} of ${total}`
 }
 

@@ -70,12 +70,12 @@ export function getPolicyViolations(
             summary.isLoading || summary.gaps.length > 0 || policyCounts.some(({ isCapped }) => isCapped),
         }
   const { totals, gaps } = policy.kind.endsWith('AdmissionPolicy') ? audit : (audit.engines ?? audit)
-  const missing = audit.gaps.length + gaps.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
+  const gapCount = audit.gaps.length + gaps.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
   return {
     groups,
     count,
     isAudited: true,
-    isPartial: missing > 0 || policyCounts.some(({ isPartial }) => isPartial),
+    isPartial: gapCount > 0 || policyCounts.some(({ isPartial }) => isPartial),
   }
 }
 

@@ -37,8 +37,8 @@ export function ObjectLines({ lines, object, steps, marks, showsDefaults }: Obje
     }
     return foldLines(lines, isNotable).flatMap(({ type, from, to }) =>
       type === 'fold' && !expandedFolds.has(from)
-        ? [{ index: from, folded: to - from }]
-        : Array.from({ length: to - from }, (_, offset) => ({ index: from + offset, folded: 0 })),
+        ? [{ index: from, foldedCount: to - from }]
+        : Array.from({ length: to - from }, (_, offset) => ({ index: from + offset, foldedCount: 0 })),
     )
   }, [lines, steps, marked, expandedFolds, showsDefaults])
   const [firstMark] = marked.keys()
@@ -52,18 +52,18 @@ export function ObjectLines({ lines, object, steps, marks, showsDefaults }: Obje
     <div ref={container} className="pane">
       <LineTable label="Object changes" count={rows.length}>
         {row => {
-          const { index = 0, folded = 0 } = rows[row] ?? {}
+          const { index = 0, foldedCount = 0 } = rows[row] ?? {}
           const line = lines[index]
-          if (line === undefined || folded > 0)
+          if (line === undefined || foldedCount > 0)
             return (
               <span role="cell" className={styles.fold}>
                 <Button variant="quiet" onPress={() => setExpandedFolds(new Set(expandedFolds).add(index))}>
-                  {`… ${folded} more lines`}
+                  {`… ${foldedCount} more lines`}
                 </Button>
               </span>
             )
           const step = steps[line.step ?? -1]
-          const previous = rows[row - 1]?.folded === 0 ? lines[index - 1] : undefined
+          const previous = rows[row - 1]?.foldedCount === 0 ? lines[index - 1] : undefined
           const isFirst = previous?.step !== line.step || previous.kind !== line.kind || marked.has(index - 1)
           const mark = marked.get(index)
           const isDefault = step?.phase === 'schema' && !showsDefaults && line.kind === 'added'

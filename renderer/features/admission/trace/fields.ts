@@ -32,11 +32,11 @@ function getChild(value: unknown, key: string | number): unknown {
 /** The longest prefix of a path that exists in an object. */
 export function existingPrefix(object: unknown, path: ObjectPath): ObjectPath {
   let value = object
-  const missing = path.findIndex(key => {
+  const missingIndex = path.findIndex(key => {
     value = getChild(value, key)
     return value === undefined || value === null
   })
-  return missing < 0 ? path : path.slice(0, missing)
+  return missingIndex < 0 ? path : path.slice(0, missingIndex)
 }
 
 /** Translates a path between two versions of an object. Null if it leads into a list item that `to` lacks. */

@@ -9,7 +9,7 @@ export interface DiffLine {
   readonly kind: 'same' | 'added' | 'removed'
   readonly text: string
   /** The line number in the resulting object, from 1. Absent for a removed line. */
-  readonly number?: number
+  readonly lineNumber?: number
   /** Index of the step that added or removed the line. */
   readonly step: number | null
 }
@@ -52,50 +52,50 @@ export function diffTrace(objects: Objects, changes: readonly ChangingStep[]): r
       : yamlLines(first).map(({ text }, index) => ({
           kind: 'same' as const,
           text,
-          number: index + 1,
+          lineNumber: index + 1,
           step: null,
         }))
-  const { writers, removers } = lineAuthors(objects, changes)
+  const { addedBy, removedBy } = lineAuthors(objects, changes)
   return toUnifiedDiff(
     rowsBetween(first, last),
-    number => writers.get(number) ?? null,
-    number => removers.get(number) ?? null,
+    lineNumber => addedBy.get(lineNumber) ?? null,
+    lineNumber => removedBy.get(lineNumber) ?? null,
   )
 }
 
 interface LineAuthors {
   /** Maps each 1-based line of the last object to the step that added it. */
-  readonly writers: ReadonlyMap<number, number>
+  readonly addedBy: ReadonlyMap<number, number>
   /** Maps each 1-based line of the first object to the step that removed it. */
-  readonly removers: ReadonlyMap<number, number>
+  readonly removedBy: ReadonlyMap<number, number>
 }
 
 function lineAuthors(objects: Objects, changes: readonly ChangingStep[]): LineAuthors {
-  let writers = new Map<number, number>()
-  const removers = new Map<number, number>()
+  let addedBy = new Map<number, number>()
+  const removedBy = new Map<number, number>()
   /** Maps lines of the current object to lines of the first. */
   let origin: Map<number, number> | null = null
   for (const { index, before, after } of changes) {
-    const nextWriters = new Map<number, number>()
+    const nextAddedBy = new Map<number, number>()
     const nextOrigin = new Map<number, number>()
     for (const row of rowsBetween(objects[before], objects[after])) {
       const from = row.before?.number
       const to = row.after?.number
       const first = from === undefined ? undefined : origin === null ? from : origin.get(from)
       if (row.kind !== 'same') {
-        if (first !== undefined) removers.set(first, index)
-        if (to !== undefined) nextWriters.set(to, index)
+        if (first !== undefined) removedBy.set(first, index)
+        if (to !== undefined) nextAddedBy.set(to, index)
         continue
       }
       if (from === undefined || to === undefined) continue
-      const writer = writers.get(from)
-      if (writer !== undefined) nextWriters.set(to, writer)
+      const stepIndex = addedBy.get(from)
+      if (stepIndex !== undefined) nextAddedBy.set(to, stepIndex)
       if (first !== undefined) nextOrigin.set(to, first)
     }
-    writers = nextWriters
+    addedBy = nextAddedBy
     origin = nextOrigin
   }
-  return { writers, removers }
+  return { addedBy, removedBy }
 }
 
 function rowsBetween(before: unknown, after: unknown): readonly DiffRow[] {
@@ -109,8 +109,8 @@ function isAbsent(object: unknown): boolean {
 /** Converts two columns to a unified diff, with removed lines before added lines. */
 function toUnifiedDiff(
   rows: readonly DiffRow[],
-  writer: (number: number) => number | null,
-  remover: (number: number) => number | null,
+  getAddedBy: (lineNumber: number) => number | null,
+  getRemovedBy: (lineNumber: number) => number | null,
 ): readonly DiffLine[] {
   const lines: DiffLine[] = []
   let added: DiffLine[] = []
@@ -123,14 +123,19 @@ function toUnifiedDiff(
     if (kind === 'same') {
       flush()
       wasAdded = false
-      if (after !== null) lines.push({ kind, text: after.text, number: after.number, step: null })
+      if (after !== null) lines.push({ kind, text: after.text, lineNumber: after.number, step: null })
       continue
     }
     if (before !== null && wasAdded) flush()
     wasAdded = before === null
-    if (before !== null) lines.push({ kind: 'removed', text: before.text, step: remover(before.number) })
+    if (before !== null) lines.push({ kind: 'removed', text: before.text, step: getRemovedBy(before.number) })
     if (after !== null)
-      added.push({ kind: 'added', text: after.text, number: after.number, step: writer(after.number) })
+      added.push({
+        kind: 'added',
+        text: after.text,
+        lineNumber: after.number,
+        step: getAddedBy(after.number),
+      })
   }
   flush()
   return lines
@@ -196,11 +201,11 @@ export function markedLines(
   const printed = yamlLines(object)
   for (const { path, step } of marks) {
     const existing = existingPrefix(object, path)
-    const number = printed.findIndex(line => startsWith(line.path, existing)) + 1
-    const index = lines.findIndex(line => line.number === number)
+    const lineNumber = printed.findIndex(line => startsWith(line.path, existing)) + 1
+    const index = lines.findIndex(line => line.lineNumber === lineNumber)
     if (existing.length === 0 || index < 0 || marked.has(index)) continue
-    const missing = formatPath(path.slice(existing.length))
-    const label = missing === '' ? stepTitle(step) : `no ${missing} · ${stepTitle(step)}`
+    const missingPath = formatPath(path.slice(existing.length))
+    const label = missingPath === '' ? stepTitle(step) : `no ${missingPath} · ${stepTitle(step)}`
     marked.set(index, { variant: step.outcome === 'denied' ? 'denied' : 'warned', label })
   }
   return marked

@@ -45,8 +45,8 @@ export interface Stage {
 
 /** The stages of admission, in the API server's order. */
 export function buildStages({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>): readonly Stage[] {
-  const validation = validationStart(steps)
-  const byStage = Map.groupBy([...steps.entries()], ([index, step]) => stageOf(step, index < validation))
+  const validationIndex = validationStart(steps)
+  const byStage = Map.groupBy([...steps.entries()], ([index, step]) => stageOf(step, index < validationIndex))
   return (Object.entries(definitions) as [StageId, StageDefinition][]).flatMap(([id, definition]) => {
     const { title, isOptional, resources = [] } = definition
     const stageSteps = byStage.get(id) ?? []
@@ -59,10 +59,10 @@ export function buildStages({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>): rea
 
 /** Returns the index of the first validation step. Schema steps before mutation only decode. */
 function validationStart(steps: readonly TraceStep[]): number {
-  const mutation = steps.findIndex(({ phase }) => phase === 'builtIn' || phase.startsWith('mutating'))
-  if (mutation < 0) return 0
+  const mutationIndex = steps.findIndex(({ phase }) => phase === 'builtIn' || phase.startsWith('mutating'))
+  if (mutationIndex < 0) return 0
   const start = steps.findIndex(
-    ({ phase }, index) => index > mutation && (phase === 'schema' || phase.startsWith('validating')),
+    ({ phase }, index) => index > mutationIndex && (phase === 'schema' || phase.startsWith('validating')),
   )
   return start < 0 ? steps.length : start
 }

@@ -45,10 +45,10 @@ const pluginResources: ReadonlyMap<string, string> = new Map([
 
 function stepTarget({ phase, kind, name }: TraceStep, { discovery, namespace }: StepLinks): ObjectRef | null {
   if (name === '') return null
-  const core = phase === 'builtIn' ? pluginResources.get(kind) : undefined
-  if (core !== undefined) {
-    const resource = { group: '', version: 'v1', resource: core }
-    return { resource, namespace: core === 'namespaces' ? '' : namespace, name }
+  const coreResource = phase === 'builtIn' ? pluginResources.get(kind) : undefined
+  if (coreResource !== undefined) {
+    const resource = { group: '', version: 'v1', resource: coreResource }
+    return { resource, namespace: coreResource === 'namespaces' ? '' : namespace, name }
   }
   const info = discovery?.resources.find(
     candidate => candidate.group === 'rbac.authorization.k8s.io' && candidate.kind === kind,

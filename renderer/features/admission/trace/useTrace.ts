@@ -52,22 +52,22 @@ export function useTrace(context: ContextId, input: TraceQuery | null): TraceSta
   const [attempt, setAttempt] = useState(0)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new attempt reopens a stream that has ended
   useEffect(() => {
-    const first = latest.current
-    if (!hasRequest || first === null) return
+    const initialQuery = latest.current
+    if (!hasRequest || initialQuery === null) return
     setState(initialState)
-    lastSent.current = first
+    lastSent.current = initialQuery
     const stream = engine.openStream(
       'admission.trace',
-      { context, query: first },
+      { context, query: initialQuery },
       {
         value: (received, isOutdated) => {
           if (isOutdated) return
           const view = withObjects(received)
-          const traced = lastSent.current ?? first
+          const sentQuery = lastSent.current ?? initialQuery
           const isStale = latest.current !== lastSent.current || view.state !== 'traced'
           setState(previous => ({
             view,
-            traced: view.state === 'traced' ? { ...view, request: traced } : previous.traced,
+            traced: view.state === 'traced' ? { ...view, request: sentQuery } : previous.traced,
             isOutdated: isStale,
             error: null,
           }))

@@ -5,12 +5,12 @@ import styles from './LineDetail.module.css'
 
 export interface FullLineProps {
   readonly session: string
-  readonly number: number
+  readonly lineNumber: number
 }
 
 /** Loads the full text of a truncated line. Only the visible chunks are laid out. */
-export function FullLine({ session, number }: FullLineProps) {
-  const { value, error, refetch } = useCall('logs.line', { session, number })
+export function FullLine({ session, lineNumber }: FullLineProps) {
+  const { value, error, refetch } = useCall('logs.line', { session, lineNumber })
   const isSlow = useDelay(200)
   if (error !== null)
     return (

@@ -35,7 +35,7 @@ export function LineDetail(props: LogViewerProps) {
         ) : entry.type === 'mark' ? (
           <p>{entry.text}</p>
         ) : (
-          <Line key={entry.number} {...props} line={entry} />
+          <Line key={entry.seq} {...props} line={entry} />
         )}
       </div>
     </section>
@@ -93,7 +93,7 @@ function Line({ line, logs, params, actions }: LogViewerProps & { readonly line:
         }
       >
         {isExpanded ? (
-          <FullLine session={feed.session} number={line.number} />
+          <FullLine session={feed.session} lineNumber={line.seq} />
         ) : (
           <pre className={styles.text}>{line.text}</pre>
         )}

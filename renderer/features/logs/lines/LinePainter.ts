@@ -152,7 +152,7 @@ export class LinePainter {
   #getFirstIndex(cleared: Highlights['cleared']): number {
     const { frame } = this.#lines
     if (cleared === null || frame === null) return 0
-    const index = frame.entries.findIndex(({ number }) => number > cleared.number)
+    const index = frame.entries.findIndex(({ seq }) => seq > cleared.number)
     if (index === 0) return 0
     return index < 0 ? frame.total : frame.start + index
   }
@@ -197,8 +197,8 @@ function applyHighlights(
   const isFirst =
     cleared !== null &&
     previous !== undefined &&
-    previous.number <= cleared.number &&
-    (line.entry?.number ?? 0) > cleared.number
+    previous.seq <= cleared.number &&
+    (line.entry?.seq ?? 0) > cleared.number
   line.setHighlights({
     isActive: lineIndex === active,
     isSelected: selected !== null && selected.first <= lineIndex && lineIndex <= selected.last,

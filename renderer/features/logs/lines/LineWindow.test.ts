@@ -16,7 +16,7 @@ const matchAll: LogFilter = {
 }
 const line = (number: number): PodLogLine => ({
   type: 'line',
-  number,
+  seq: number,
   source: 0,
   time: '',
   text: `line ${number}`,
@@ -86,7 +86,7 @@ class FakeLogBuffer {
       dropped: this.first,
       bytes: 0,
       rate: 0,
-      behind: 0,
+      pausedLines: 0,
       keys: [],
       levels: {},
       hits: null,
@@ -119,7 +119,7 @@ describe('scroll anchoring', () => {
   it('finds the anchor if it moved before the pause took effect', () => {
     const buffer = createAnchoredBuffer(950)
     buffer.drop(300)
-    expect(buffer.lines.entry(buffer.send(950))?.number).toBe(950)
+    expect(buffer.lines.entry(buffer.send(950))?.seq).toBe(950)
   })
 
   it('keeps the anchor while earlier lines are evicted', () => {
@@ -128,7 +128,7 @@ describe('scroll anchoring', () => {
     for (let round = 0; round < 20; round++) {
       buffer.drop(40)
       anchorIndex = buffer.send(anchorIndex)
-      expect(buffer.lines.entry(anchorIndex)?.number).toBe(950)
+      expect(buffer.lines.entry(anchorIndex)?.seq).toBe(950)
     }
   })
 
@@ -138,7 +138,7 @@ describe('scroll anchoring', () => {
     for (let round = 0; round < 20; round++) {
       buffer.drop(100)
       anchorIndex = buffer.send(anchorIndex)
-      expect(buffer.lines.entry(anchorIndex)?.number).toBe(950)
+      expect(buffer.lines.entry(anchorIndex)?.seq).toBe(950)
     }
     expect(buffer.lines.isDetached).toBe(true)
     expect(buffer.lines.total).toBe(100)
@@ -151,6 +151,6 @@ describe('scroll anchoring', () => {
     const buffer = createAnchoredBuffer(950)
     const anchorIndex = buffer.send(950)
     buffer.feed.updateView({ filter: { ...matchAll, text } })
-    expect(buffer.lines.entry(buffer.send(anchorIndex))?.number).toBe(number)
+    expect(buffer.lines.entry(buffer.send(anchorIndex))?.seq).toBe(number)
   })
 })

@@ -5,7 +5,7 @@ import { type IndexRange, windowAround } from './range.ts'
 
 /** A line to locate again after the indexes have shifted. */
 interface Anchor {
-  readonly number: number
+  readonly lineNumber: number
   /** The line's index before the shift. */
   readonly index: number
   readonly bounds: Bounds
@@ -68,9 +68,9 @@ export class LineWindow {
 
   /** Returns null if the line at the index is not loaded. */
   #createAnchor(index: number): Anchor | null {
-    const number = this.entry(index)?.number
+    const lineNumber = this.entry(index)?.seq
     const dropped = this.#frame?.dropped ?? 0
-    return number === undefined ? null : { number, index, bounds: initialBounds, dropped }
+    return lineNumber === undefined ? null : { lineNumber, index, bounds: initialBounds, dropped }
   }
 
   /** Clears the anchor. */
@@ -104,7 +104,11 @@ export class LineWindow {
     const anchor = this.#anchor ?? this.#createAnchor(index)
     if (anchor === null) return this.replace(frame)
     const { dropped } = frame
-    const result = locate(frame, anchor.number, anchor.dropped === dropped ? anchor.bounds : initialBounds)
+    const result = locate(
+      frame,
+      anchor.lineNumber,
+      anchor.dropped === dropped ? anchor.bounds : initialBounds,
+    )
     if (result.type === 'request') {
       // This frame is for an earlier window. Wait for the pending one.
       if (this.#feed.isPending) return null
@@ -113,7 +117,7 @@ export class LineWindow {
       return null
     }
     this.release()
-    return this.#isEvicted(frame, anchor.number)
+    return this.#isEvicted(frame, anchor.lineNumber)
       ? this.#detach()
       : this.replace(frame, result.index - anchor.index)
   }
@@ -132,9 +136,9 @@ export class LineWindow {
   }
 
   /** Returns whether a line was evicted rather than filtered out. */
-  #isEvicted({ start, entries, dropped }: PodLogFrame, number: number): boolean {
-    const first = entries[0]?.number ?? Number.MAX_SAFE_INTEGER
-    return start === 0 && first > number && dropped > (this.#frame?.dropped ?? 0) && this.#isSameFilter
+  #isEvicted({ start, entries, dropped }: PodLogFrame, lineNumber: number): boolean {
+    const first = entries[0]?.seq ?? Number.MAX_SAFE_INTEGER
+    return start === 0 && first > lineNumber && dropped > (this.#frame?.dropped ?? 0) && this.#isSameFilter
   }
 
   /** Keeps showing the current lines after they have been evicted. */

@@ -107,7 +107,7 @@ export class LogGrid {
     const entry = line?.entry
     if (line === undefined || entry === undefined) return
     this.stopFollowing()
-    this.#setCursor({ index: line.index, number: entry.number }, isExtending)
+    this.#setCursor({ index: line.index, number: entry.seq }, isExtending)
     this.#paint()
   }
 
@@ -164,7 +164,7 @@ export class LogGrid {
   clear(): void {
     const last = this.#props.feed.latest?.frame.entries.at(-1) ?? this.#lines.frame?.entries.at(-1)
     this.#cleared =
-      last === undefined ? null : { number: last.number, at: formatClockTime(new Date()).slice(0, 8) }
+      last === undefined ? null : { number: last.seq, at: formatClockTime(new Date()).slice(0, 8) }
     this.#transition('toEnd')
     this.#paint()
   }
@@ -177,7 +177,7 @@ export class LogGrid {
     const start = this.#getSearchStart(isBackward)
     const index = start < 0 ? null : await feed.find(start, isBackward)
     if (index === null || this.#props.feed !== feed) return false
-    this.#hit = { index, number: this.#lines.entry(index)?.number ?? -1 }
+    this.#hit = { index, number: this.#lines.entry(index)?.seq ?? -1 }
     this.#setCursor(this.#hit, false)
     this.#scrollIntoView(index)
     return true
@@ -361,7 +361,7 @@ export class LogGrid {
     if (total === 0 || isBelow) return true
     const index = Math.max(0, Math.min(total - 1, target))
     this.stopFollowing()
-    this.#setCursor({ index, number: this.#lines.entry(index)?.number ?? -1 }, isExtending)
+    this.#setCursor({ index, number: this.#lines.entry(index)?.seq ?? -1 }, isExtending)
     this.#hit = null
     this.#scrollIntoView(index)
     return true
@@ -412,8 +412,7 @@ export class LogGrid {
     const index = this.#cursor?.active.index
     const entry = index === undefined ? undefined : this.#lines.entry(index)
     const selected = this.selection?.count ?? 0
-    if (entry?.number === this.#lastCursorState.entry?.number && selected === this.#lastCursorState.selected)
-      return
+    if (entry?.seq === this.#lastCursorState.entry?.seq && selected === this.#lastCursorState.selected) return
     const cursorState = { entry, selected }
     this.#lastCursorState = cursorState
     startTransition(() => this.#props.onCursor(cursorState))

@@ -21,7 +21,7 @@ import { getLeadingColumnStyles } from './layout.ts'
 export interface LineMenuTarget {
   readonly entry: LogEntry
   readonly column: string | null
-  readonly at: { readonly x: number; readonly y: number }
+  readonly position: { readonly x: number; readonly y: number }
 }
 
 export interface LogLinesProps extends LogGridProps {
@@ -31,9 +31,9 @@ export interface LogLinesProps extends LogGridProps {
   /** Opens the line details. */
   readonly onOpen: () => void
   /** Opens the menu of a line. */
-  readonly onMenu: (point: LineMenuTarget) => void
+  readonly onMenu: (target: LineMenuTarget) => void
   /** Opens the menu of a column. */
-  readonly onColumnMenu: (column: string, at: { readonly x: number; readonly y: number }) => void
+  readonly onColumnMenu: (column: string, position: { readonly x: number; readonly y: number }) => void
 }
 
 /**
@@ -73,7 +73,7 @@ export function LogLines(props: LogLinesProps) {
       props.onMenu({
         entry: active.entry,
         column: null,
-        at: { x: active.box.left + 40, y: active.box.bottom },
+        position: { x: active.box.left + 40, y: active.box.bottom },
       })
     else return
     event.preventDefault()
@@ -97,7 +97,7 @@ export function LogLines(props: LogLinesProps) {
     if (target == null) return
     event.preventDefault()
     grid.current?.handleClick(event.target, false)
-    props.onMenu({ ...target, at: { x: event.clientX, y: event.clientY } })
+    props.onMenu({ ...target, position: { x: event.clientX, y: event.clientY } })
   }
   return (
     <div

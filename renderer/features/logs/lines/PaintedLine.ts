@@ -102,7 +102,7 @@ export class PaintedLine {
 
   #isShown(entry: LogEntry | undefined): boolean {
     const current = this.#entry
-    if (this.#layout === '' || current?.number !== entry?.number) return false
+    if (this.#layout === '' || current?.seq !== entry?.seq) return false
     if (current?.type !== 'line' || entry?.type !== 'line') return true
     return current.isHit === entry.isHit && current.isContext === entry.isContext
   }

@@ -4,7 +4,7 @@ import { computeColumnWidths } from './columnWidths.ts'
 
 const line = (fields: Record<string, string> | null): LogEntry => ({
   type: 'line',
-  number: 1,
+  seq: 1,
   source: 0,
   time: '',
   text: '',

@@ -3,7 +3,7 @@ import { initialBounds, locate } from './locate.ts'
 
 const createWindow = (numbers: readonly number[], start: number, count: number) => ({
   start,
-  entries: numbers.slice(start, start + count).map(number => ({ number })),
+  entries: numbers.slice(start, start + count).map(number => ({ seq: number })),
   total: numbers.length,
 })
 const sequence = (step: number, length: number, from = 0): readonly number[] =>

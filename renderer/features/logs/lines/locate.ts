@@ -2,7 +2,7 @@
 export interface NumberedWindow {
   /** The index of the first entry. */
   readonly start: number
-  readonly entries: readonly { readonly number: number }[]
+  readonly entries: readonly { readonly seq: number }[]
   /** The total number of entries in the log. */
   readonly total: number
 }
@@ -28,7 +28,11 @@ const maxInterpolationSteps = 4
  * Finds the index of a line number, or of the next line if that one is gone. Evictions and filter changes
  * shift indexes, but line numbers are stable.
  */
-export function locate(window: NumberedWindow, number: number, bounds: Bounds = initialBounds): LocateResult {
+export function locate(
+  window: NumberedWindow,
+  lineNumber: number,
+  bounds: Bounds = initialBounds,
+): LocateResult {
   const { start, entries, total } = window
   const first = entries[0]
   const last = entries.at(-1)
@@ -36,22 +40,22 @@ export function locate(window: NumberedWindow, number: number, bounds: Bounds = 
   if (total === 0) return { type: 'found', index: 0 }
   if (first === undefined || last === undefined)
     return requestWindow(Math.max(0, total - 1), { ...bounds, high: total })
-  const matchOffset = entries.findIndex(entry => entry.number === number)
+  const matchOffset = entries.findIndex(entry => entry.seq === lineNumber)
   if (matchOffset >= 0) return { type: 'found', index: start + matchOffset }
-  const density = Math.min(1, entries.length / Math.max(1, last.number - first.number + 1))
+  const density = Math.min(1, entries.length / Math.max(1, last.seq - first.seq + 1))
   const half = Math.floor(entries.length / 2)
-  if (number < first.number) {
+  if (lineNumber < first.seq) {
     if (start <= bounds.low) return { type: 'found', index: start }
-    const guess = start - Math.ceil((first.number - number) * density) - half
+    const guess = start - Math.ceil((first.seq - lineNumber) * density) - half
     return requestWindow(guess, { ...bounds, high: start }, half)
   }
-  if (number > last.number) {
+  if (lineNumber > last.seq) {
     const end = start + entries.length
     if (end >= high) return { type: 'found', index: Math.min(end, total - 1) }
-    const guess = end + Math.floor((number - last.number) * density) - half
+    const guess = end + Math.floor((lineNumber - last.seq) * density) - half
     return requestWindow(guess, { ...bounds, low: end, high }, half)
   }
-  return { type: 'found', index: start + entries.findIndex(entry => entry.number > number) }
+  return { type: 'found', index: start + entries.findIndex(entry => entry.seq > lineNumber) }
 }
 
 /** @param half half of the window size */

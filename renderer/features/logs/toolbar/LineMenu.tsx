@@ -6,7 +6,9 @@ import type { LogViewerProps } from '../props.ts'
 import type { FieldTerm, LogActions } from '../useLogActions.ts'
 
 /** The target of the menu: a log line or a column header. */
-export type MenuTarget = LineMenuTarget | { readonly column: string; readonly at: LineMenuTarget['at'] }
+export type MenuTarget =
+  | LineMenuTarget
+  | { readonly column: string; readonly position: LineMenuTarget['position'] }
 
 export interface LineMenuProps extends LogViewerProps {
   readonly target: MenuTarget
@@ -17,7 +19,7 @@ export interface LineMenuProps extends LogViewerProps {
 export function LineMenu({ target, onClose, ...viewer }: LineMenuProps) {
   const entries = 'entry' in target ? lineEntries(target, viewer) : columnEntries(target.column, viewer)
   const label = 'entry' in target ? 'Log line actions' : `Menu for column ${target.column}`
-  return <PopupMenu label={label} position={target.at} entries={entries} onClose={onClose} />
+  return <PopupMenu label={label} position={target.position} entries={entries} onClose={onClose} />
 }
 
 function lineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProps): readonly MenuEntry[] {

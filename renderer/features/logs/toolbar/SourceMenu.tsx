@@ -41,7 +41,7 @@ function summarizeSources({ containers, isAll, previous }: LogOptions, stats: Lo
     isAll ? 'all containers' : containers === null ? '' : containers.join(', '),
     previous ? 'previous logs' : '',
   ]
-  return parts.filter(patch => patch !== '').join(' · ')
+  return parts.filter(part => part !== '').join(' · ')
 }
 
 function SourceOptions({ options, stats, onChange }: SourceMenuProps) {

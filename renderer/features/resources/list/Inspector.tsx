@@ -78,7 +78,7 @@ export function Inspector({
               </span>
             ),
           })),
-          ...(row.created > 0 ? [{ term: 'Created', description: <Created at={row.created} /> }] : []),
+          ...(row.created > 0 ? [{ term: 'Created', description: <Created timestamp={row.created} /> }] : []),
         ]}
       />
       <div className={styles.inspectorActions}>
@@ -114,10 +114,10 @@ function PodFailures({ row, refOf }: Pick<InspectorProps, 'row' | 'refOf'>) {
   return pod ? <ContainerFailureList failures={getContainerFailures(pod)} /> : null
 }
 
-function Created({ at }: { readonly at: number }) {
+function Created({ timestamp }: { readonly timestamp: number }) {
   return (
     <span className="mono-text">
-      <Age since={at} /> ago
+      <Age since={timestamp} /> ago
     </span>
   )
 }

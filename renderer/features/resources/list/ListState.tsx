@@ -55,7 +55,7 @@ export function ListNotices({
         >
           <strong>Not live.</strong> This data is <Age since={liveness.since} /> old.{' '}
           {ensurePeriod(liveness.reason.message)}
-          {liveness.retryAt !== null && <RetryCountdown at={liveness.retryAt} />}
+          {liveness.retryAt !== null && <RetryCountdown retryAt={liveness.retryAt} />}
         </Banner>
       )}
       {liveness?.state === 'relisting' && (
@@ -193,9 +193,9 @@ function RetryButton({ contexts }: { readonly contexts: readonly ContextId[] }) 
   return <Button onPress={retry}>Retry</Button>
 }
 
-function RetryCountdown({ at }: { readonly at: number }) {
+function RetryCountdown({ retryAt }: { readonly retryAt: number }) {
   const now = useNow(1000)
-  return at > now ? ` Retrying in ${Math.ceil((at - now) / 1000)} s.` : ' Retrying…'
+  return retryAt > now ? ` Retrying in ${Math.ceil((retryAt - now) / 1000)} s.` : ' Retrying…'
 }
 
 function contextsOf(notice: Notice): readonly ContextId[] {

@@ -107,18 +107,18 @@ function CreateButton({ context, resource, kind, query }: ListModel) {
     kind?.verbs.includes('create') && entry?.origin !== 'snapshot' && query.merged.length === 0
   const defaultNamespace = kind?.namespaced ? query.namespaces[0] || entry?.namespace || 'default' : ''
   const allNamespaces = incomplete.length === 0 ? names : []
-  const listed =
+  const listNamespaces =
     defaultNamespace === '' ? [''] : query.namespaces.length > 0 ? query.namespaces : allNamespaces
   const isDefaultDenied = useIsCreateDenied(context, resource, isOffered ? [defaultNamespace] : [])
-  const isDenied = useIsCreateDenied(context, resource, isDefaultDenied ? listed : [])
+  const isDenied = useIsCreateDenied(context, resource, isDefaultDenied ? listNamespaces : [])
   if (kind === null || !isOffered || isDenied) return null
   return <Button onPress={() => createObject(context, kind, query.namespaces[0])}>Create</Button>
 }
 
-function ColumnChooser({ snapshot, resource, query, columns: choice, usage, onChange }: ListModel) {
+function ColumnChooser({ snapshot, resource, query, columns: preferences, usage, onChange }: ListModel) {
   const columns = [...getHideableColumns(snapshot.columns), ...(usage.hasUsage ? usageColumns : [])]
   const isShown = (name: string, priority: number) =>
-    !choice.hidden.includes(name) && (choice.isWide || priority === 0)
+    !preferences.hidden.includes(name) && (preferences.isWide || priority === 0)
   const visibleNames = columns.filter(({ name, priority }) => isShown(name, priority)).map(({ name }) => name)
   const selectColumns = (ids: readonly string[]) => {
     const isWide = columns.some(({ name, priority }) => priority > 0 && ids.includes(name))
@@ -129,7 +129,7 @@ function ColumnChooser({ snapshot, resource, query, columns: choice, usage, onCh
     // The user's selection overrides the columns in the URL.
     if (query.isWide || query.hidden.length > 0) onChange({ isWide: false, hidden: [] })
   }
-  const hasWidths = Object.keys(choice.widths).length > 0
+  const hasWidths = Object.keys(preferences.widths).length > 0
   return (
     <MultiSelect
       label="Columns"
@@ -157,7 +157,9 @@ function ColumnChooser({ snapshot, resource, query, columns: choice, usage, onCh
 
 /** A chip shown when the list's metrics are forbidden or stale. */
 export function UsageNote({ usage }: { readonly usage: ListUsage }) {
-  const problem = usage.metrics.find(({ state, at }) => state === 'denied' || (state === 'failing' && at > 0))
+  const problem = usage.metrics.find(
+    ({ state, sampledAt }) => state === 'denied' || (state === 'failing' && sampledAt > 0),
+  )
   if (problem === undefined) return null
   return (
     <Chip tone={problem.state === 'denied' ? 'unknown' : 'warning'} title={problem.error?.message}>
@@ -165,7 +167,7 @@ export function UsageNote({ usage }: { readonly usage: ListUsage }) {
         'No permission to list metrics'
       ) : (
         <>
-          Metrics are <Age since={problem.at} /> old
+          Metrics are <Age since={problem.sampledAt} /> old
         </>
       )}
     </Chip>

@@ -106,7 +106,7 @@ export class RowUsageStore implements RowMetrics {
   #requestVisibleRows(): void {
     this.#timer = undefined
     for (const [context, source] of this.#sources) {
-      if (source.metrics === null || source.metrics.at === 0) continue
+      if (source.metrics === null || source.metrics.sampledAt === 0) continue
       const rows = this.#visibleRows
         .filter(row => row.context === context)
         .map(keyOf)

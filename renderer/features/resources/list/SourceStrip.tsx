@@ -32,7 +32,7 @@ export function SourceStrip({ params, snapshot, plural, query, onChange, context
   const pending = statuses.filter(({ isPending }) => isPending)
   const isOpen = expandedOverride ?? (unhealthy.length > 0 && unhealthy.length <= maxAutoExpanded)
   const healthy = statuses.filter(({ tone }) => tone === 'good')
-  const listed = expandedOverride === true ? [...unhealthy, ...pending, ...healthy] : unhealthy
+  const visibleStatuses = expandedOverride === true ? [...unhealthy, ...pending, ...healthy] : unhealthy
   return (
     <section className={styles.strip} aria-label="Context status">
       <div className={styles.line}>
@@ -58,7 +58,7 @@ export function SourceStrip({ params, snapshot, plural, query, onChange, context
       </div>
       {isOpen && (
         <ul className={styles.list}>
-          {listed.map(status => (
+          {visibleStatuses.map(status => (
             <ContextRow key={status.context} status={status} query={query} onChange={onChange} />
           ))}
         </ul>

@@ -15,7 +15,7 @@ const defaultQuery: ListQuery = {
   merged: [],
   row: 0,
 }
-const snapshot = (status: SourcePhase, total = 0, isKnown = true): TableSnapshot => ({
+const snapshot = (status: SourcePhase, total = 0, isLoaded = true): TableSnapshot => ({
   columns: [],
   start: 0,
   rows: [],
@@ -24,7 +24,7 @@ const snapshot = (status: SourcePhase, total = 0, isKnown = true): TableSnapshot
   sources: [{ context: 'c', namespace: '', status }],
   changesPerSecond: 0,
   error: null,
-  isLoaded: isKnown,
+  isLoaded,
 })
 const live: SourcePhase = { phase: 'live' }
 

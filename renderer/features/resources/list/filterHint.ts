@@ -37,9 +37,9 @@ function getTermHint(
 
 function columnHint(term: string, column: string, columns: readonly Column[]): string {
   const names = columns.map(({ name }) => toFilterName(name))
-  const listed = names.slice(0, maxListedColumns).join(', ')
-  const end = names.length > maxListedColumns ? ', …' : '.'
-  return `No column is named “${column}”, so the filter searches for the text “${term}”. Columns: ${listed}${end}`
+  const nameList = names.slice(0, maxListedColumns).join(', ')
+  const suffix = names.length > maxListedColumns ? ', …' : '.'
+  return `No column is named “${column}”, so the filter searches for the text “${term}”. Columns: ${nameList}${suffix}`
 }
 
 /** Normalizes a column name like the main process does: lowercase, without spaces or punctuation. */

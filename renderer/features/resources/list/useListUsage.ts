@@ -52,7 +52,7 @@ export function useListUsage(
   }, [key, kind])
   const store = active?.key === key ? active.store : null
   useEffect(() => store?.setBackground(!isActive), [store, isActive])
-  return { store, hasUsage: metrics.some(({ at }) => at > 0), metrics }
+  return { store, hasUsage: metrics.some(({ sampledAt }) => sampledAt > 0), metrics }
 }
 
 /** Inserts the visible usage columns before the Age column. */

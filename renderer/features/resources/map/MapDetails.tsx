@@ -29,7 +29,7 @@ interface MapDetailsProps extends ContextProps {
   readonly coverage: Coverage
   /** The actions of the group or the stack. */
   readonly actions: readonly MenuEntry[]
-  readonly onMenu: (at: Point) => void
+  readonly onMenu: (position: Point) => void
   readonly onSelect: (id: string | null) => void
 }
 

@@ -56,7 +56,7 @@ export function MapPane({
     key,
     map?.complete === true,
   )
-  const [menu, setMenu] = useState<{ readonly item: MapItem; readonly at: Point } | null>(null)
+  const [menu, setMenu] = useState<{ readonly item: MapItem; readonly position: Point } | null>(null)
   const actionContext: MapActionContext = {
     context,
     getGroupUrl,
@@ -90,7 +90,7 @@ export function MapPane({
         onSelect={select}
         onOpen={id => withItem(id, open)}
         onToggle={id => withItem(id, item => runAction(item, 'toggle'))}
-        onMenu={(id, at) => withItem(id, item => setMenu({ item, at }))}
+        onMenu={(id, position) => withItem(id, item => setMenu({ item, position }))}
         onKeyDown={useObjectKeys(context, selected)}
         toolbar={
           <>
@@ -113,7 +113,7 @@ export function MapPane({
               item={selected}
               coverage={displayMap ?? map}
               actions={itemActions(selected, actionContext)}
-              onMenu={at => setMenu({ item: selected, at })}
+              onMenu={position => setMenu({ item: selected, position })}
               onSelect={select}
             />
           )
@@ -126,19 +126,20 @@ export function MapPane({
 
 interface ItemMenuProps {
   readonly item: MapItem
-  readonly at: Point
+  readonly position: Point
   readonly actionContext: MapActionContext
   readonly onClose: () => void
 }
 
-function ItemMenu({ item, at, actionContext, onClose }: ItemMenuProps): ReactNode {
+function ItemMenu({ item, position, actionContext, onClose }: ItemMenuProps): ReactNode {
   const { node, group } = item
   const ref = node?.object?.ref
-  if (ref) return <NodeMenu context={actionContext.context} objectRef={ref} at={at} onClose={onClose} />
+  if (ref)
+    return <NodeMenu context={actionContext.context} objectRef={ref} position={position} onClose={onClose} />
   const title = node?.title ?? group.title
   const copy = { id: 'name', label: 'Copy name', run: () => void copyText(title, 'the name') }
   const entries = [...itemActions(item, actionContext), ...(node?.type === 'stack' ? [] : [copy])]
-  return <PopupMenu label={`Actions for ${title}`} position={at} entries={entries} onClose={onClose} />
+  return <PopupMenu label={`Actions for ${title}`} position={position} entries={entries} onClose={onClose} />
 }
 
 /** Object shortcuts apply to the selected node, not to the object whose page contains the map. */

@@ -7,12 +7,12 @@ import { ObjectMenu } from '../ObjectMenu.tsx'
 import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
 
 interface NodeMenuProps extends ObjectProps {
-  readonly at: Point
+  readonly position: Point
   readonly onClose: () => void
 }
 
 /** The object context menu for a map node. It loads the object to determine which actions apply. */
-export function NodeMenu({ context, objectRef, at, onClose }: NodeMenuProps): ReactNode {
+export function NodeMenu({ context, objectRef, position, onClose }: NodeMenuProps): ReactNode {
   const object = useStream('objects.watch', { context, ref: objectRef }).value?.object ?? null
   const kind = findKind(useDiscovery(context)?.resources, objectRef.resource)
   const entry = useContextEntry(context)
@@ -20,5 +20,5 @@ export function NodeMenu({ context, objectRef, at, onClose }: NodeMenuProps): Re
   if (object === null && !hasTimedOut) return null
   const inapplicable = object === null ? new Set<string>() : inapplicableTo(object)
   const operations = operationActions(context, [objectRef], kind, entry, inapplicable)
-  return <ObjectMenu {...{ context, objectRef, position: at, inapplicable, operations, onClose }} />
+  return <ObjectMenu {...{ context, objectRef, position, inapplicable, operations, onClose }} />
 }

@@ -18,8 +18,8 @@ export interface MapActionContext {
 /** Returns the expand, collapse and navigation actions for a group or node. */
 export function itemActions(item: MapItem, actionContext: MapActionContext): readonly MenuEntry[] {
   const { group, node } = item
-  const toggle = (id: string, expands: boolean, label = expands ? 'Expand' : 'Collapse') => [
-    { id: 'toggle', label, run: () => actionContext.setExpanded(item, id, expands) },
+  const toggle = (id: string, shouldExpand: boolean, label = shouldExpand ? 'Expand' : 'Collapse') => [
+    { id: 'toggle', label, run: () => actionContext.setExpanded(item, id, shouldExpand) },
   ]
   const link = (id: string, label: string, url: string | null) =>
     url === null ? [] : [{ id, label, run: () => navigate(url) }]
@@ -42,13 +42,13 @@ export function itemActions(item: MapItem, actionContext: MapActionContext): rea
 
 function cardActions(item: MapItem, { setExpanded }: MapActionContext): readonly MenuEntry[] {
   const cards = item.group.nodes.filter(({ card }) => card && isExpandable(card))
-  const expands = cards.some(({ card }) => !card?.isExpanded)
+  const shouldExpand = cards.some(({ card }) => !card?.isExpanded)
   const run = (): void => {
-    for (const { id } of cards) setExpanded(item, id, expands)
+    for (const { id } of cards) setExpanded(item, id, shouldExpand)
   }
   return cards.length === 0
     ? []
-    : [{ id: 'cards', label: expands ? 'Expand workloads' : 'Collapse workloads', run }]
+    : [{ id: 'cards', label: shouldExpand ? 'Expand workloads' : 'Collapse workloads', run }]
 }
 
 const tabCommands = new Set(['summary', 'yaml', 'tree', 'admission', 'history', 'fields', 'events'])

@@ -41,7 +41,7 @@ export function toGraph(
       const failing = new Set(
         group.nodes.filter(({ health }) => health.state === 'degraded').map(({ id }) => id),
       )
-      const stacks = group.nodes.flatMap(({ id, type, stack, card }) =>
+      const toggledIds = group.nodes.flatMap(({ id, type, stack, card }) =>
         (type === 'stack' || card?.isExpanded) && toggled.has(id)
           ? [`-${id}`]
           : stack !== null && toggled.has(stack)
@@ -53,7 +53,7 @@ export function toGraph(
         header: hasFrames ? toHeader(group, map, group.namespace !== namespace) : null,
         isExpanded: group.isExpanded,
         // The group is laid out again when the user expands or collapses one of its cards or stacks.
-        layoutKey: [...new Set(stacks)].sort().join(),
+        layoutKey: [...new Set(toggledIds)].sort().join(),
         nodes: group.nodes.map(node => toNode(group, node, map)),
         edges: getVisibleEdges(group).map(({ from, to, type, label }) => ({
           from: itemId(group, from),

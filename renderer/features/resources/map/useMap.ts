@@ -19,18 +19,18 @@ interface MapState {
   readonly setExpanded: (id: string, isExpanded: boolean) => void
 }
 
-const noChoices: ReadonlyMap<string, boolean> = new Map()
+const defaultExpansion: ReadonlyMap<string, boolean> = new Map()
 
 /** A live map, and the groups and stacks that are expanded in it. A new filter restores the defaults. */
 export function useMap(context: ContextId, scope: MapScope, filter: MapFilter): MapState {
   const keyOf = ({ groupBy, find, problemsOnly, group }: MapFilter) =>
     JSON.stringify([scope, groupBy, find, problemsOnly, group])
   const requestedKey = keyOf(filter)
-  const [state, setState] = useState({ key: requestedKey, choices: noChoices })
-  if (state.key !== requestedKey) setState({ key: requestedKey, choices: noChoices })
-  const { choices } = state
+  const [state, setState] = useState({ key: requestedKey, expansion: defaultExpansion })
+  if (state.key !== requestedKey) setState({ key: requestedKey, expansion: defaultExpansion })
+  const { expansion } = state
   const idsOf = (isExpanded: boolean) =>
-    [...choices.keys()].filter(id => choices.get(id) === isExpanded).slice(-maxIds)
+    [...expansion.keys()].filter(id => expansion.get(id) === isExpanded).slice(-maxIds)
   const requested = { ...filter, expanded: idsOf(true), collapsed: idsOf(false) }
   const {
     value: map,
@@ -42,7 +42,7 @@ export function useMap(context: ContextId, scope: MapScope, filter: MapFilter): 
   const setExpanded = (id: string, isExpanded: boolean) =>
     setState(previous => ({
       ...previous,
-      choices: new Map([...previous.choices].filter(([other]) => other !== id)).set(id, isExpanded),
+      expansion: new Map([...previous.expansion].filter(([other]) => other !== id)).set(id, isExpanded),
     }))
   return { map, error, options, key, setExpanded }
 }

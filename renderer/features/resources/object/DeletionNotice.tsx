@@ -18,8 +18,8 @@ export interface DeletionNoticeProps {
 /** Shows that an object is terminating, and the finalizers or other causes that block its deletion. */
 export function DeletionNotice({ object, isDeleted }: DeletionNoticeProps) {
   // `deletionTimestamp` is the end of the grace period.
-  const grace = numberAt(object, 'metadata', 'deletionGracePeriodSeconds') ?? 0
-  const since = Date.parse(String(object.metadata.deletionTimestamp)) - grace * 1000
+  const graceSeconds = numberAt(object, 'metadata', 'deletionGracePeriodSeconds') ?? 0
+  const since = Date.parse(String(object.metadata.deletionTimestamp)) - graceSeconds * 1000
   if (Number.isNaN(since) || isDeleted) return null
   return <StuckNotice object={object} since={since} />
 }

@@ -26,7 +26,7 @@ export function parseObjectTab(name: string, resource: Resource): ObjectTab {
 /** The tab for a number key or an action ID. Tab IDs are also action IDs. */
 export function getTabForKey(key: string, resource: Resource): ObjectTab | null {
   const tabs = getObjectTabs(resource)
-  const number = Number(key)
-  if (Number.isInteger(number) && number > 0) return tabs[number - 1]?.id ?? null
+  const tabNumber = Number(key)
+  if (Number.isInteger(tabNumber) && tabNumber > 0) return tabs[tabNumber - 1]?.id ?? null
   return tabs.find(tab => tab.id === key)?.id ?? null
 }

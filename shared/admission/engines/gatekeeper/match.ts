@@ -32,9 +32,10 @@ export function matchesGlob(pattern: string, name: string): boolean {
   return pattern.endsWith('*') ? name.startsWith(core) : name === pattern
 }
 
-const orAny = (value: unknown): readonly string[] => (stringsOf(value).length > 0 ? stringsOf(value) : ['*'])
+const orWildcard = (value: unknown): readonly string[] =>
+  stringsOf(value).length > 0 ? stringsOf(value) : ['*']
 const covers = (list: unknown, value: string): boolean =>
-  orAny(list).some(item => item === '*' || item === value)
+  orWildcard(list).some(item => item === '*' || item === value)
 
 export function matchesKinds(
   match: Fields,
@@ -76,8 +77,8 @@ export function namespaceMatcher(match: Fields): Matcher {
 
 export function readMatch(match: Fields): Matcher {
   const kinds = listOf(match.kinds).flatMap(entry => {
-    const groups = orAny(at(entry, 'apiGroups'))
-    return orAny(at(entry, 'kinds')).flatMap(kind =>
+    const groups = orWildcard(at(entry, 'apiGroups'))
+    return orWildcard(at(entry, 'kinds')).flatMap(kind =>
       groups.map(group => (group === '' || group === '*' ? kind : `${kind}.${group}`)),
     )
   })
@@ -120,9 +121,9 @@ export function readMatch(match: Fields): Matcher {
 export function toResourceRules(entries: unknown, match: Fields): readonly Rule[] {
   return (listOf(entries).length > 0 ? listOf(entries) : [{}]).map(fieldsOf).map(entry => ({
     operations: ['CREATE', 'UPDATE'],
-    apiGroups: orAny(entry.apiGroups ?? entry.groups),
-    apiVersions: orAny(entry.versions),
-    resources: orAny(entry.kinds).map(kind => (kind === '*' ? kind : resourceOfKind(kind))),
+    apiGroups: orWildcard(entry.apiGroups ?? entry.groups),
+    apiVersions: orWildcard(entry.versions),
+    resources: orWildcard(entry.kinds).map(kind => (kind === '*' ? kind : resourceOfKind(kind))),
     resourceNames: [],
     scope: match.scope === 'Cluster' || match.scope === 'Namespaced' ? match.scope : '*',
   }))

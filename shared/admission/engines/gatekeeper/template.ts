@@ -99,7 +99,7 @@ function celCode(source: Fields, field: string): TemplateCode {
       validations: listOf(source.validations),
     }),
   )
-  const locate = (path: string): string =>
+  const mapField = (path: string): string =>
     path.replace('matchConditions', conditionsKey).replace('spec', field)
   return {
     rule: createRule(field, 'cel', [
@@ -107,7 +107,7 @@ function celCode(source: Fields, field: string): TemplateCode {
       ...readExpressions('variable', `${field}.variables`, source.variables),
       ...readExpressions('validation', `${field}.validations`, source.validations),
     ]),
-    run: (constraint, context) => evaluateAsNative(program(), objectOf(constraint), locate, context),
+    run: (constraint, context) => evaluateAsNative(program(), objectOf(constraint), mapField, context),
   }
 }
 

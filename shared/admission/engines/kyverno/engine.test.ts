@@ -24,7 +24,7 @@ const hasTeam = { expression: "'team' in object.metadata.?labels.orValue({})", m
 const pods = { resources: { kinds: ['Pod'] } }
 const podRule = { apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] }
 
-const legacy = (rule: object = {}, spec: object = {}, metadata: object = {}): KubeObject =>
+const legacyPolicy = (rule: object = {}, spec: object = {}, metadata: object = {}): KubeObject =>
   createObject(
     'kyverno.io/v1',
     'ClusterPolicy',
@@ -85,23 +85,23 @@ describe('legacy matching', () => {
     ['namespaceSelector', { matchLabels: { env: 'prod' } }, { matchLabels: { env: 'dev' } }],
   ])('supports %s in match and exclude', (key, matching, other) => {
     const block = (value: unknown) => ({ any: [{ resources: { kinds: ['Pod'], [key]: value } }] })
-    expect(evaluate([legacy({ match: block(matching), exclude: block(other) })], labeled)).toMatchObject([
-      { outcome: 'fail' },
-    ])
-    expect(evaluate([legacy({ match: block(other) })], labeled)).toMatchObject([
+    expect(
+      evaluate([legacyPolicy({ match: block(matching), exclude: block(other) })], labeled),
+    ).toMatchObject([{ outcome: 'fail' }])
+    expect(evaluate([legacyPolicy({ match: block(other) })], labeled)).toMatchObject([
       { outcome: 'notMatched', field: `spec.rules[0].match.any[0].resources.${key}` },
     ])
-    expect(evaluate([legacy({ exclude: block(matching) })], labeled)).toMatchObject([
+    expect(evaluate([legacyPolicy({ exclude: block(matching) })], labeled)).toMatchObject([
       { outcome: 'notMatched', field: 'spec.rules[0].exclude.any[0]' },
     ])
   })
 
   test('requires every filter in `all` to match', () => {
     const all = [pods, { resources: { namespaces: ['lab'] } }]
-    expect(evaluate([legacy({ match: { all } })])).toMatchObject([
+    expect(evaluate([legacyPolicy({ match: { all } })])).toMatchObject([
       { field: 'spec.rules[0].match.all[1].resources.namespaces' },
     ])
-    expect(evaluate([legacy({ exclude: { all } })])).toMatchObject([{ outcome: 'fail' }])
+    expect(evaluate([legacyPolicy({ exclude: { all } })])).toMatchObject([{ outcome: 'fail' }])
   })
 
   test('matches subjects and bound roles', () => {
@@ -110,8 +110,8 @@ describe('legacy matching', () => {
       subjects,
       roleRef: { kind: 'ClusterRole', name: 'admin' },
     })
-    const byRole = legacy({ exclude: { any: [{ clusterRoles: ['admin'] }] } })
-    expect(evaluate([legacy({ exclude: { any: [{ subjects }] } })])).toMatchObject([
+    const byRole = legacyPolicy({ exclude: { any: [{ clusterRoles: ['admin'] }] } })
+    expect(evaluate([legacyPolicy({ exclude: { any: [{ subjects }] } })])).toMatchObject([
       { outcome: 'notMatched' },
     ])
     expect(evaluate([byRole, binding])).toMatchObject([{ outcome: 'notMatched' }])
@@ -121,14 +121,16 @@ describe('legacy matching', () => {
 
   test('extends Pod rules to controllers unless autogen is off', () => {
     const request = createRequest(deployment())
-    expect(evaluate([legacy()], request)).toMatchObject([{ outcome: 'fail', ruleName: 'autogen-check' }])
-    expect(evaluate([legacy()], createRequest(deployment({ team: 'a' })))).toMatchObject([
+    expect(evaluate([legacyPolicy()], request)).toMatchObject([
+      { outcome: 'fail', ruleName: 'autogen-check' },
+    ])
+    expect(evaluate([legacyPolicy()], createRequest(deployment({ team: 'a' })))).toMatchObject([
       { outcome: 'pass' },
     ])
     const annotations = { 'pod-policies.kyverno.io/autogen-controllers': 'none' }
     for (const policy of [
-      legacy({}, {}, { annotations }),
-      legacy({ match: { resources: { kinds: ['Pod'], names: ['*'] } } }),
+      legacyPolicy({}, {}, { annotations }),
+      legacyPolicy({ match: { resources: { kinds: ['Pod'], names: ['*'] } } }),
     ])
       expect(evaluate([policy], request)).toMatchObject([{ outcome: 'notMatched' }])
   })
@@ -139,12 +141,12 @@ describe('legacy matching', () => {
     [{ validate: undefined, mutate: { patchStrategicMerge: {} } }, 'unknown'],
     [{ validate: undefined, generate: { kind: 'ConfigMap' } }, 'allowed'],
   ])('matches %j without evaluating it', (rule, verdict) => {
-    expect(evaluate([legacy(rule)])).toMatchObject([{ outcome: 'notEvaluated', remedy: 'dryRun' }])
-    expect(respond([legacy(rule)]).verdict).toBe(verdict)
+    expect(evaluate([legacyPolicy(rule)])).toMatchObject([{ outcome: 'notEvaluated', remedy: 'dryRun' }])
+    expect(respond([legacyPolicy(rule)]).verdict).toBe(verdict)
   })
 
   test('applies failureActionOverrides', () => {
-    const policy = legacy(
+    const policy = legacyPolicy(
       {},
       { validationFailureActionOverrides: [{ action: 'Audit', namespaces: ['sh*'] }] },
     )
@@ -153,7 +155,7 @@ describe('legacy matching', () => {
   })
 
   test('returns an unknown verdict if an enforced override may match', () => {
-    const policy = legacy(
+    const policy = legacyPolicy(
       { match: { any: [{ resources: { kinds: ['Pod'], names: ['web'] } }] } },
       {
         validationFailureAction: 'Audit',
@@ -280,7 +282,7 @@ describe('exceptions', () => {
       match: { any: [{ resources: { names: ['web'] } }] },
     }
     const objects = [
-      legacy(),
+      legacyPolicy(),
       enabled,
       createObject('kyverno.io/v2', 'PolicyException', 'web', { spec }, { namespace: 'shop' }),
     ]
@@ -309,7 +311,7 @@ describe('the engine', () => {
       denial: null,
       warnings: ['Policy team failed: Add a team label.'],
     })
-    expect(respond([legacy()]).denial?.message).toBe(
+    expect(respond([legacyPolicy()]).denial?.message).toBe(
       '\n\nresource Pod/shop/web was blocked due to the following policies \n\nteam:\n  check: Add a team label.\n',
     )
   })
@@ -329,7 +331,7 @@ describe('the engine', () => {
     const hooks = readWebhooks(
       webhooks('Validating', 'kyverno-resource-validating-webhook-cfg', { clientConfig }),
     )
-    const results = evaluate([legacy(), celPolicy()], createRequest(pod()), {
+    const results = evaluate([legacyPolicy(), celPolicy()], createRequest(pod()), {
       select: (policy, check) => hooks.some(hook => isServedBy(policy, check, hook)),
     })
     expect(results.map(({ policy }) => policy.kind)).toEqual(kinds)
@@ -341,7 +343,7 @@ describe('the engine', () => {
     }
     const state = readEngines(
       createEngineTestCluster([
-        legacy({ exclude }),
+        legacyPolicy({ exclude }),
         config({ resourceFilters: '[*/*,kube-system,*][Pod,ops,*]' }),
       ]),
     )
@@ -359,7 +361,7 @@ describe('the engine', () => {
   })
 
   test('reads each object once, and ignores kinds of other groups', () => {
-    const cluster = createEngineTestCluster([legacy()])
+    const cluster = createEngineTestCluster([legacyPolicy()])
     expect(readEngines(cluster).policies[0]).toBe(readEngines(cluster).policies[0])
     expect(
       engineResources(

@@ -77,10 +77,10 @@ const respond: PolicyEngine['respond'] = (results, { kind, namespace, name }) =>
         : formatCelMessage(result),
     )
   if (denied.length === 0) return { denial: null, warnings }
-  const legacy = denied.filter(({ policy }) => isLegacy(policy))
-  if (legacy.length === 0)
+  const legacyDenials = denied.filter(({ policy }) => isLegacy(policy))
+  if (legacyDenials.length === 0)
     return { denial: { code: 400, message: denied.map(formatCelMessage).join('; ') }, warnings }
-  const byPolicy = [...Map.groupBy(legacy, ({ policy }) => policy.ref.name)].map(
+  const byPolicy = [...Map.groupBy(legacyDenials, ({ policy }) => policy.ref.name)].map(
     ([policy, rules]) =>
       [policy, Object.fromEntries(rules.map(result => [result.ruleName ?? '', messageOf(result)]))] as const,
   )

@@ -238,7 +238,7 @@ function createCelRunner(
       })),
     }),
   )
-  const locate = (path: string): string =>
+  const mapField = (path: string): string =>
     path
       .replace('spec.validations', `${field}.validate.cel.expressions`)
       .replace('spec.matchConditions', `${field}.celPreconditions`)
@@ -253,7 +253,7 @@ function createCelRunner(
         'The rule’s parameter object was not found by name.',
         `${field}.validate.cel.paramRef`,
       )
-    const outcome = evaluateAsNative(program(), params && objectOf(params), locate, context)
+    const outcome = evaluateAsNative(program(), params && objectOf(params), mapField, context)
     // Kyverno reports only the first failed validation.
     return outcome.messages === undefined ? outcome : { ...outcome, messages: outcome.messages.slice(0, 1) }
   }

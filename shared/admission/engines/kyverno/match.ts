@@ -48,10 +48,10 @@ export function parseKind(text: string): KindSelector {
   const [first = '', second = ''] = parts
   const isAnyKind = parts.length === 2 && first === '*' && second === second.toLowerCase()
   const startsWithVersion = /^(v\d((alpha|beta)\d)?|\*)$/.test(first)
-  let missing = startsWithVersion ? ['*'] : []
-  if (parts.length === 1 || isAnyKind || (parts.length === 2 && !startsWithVersion)) missing = ['*', '*']
+  let wildcards = startsWithVersion ? ['*'] : []
+  if (parts.length === 1 || isAnyKind || (parts.length === 2 && !startsWithVersion)) wildcards = ['*', '*']
   const [group = '', version = '', kind = '', subresource = ''] =
-    parts.length > 3 ? parts : [...missing, ...parts]
+    parts.length > 3 ? parts : [...wildcards, ...parts]
   return { group, version, kind, subresource }
 }
 

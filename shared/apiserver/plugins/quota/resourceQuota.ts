@@ -84,8 +84,8 @@ function checkQuotas(run: PluginRun, quotas: readonly KubeObject[], evaluator: E
 function checkConstraints(quota: KubeObject, object: JsonObject, evaluator: Evaluator): string | null {
   const { name } = identityOf(quota)
   const tracked = getResourceNames(quota, 'hard').filter(evaluator.tracks)
-  const missing = evaluator.checkConstraints(tracked, object)
-  if (missing !== null) return `failed quota: ${name}: ${missing}`
+  const error = evaluator.checkConstraints(tracked, object)
+  if (error !== null) return `failed quota: ${name}: ${error}`
   const used = new Set(getResourceNames(quota, 'used'))
   if (tracked.every(resource => used.has(resource))) return null
   return `status unknown for quota: ${name}, resources: ${sortNames(tracked).join(',')}`

@@ -69,7 +69,7 @@ function podEvaluator(request: TraceRequest, object: JsonObject, cluster: Cluste
     request.operation === 'UPDATE' &&
     request.subresource === '' &&
     isTerminating(object) !== isTerminating(objectOf(request.oldObject))
-  const usesPodLevelResources = hasPodLevel(cluster.minor)
+  const usesPodLevelResources = hasPodLevelResources(cluster.minor)
   return {
     handles: isCreate || isResize || changesScope,
     tracks: name => podResources.has(name) || /^(requests\.)?hugepages-/.test(name) || isExtended(name),
@@ -85,7 +85,7 @@ const isExtended = (name: string): boolean =>
   name.startsWith('requests.deviceclass.resource.kubernetes.io/') ||
   (name.startsWith('requests.') && name.includes('/') && !name.includes('kubernetes.io/'))
 
-const hasPodLevel =
+const hasPodLevelResources =
   (minor: number) =>
   (pod: JsonObject): boolean => {
     const resources = objectOf(ownValue(objectOf(ownValue(pod, 'spec')), 'resources'))
@@ -103,7 +103,7 @@ function podUsage(pod: JsonObject, { now, minor }: ClusterState): ResourceList {
   const options = {
     withStatus: minor >= 33,
     withOverhead: true,
-    ...(hasPodLevel(minor)(pod) ? { podLevel: isPodLevelResource } : {}),
+    ...(hasPodLevelResources(minor)(pod) ? { podLevel: isPodLevelResource } : {}),
   }
   const used = computeUsage(
     sumPodResources(pod, 'requests', options),
@@ -117,17 +117,17 @@ function isFinished(pod: JsonObject, now: number): boolean {
   const phase = textAt(objectOf(ownValue(pod, 'status')), 'phase')
   if (phase === 'Failed' || phase === 'Succeeded') return true
   const metadata = objectOf(ownValue(pod, 'metadata'))
-  const grace = integerAt(metadata, 'deletionGracePeriodSeconds')
+  const graceSeconds = integerAt(metadata, 'deletionGracePeriodSeconds')
   const deletedAt = Date.parse(textAt(metadata, 'deletionTimestamp'))
-  return grace !== null && now > deletedAt + grace * 1000
+  return graceSeconds !== null && now > deletedAt + graceSeconds * 1000
 }
 
 function computeUsage(requests: ResourceList, limits: ResourceList): ResourceList {
   const used = new Map<string, Quantity>([['pods', countQuantity(1)]])
   for (const [name, quantity] of requests) {
-    const isPlain = ['cpu', 'memory', 'ephemeral-storage'].includes(name) || name.startsWith('hugepages-')
-    if (isPlain) used.set(name, quantity)
-    const isRequest = isPlain || isExtended(`requests.${name}`)
+    const isStandard = ['cpu', 'memory', 'ephemeral-storage'].includes(name) || name.startsWith('hugepages-')
+    if (isStandard) used.set(name, quantity)
+    const isRequest = isStandard || isExtended(`requests.${name}`)
     if (isRequest) used.set(`requests.${name}`, quantity)
   }
   for (const name of ['cpu', 'memory', 'ephemeral-storage']) {

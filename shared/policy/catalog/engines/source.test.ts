@@ -172,9 +172,9 @@ it('counts a generated policy once, and lists exceptions', () => {
 
 it('links an expression to its rule', () => {
   const [row] = buildRows([validatingPolicy()])
-  const address =
+  const params =
     row?.ref && enginePolicyParams({ kind: row.kind, ref: row.ref }, null, 'spec.validations[0].expression')
-  expect(address).toEqual({ policy: row?.id, rule: row?.rules[0]?.path })
+  expect(params).toEqual({ policy: row?.id, rule: row?.rules[0]?.path })
 })
 
 it('leaves the exceptions digest empty for a partial snapshot', () => {

@@ -139,7 +139,7 @@ function toResourceInfo(
 }
 
 function readDocument(document: NonNullable<ReturnType<typeof openApiDocument>>): SchemaDocument {
-  const text = document.form === 'json' ? document.text : gunzipSync(document.bytes).toString('utf8')
+  const text = document.format === 'json' ? document.text : gunzipSync(document.bytes).toString('utf8')
   const schemas = fieldsOf(at(JSON.parse(text), 'components', 'schemas'))
   const roots = new Map<string, string>()
   for (const [name, schema] of Object.entries(schemas))

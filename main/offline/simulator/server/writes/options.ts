@@ -22,13 +22,13 @@ function parseQueryOptions(query: URLSearchParams, kind: OptionsKind): JsonObjec
 
 function parseDeleteQuery(query: URLSearchParams): JsonObject {
   const policy = query.get('propagationPolicy') ?? ''
-  const grace = query.get('gracePeriodSeconds') ?? ''
+  const graceSeconds = query.get('gracePeriodSeconds') ?? ''
   const orphan = query.get('orphanDependents') ?? ''
-  if (!/^-?\d*$/.test(grace))
-    throw badRequest(`strconv.ParseInt: parsing ${JSON.stringify(grace)}: invalid syntax`)
+  if (!/^-?\d*$/.test(graceSeconds))
+    throw badRequest(`strconv.ParseInt: parsing ${JSON.stringify(graceSeconds)}: invalid syntax`)
   return {
     ...(policy === '' ? {} : { propagationPolicy: policy }),
-    ...(grace === '' ? {} : { gracePeriodSeconds: Number(grace) }),
+    ...(graceSeconds === '' ? {} : { gracePeriodSeconds: Number(graceSeconds) }),
     ...(orphan === '' ? {} : { orphanDependents: orphan !== 'false' && orphan !== '0' }),
   }
 }

@@ -34,7 +34,7 @@ export function RevisionList({ revisions, before, after, onSelect }: RevisionLis
               <span className="stack">
                 <span className="mono-text small">{revision.label}</span>
                 <span className="caption-text break-anywhere">
-                  <Age since={revision.at} /> ago
+                  <Age since={revision.timestamp} /> ago
                   {revision.managers.length > 0 && ` by ${revision.managers.join(', ')}`}
                   {revision.isStatusOnly && ', status only'}
                 </span>

@@ -9,7 +9,7 @@ const revision = (part: Revision['part']): Revision => ({
   origin: part === 'template' ? 'stored' : 'observed',
   part,
   label: '',
-  at: 0,
+  timestamp: 0,
   managers: [],
   isStatusOnly: false,
 })

@@ -7,7 +7,7 @@ const observed = (id: string, isStatusOnly = false): Revision => ({
   origin: 'observed',
   part: 'object',
   label: id,
-  at: 0,
+  timestamp: 0,
   managers: [],
   isStatusOnly,
 })

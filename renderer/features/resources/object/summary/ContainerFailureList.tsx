@@ -12,9 +12,9 @@ export function ContainerFailureList({ failures }: { readonly failures: readonly
         <p>
           {`Last exit code: ${failure.lastExit.code}`}
           {failure.lastExit.reason !== '' && ` (${failure.lastExit.reason})`}
-          {failure.lastExit.at !== null && (
+          {failure.lastExit.finishedAt !== null && (
             <>
-              , <Age since={failure.lastExit.at} /> ago
+              , <Age since={failure.lastExit.finishedAt} /> ago
             </>
           )}
         </p>

@@ -92,7 +92,7 @@ function Part({ part }: { readonly part: FactPart }) {
     case 'time':
       return (
         <span>
-          <Age since={part.at} /> ago
+          <Age since={part.timestamp} /> ago
         </span>
       )
     case 'link':

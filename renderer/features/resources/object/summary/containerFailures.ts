@@ -7,7 +7,11 @@ export interface ContainerFailure {
   readonly state: string
   readonly message: string
   readonly restarts: number
-  readonly lastExit: { readonly code: number; readonly reason: string; readonly at: number | null } | null
+  readonly lastExit: {
+    readonly code: number
+    readonly reason: string
+    readonly finishedAt: number | null
+  } | null
 }
 
 const transientReasons: ReadonlySet<string> = new Set(['ContainerCreating', 'PodInitializing'])
@@ -58,6 +62,10 @@ export function withoutRepeats(
 function readTermination(status: unknown, state: string): ContainerFailure['lastExit'] {
   const code = numberAt(status, state, 'terminated', 'exitCode')
   if (code === null) return null
-  const at = Date.parse(textAt(status, state, 'terminated', 'finishedAt'))
-  return { code, reason: textAt(status, state, 'terminated', 'reason'), at: Number.isNaN(at) ? null : at }
+  const finishedAt = Date.parse(textAt(status, state, 'terminated', 'finishedAt'))
+  return {
+    code,
+    reason: textAt(status, state, 'terminated', 'reason'),
+    finishedAt: Number.isNaN(finishedAt) ? null : finishedAt,
+  }
 }

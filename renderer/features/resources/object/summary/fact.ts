@@ -8,7 +8,7 @@ export type FactPart =
   /** Monospace text, such as a name or an expression. */
   | { readonly type: 'code'; readonly text: string }
   | { readonly type: 'chip'; readonly text: string; readonly tone: Tone | null }
-  | { readonly type: 'time'; readonly at: number }
+  | { readonly type: 'time'; readonly timestamp: number }
   | { readonly type: 'link'; readonly kind: KindName; readonly namespace: string; readonly name: string }
   /** A link to another view. */
   | { readonly type: 'view'; readonly text: string; readonly getUrl: (context: ContextId) => string }
@@ -54,8 +54,8 @@ export const viewLink = (value: string, getUrl: (context: ContextId) => string):
 
 /** The age of a timestamp, or null if the value is not one. */
 export function time(value: unknown): FactPart | null {
-  const at = timeAt(value)
-  return at === 0 ? null : { type: 'time', at }
+  const timestamp = timeAt(value)
+  return timestamp === 0 ? null : { type: 'time', timestamp }
 }
 
 /** A string or a number as text. Empty for other values. */

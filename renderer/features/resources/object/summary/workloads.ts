@@ -13,11 +13,11 @@ import {
   text,
 } from './fact.ts'
 
-const node = { group: '', kind: 'Node' }
-const account = { group: '', kind: 'ServiceAccount' }
-const claim = { group: '', kind: 'PersistentVolumeClaim' }
-const configMap = { group: '', kind: 'ConfigMap' }
-const secret = { group: '', kind: 'Secret' }
+const nodeKind = { group: '', kind: 'Node' }
+const accountKind = { group: '', kind: 'ServiceAccount' }
+const claimKind = { group: '', kind: 'PersistentVolumeClaim' }
+const configMapKind = { group: '', kind: 'ConfigMap' }
+const secretKind = { group: '', kind: 'Secret' }
 
 export function podFacts(pod: KubeObject): Facts {
   const namespace = pod.metadata.namespace ?? ''
@@ -27,7 +27,7 @@ export function podFacts(pod: KubeObject): Facts {
       ...fact('Phase', scalar(at(pod, 'status', 'phase'))),
       ...fact('Reason', scalar(at(pod, 'status', 'reason'))),
       ...fact('Message', scalar(at(pod, 'status', 'message'))),
-      ...fact('Node', nodeName === '' ? null : link(node, '', nodeName)),
+      ...fact('Node', nodeName === '' ? null : link(nodeKind, '', nodeName)),
       ...fact('Pod IP', scalar(at(pod, 'status', 'podIP'))),
       ...templateFacts(pod, namespace),
       ...fact('QoS class', scalar(at(pod, 'status', 'qosClass'))),
@@ -66,8 +66,8 @@ export function workloadFacts(object: KubeObject): Facts {
 export function jobFacts(job: KubeObject): Facts {
   const { facts, tables } = workloadFacts(job)
   const counts = ['active', 'succeeded', 'failed'].flatMap(name => {
-    const number = numberAt(job, 'status', name)
-    return number === null ? [] : fact(name[0]?.toUpperCase() + name.slice(1), text(String(number)))
+    const count = numberAt(job, 'status', name)
+    return count === null ? [] : fact(name[0]?.toUpperCase() + name.slice(1), text(String(count)))
   })
   return {
     facts: [...fact('Completions', scalar(at(job, 'spec', 'completions'))), ...counts, ...facts],
@@ -80,7 +80,7 @@ export function cronJobFacts(job: KubeObject): Facts {
   return {
     facts: [
       ...fact('Schedule', scalar(at(job, 'spec', 'schedule')), scalar(at(job, 'spec', 'timeZone'))),
-      ...fact('Last schedule', Number.isNaN(last) ? null : { type: 'time', at: last }),
+      ...fact('Last schedule', Number.isNaN(last) ? null : { type: 'time', timestamp: last }),
       ...fact('Concurrency policy', scalar(at(job, 'spec', 'concurrencyPolicy'))),
       ...templateFacts(job, job.metadata.namespace ?? ''),
     ],
@@ -90,7 +90,7 @@ export function cronJobFacts(job: KubeObject): Facts {
 
 function templateFacts(object: KubeObject, namespace: string): readonly Fact[] {
   const name = textAt(podSpecOf(object), 'serviceAccountName')
-  return fact('Service account', name === '' ? null : link(account, namespace, name))
+  return fact('Service account', name === '' ? null : link(accountKind, namespace, name))
 }
 
 export function labelParts(labels: Readonly<Record<string, string>> | null): readonly FactPart[] {
@@ -129,9 +129,12 @@ function findContainerStatus(pod: KubeObject, name: string): unknown {
 function stateChip(status: unknown): FactPart {
   const waiting = textAt(status, 'state', 'waiting', 'reason')
   if (waiting !== '') return chip(waiting, waiting === 'ContainerCreating' ? 'warning' : 'bad')
-  const exit = numberAt(status, 'state', 'terminated', 'exitCode')
-  if (exit !== null)
-    return chip(textAt(status, 'state', 'terminated', 'reason') || `exit ${exit}`, exit === 0 ? null : 'bad')
+  const exitCode = numberAt(status, 'state', 'terminated', 'exitCode')
+  if (exitCode !== null)
+    return chip(
+      textAt(status, 'state', 'terminated', 'reason') || `exit ${exitCode}`,
+      exitCode === 0 ? null : 'bad',
+    )
   if (at(status, 'state', 'running') === undefined) return chip('not started')
   return at(status, 'ready') === true ? chip('running', 'good') : chip('not ready', 'warning')
 }
@@ -163,9 +166,9 @@ function volumeTable(object: KubeObject, namespace: string): readonly FactTable[
 
 function volumeSource(volume: unknown, namespace: string): readonly FactPart[] {
   const sources = [
-    { kind: configMap, name: textAt(volume, 'configMap', 'name') },
-    { kind: secret, name: textAt(volume, 'secret', 'secretName') },
-    { kind: claim, name: textAt(volume, 'persistentVolumeClaim', 'claimName') },
+    { kind: configMapKind, name: textAt(volume, 'configMap', 'name') },
+    { kind: secretKind, name: textAt(volume, 'secret', 'secretName') },
+    { kind: claimKind, name: textAt(volume, 'persistentVolumeClaim', 'claimName') },
   ]
   const links = sources.filter(({ name }) => name !== '').map(({ kind, name }) => link(kind, namespace, name))
   const path = textAt(volume, 'hostPath', 'path') || textAt(volume, 'csi', 'driver')

@@ -59,13 +59,13 @@ export function eventEntry({
   source,
   fieldPath,
   count,
-  first,
-  last,
+  firstSeen,
+  lastSeen,
 }: EventRecord): TimelineEntry {
   const [, container] = /\{([^}]+)\}$/.exec(fieldPath) ?? []
   return {
-    ...pointEntry('event', id, reason || 'no reason', first),
-    to: last,
+    ...pointEntry('event', id, reason || 'no reason', firstSeen),
+    to: lastSeen,
     tone: type === 'Warning' ? 'warning' : type === 'Normal' ? null : 'unknown',
     title: container === undefined ? reason : `${reason} · ${container}`,
     detail: message,
@@ -78,7 +78,7 @@ function changeEntry({
   id,
   origin,
   label,
-  at: timestamp,
+  timestamp,
   managers,
   isStatusOnly,
   part,

@@ -16,8 +16,8 @@ const event = (overrides: Partial<EventRecord>): EventRecord => ({
   source: 'kubelet, a',
   fieldPath: '',
   count: 1,
-  first: ago(5),
-  last: ago(5),
+  firstSeen: ago(5),
+  lastSeen: ago(5),
   ...overrides,
 })
 const revision = (overrides: Partial<Revision>): Revision => ({
@@ -25,7 +25,7 @@ const revision = (overrides: Partial<Revision>): Revision => ({
   origin: 'observed',
   part: 'object',
   label: 'resourceVersion 1',
-  at: ago(1),
+  timestamp: ago(1),
   managers: [],
   isStatusOnly: false,
   ...overrides,
@@ -60,9 +60,9 @@ describe('buildTimeline', () => {
   const entries = buildTimeline(
     pod,
     [
-      revision({ id: '2', at: ago(1) }),
-      revision({ id: '1', at: ago(30) }),
-      revision({ id: 'k', origin: 'stored', at: ago(50), label: 'ReplicaSet web-1, revision 1' }),
+      revision({ id: '2', timestamp: ago(1) }),
+      revision({ id: '1', timestamp: ago(30) }),
+      revision({ id: 'k', origin: 'stored', timestamp: ago(50), label: 'ReplicaSet web-1, revision 1' }),
     ],
     [
       event({
@@ -71,7 +71,7 @@ describe('buildTimeline', () => {
         reason: 'BackOff',
         fieldPath: 'spec.containers{main}',
         count: 7,
-        first: ago(8),
+        firstSeen: ago(8),
       }),
     ],
   )

@@ -23,12 +23,12 @@ const object: KubeObject = {
 
 describe('YAML document', () => {
   it('includes managedFields only on request and maps lines to field paths', () => {
-    const plain = createYamlDocument(object, false)
-    expect(plain.text).not.toContain('managedFields')
+    const doc = createYamlDocument(object, false)
+    expect(doc.text).not.toContain('managedFields')
     expect(createYamlDocument(object, true).text).toContain('managedFields')
-    const line = plain.text.split('\n').indexOf('  - name: a') + 1
-    expect(plain.pathAt(line)).toEqual(['spec', 'list', 0, 'name'])
-    expect(plain.pathAt(999)).toEqual([])
+    const line = doc.text.split('\n').indexOf('  - name: a') + 1
+    expect(doc.pathAt(line)).toEqual(['spec', 'list', 0, 'name'])
+    expect(doc.pathAt(999)).toEqual([])
   })
 
   it.each([

@@ -40,7 +40,7 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
   const prometheus = useStream('usage.prometheus', { context }).value
   const history = useCall('usage.history', range === 'live' ? null : { context, ref, range })
   const isLive = range === 'live'
-  const lines = isLive ? usage.series : sortByContainer(history.value?.series ?? [], usage)
+  const lines = isLive ? usage.lines : sortByContainer(history.value?.series ?? [], usage)
   const times = isLive ? usage.times : (history.value?.times ?? [])
   const names = lines.map(({ name }) => name)
   const visibleLines = names.includes(container) ? lines.filter(({ name }) => name === container) : lines
@@ -135,7 +135,7 @@ interface EmptyChartProps {
   readonly isLoading: boolean
 }
 
-function EmptyChart({ usage: { metrics, series, pods, totalPods }, isLive, isLoading }: EmptyChartProps) {
+function EmptyChart({ usage: { metrics, lines, pods, totalPods }, isLive, isLoading }: EmptyChartProps) {
   if (!isLive)
     return (
       <p className="help-text">
@@ -143,7 +143,7 @@ function EmptyChart({ usage: { metrics, series, pods, totalPods }, isLive, isLoa
       </p>
     )
   if (metrics.state !== 'live') return null
-  if (series.length > 0)
+  if (lines.length > 0)
     return <p className="help-text">Charts appear after the second sample, in about 15 seconds.</p>
   // The count is also zero while Pods are loading or cannot be read.
   if (totalPods === 0 && pods.state !== 'live') return null
