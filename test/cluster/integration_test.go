@@ -70,7 +70,7 @@ func startUp(t *testing.T, dir string, args ...string) *clusterProcess {
 	t.Cleanup(func() { _ = r.command.Process.Kill() }) // in case the test failed
 	line, err := bufio.NewReader(output).ReadBytes('\n')
 	if err != nil {
-		t.Fatalf("it did not start: %v, %v\n%s", err, r.command.Wait(), r.errors.String())
+		t.Fatalf("the cluster did not start: %v, %v\n%s", err, r.command.Wait(), r.errors.String())
 	}
 	if err := json.Unmarshal(line, &r.readyLine); err != nil {
 		t.Fatalf("the ready line is %s: %v", line, err)
@@ -87,7 +87,7 @@ func (r *clusterProcess) wait() {
 	r.t.Helper()
 	start := time.Now()
 	if err := r.command.Wait(); err != nil {
-		r.t.Errorf("it ended with %v\n%s", err, r.errors.String())
+		r.t.Errorf("the cluster exited with %v\n%s", err, r.errors.String())
 	}
 	r.t.Logf("stopped in %v", time.Since(start).Round(time.Millisecond))
 	if entries, err := os.ReadDir("/proc"); err == nil { // Linux
@@ -112,7 +112,7 @@ func (r *clusterProcess) wait() {
 func (r *clusterProcess) assertDirRemoved() {
 	r.t.Helper()
 	if _, err := os.Stat(r.dir); !os.IsNotExist(err) {
-		r.t.Errorf("its folder is left: %v", err)
+		r.t.Errorf("the folder was not removed: %v", err)
 	}
 }
 
@@ -172,7 +172,7 @@ func TestTwoClustersAtOnce(t *testing.T) {
 	all := startUp(t, filepath.Join(dir, "all"), "-profile", "all", "-until-stdin-closes", "-audit")
 	stock := startUp(t, filepath.Join(dir, "stock"), "-nodes", "1", "-parent-pid", fmt.Sprint(parent.Process.Pid))
 	if all.Server == stock.Server || all.WebhookURL == stock.WebhookURL {
-		t.Errorf("they share addresses: %+v %+v", all.readyLine, stock.readyLine)
+		t.Errorf("the clusters share addresses: %+v %+v", all.readyLine, stock.readyLine)
 	}
 	t.Run("profiles", func(t *testing.T) {
 		for _, groupVersion := range []string{"scheduling.k8s.io/v1alpha2", "admissionregistration.k8s.io/v1beta1"} {
@@ -278,7 +278,7 @@ func TestRestartWithKeptState(t *testing.T) {
 	first.wait()
 	second := startUp(t, dir, "-nodes", "1", "-keep", "-until-stdin-closes")
 	if first.Server != second.Server || first.WebhookURL != second.WebhookURL || first.WebhookServicePort != second.WebhookServicePort {
-		t.Errorf("clients would not find it: %+v, then %+v", first.readyLine, second.readyLine)
+		t.Errorf("the addresses changed: %+v, then %+v", first.readyLine, second.readyLine)
 	}
 	// The old client has the old keys.
 	second.eventually("the pod runs again, with a restart", func() bool {

@@ -152,7 +152,7 @@ func runCluster(ctx context.Context, options upOptions, apiProfile profile.Profi
 		return err
 	}
 	if hooks.ServiceIP == "" {
-		printStatus("this machine has no address beyond loopback: webhooks can be called by URL only, not through a Service")
+		printStatus("this machine has no non-loopback address: webhooks can be called by URL only, not through a Service")
 	}
 	if err := printReadyLine(options, plane, hooks, log, start); err != nil {
 		return err

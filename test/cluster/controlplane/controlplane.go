@@ -128,7 +128,7 @@ func (c *ControlPlane) run(name string, component func(context.Context) error) {
 
 func orUnknown(err error) error {
 	if err == nil {
-		return fmt.Errorf("it gave no reason")
+		return fmt.Errorf("no error was returned")
 	}
 	return err
 }

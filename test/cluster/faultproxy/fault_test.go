@@ -87,6 +87,6 @@ func TestFaultOrderAndCount(t *testing.T) {
 	}
 	s.clear(0)
 	if len(s.list()) != 0 {
-		t.Error("not all are cleared")
+		t.Error("faults remain after clearing")
 	}
 }

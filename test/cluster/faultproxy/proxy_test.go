@@ -192,7 +192,7 @@ func TestWatchFaults(t *testing.T) {
 			}
 			if strings.Contains(test.fault, "malformed") {
 				if line, err := s.lines.ReadString('\n'); err != nil || !strings.Contains(line, `"n":2`) {
-					t.Errorf("it did not go on with the next event: %q %v", line, err)
+					t.Errorf("the watch did not continue: %q %v", line, err)
 				}
 			} else if rest, err := io.ReadAll(s.lines); len(rest) != 0 || err != nil {
 				t.Errorf("%s: then %q, %v", test.fault, rest, err)
@@ -325,11 +325,11 @@ func TestFaultAppliesToOpenWatches(t *testing.T) {
 		t.Errorf("the open watch ended with %q", last)
 	}
 	if line, err := nodes.lines.ReadString('\n'); err != nil || !strings.Contains(line, "ADDED") {
-		t.Errorf("the other one: %q %v", line, err)
+		t.Errorf("unmatched watch: %q %v", line, err)
 	}
 	if s := f.watch("/api/v1/pods?watch=true"); s != nil {
 		if line, err := s.lines.ReadString('\n'); err != nil || !strings.Contains(line, "ADDED") {
-			t.Errorf("the count was used up, and yet %q %v", line, err)
+			t.Errorf("the exhausted fault still applied: %q %v", line, err)
 		}
 	}
 }

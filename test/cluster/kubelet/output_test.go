@@ -93,7 +93,7 @@ func TestFollowEndsWithTheContainer(t *testing.T) {
 	}
 }
 
-func TestFollowEndsWithItsReader(t *testing.T) {
+func TestFollowStopsOnCancel(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	time.AfterFunc(20*time.Millisecond, cancel)
 	outputWith("1\n").stream(ctx, logOptions{tail: -1, limit: -1, follow: true}, func(string) error { return nil })

@@ -51,9 +51,9 @@ func phase(p *podRunner) corev1.PodPhase {
 	return pod.Status.Phase
 }
 
-func TestAContainerRunsAndIsStopped(t *testing.T) {
+func TestStartAndStopContainer(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyAlways, corev1.Container{Name: "main"})
-	eventually(t, "it says that it started", func() bool {
+	eventually(t, "the start is logged", func() bool {
 		return strings.Contains(readLog(p.container("main").output(false), logOptions{tail: -1, limit: -1}), "started main in test")
 	})
 	if got := phase(p); got != corev1.PodRunning {
@@ -61,14 +61,14 @@ func TestAContainerRunsAndIsStopped(t *testing.T) {
 	}
 	p.stop(10 * time.Second)
 	if log := readLog(p.container("main").output(false), logOptions{tail: -1, limit: -1}); !strings.Contains(log, "stopping") {
-		t.Errorf("no time to end: %q", log)
+		t.Errorf("no graceful shutdown: %q", log)
 	}
 	if _, err := os.Stat(p.folder); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("its folder is left (%v)", err)
+		t.Errorf("the folder was not removed (%v)", err)
 	}
 }
 
-func TestThePhaseFollowsTheExitCode(t *testing.T) {
+func TestPhaseFromExitCode(t *testing.T) {
 	for script, want := range map[string]corev1.PodPhase{"exit 0": corev1.PodSucceeded, "exit 3": corev1.PodFailed} {
 		p := startPod(t, corev1.RestartPolicyNever, shell("main", script))
 		eventually(t, script, func() bool { return phase(p) == want })
@@ -77,23 +77,23 @@ func TestThePhaseFollowsTheExitCode(t *testing.T) {
 
 func TestMissingCommand(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyNever, corev1.Container{Name: "main", Command: []string{"/no/such/command"}})
-	eventually(t, "it fails to start", func() bool {
+	eventually(t, "the container fails to start", func() bool {
 		end := p.container("main").status().State.Terminated
 		return end != nil && end.Reason == "StartError" && end.ExitCode == startErrorCode
 	})
 }
 
-func TestACrashingContainerIsRestartedAndKeepsItsLastLog(t *testing.T) {
+func TestRestartKeepsPreviousLog(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyAlways, shell("main", "echo crash; exit 7"))
 	c := p.container("main")
-	eventually(t, "it waits for its restart", func() bool {
+	eventually(t, "the container is in back-off", func() bool {
 		status := c.status()
 		return status.State.Waiting != nil && status.State.Waiting.Reason == "CrashLoopBackOff" && status.LastTerminationState.Terminated.ExitCode == 7
 	})
 	if got := phase(p); got != corev1.PodRunning {
 		t.Errorf("phase %s: a pod that ran once is not pending", got)
 	}
-	eventually(t, "it ran again", func() bool { return c.status().RestartCount > 0 })
+	eventually(t, "the container restarts", func() bool { return c.status().RestartCount > 0 })
 	if log := readLog(c.output(true), logOptions{tail: -1, limit: -1}); log != "crash\n" {
 		t.Errorf("the previous log is %q", log)
 	}
@@ -110,7 +110,7 @@ func TestImagePullFailure(t *testing.T) {
 	}
 }
 
-func TestChildrenEndWithTheirContainer(t *testing.T) {
+func TestStopKillsChildProcesses(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyAlways, shell("main", "sleep 1000 & echo $! > child; wait"))
 	child := 0
 	eventually(t, "the child is known", func() bool {
@@ -157,7 +157,7 @@ func (*buffer) Close() error { return nil }
 func TestExec(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyAlways, corev1.Container{Name: "main", Env: []corev1.EnvVar{{Name: "MODE", Value: "test"}}})
 	c := p.container("main")
-	eventually(t, "it runs", func() bool { return c.status().Ready })
+	eventually(t, "the container is ready", func() bool { return c.status().Ready })
 	for _, test := range []struct {
 		name, script, input string
 		tty                 bool
@@ -192,10 +192,10 @@ func TestExec(t *testing.T) {
 	}
 }
 
-func TestExecEndsWithItsClient(t *testing.T) {
+func TestExecStopsOnCancel(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyAlways, corev1.Container{Name: "main"})
 	c := p.container("main")
-	eventually(t, "it runs", func() bool { return c.status().Ready })
+	eventually(t, "the container is ready", func() bool { return c.status().Ready })
 	for _, tty := range []bool{false, true} {
 		ctx, cancel := context.WithTimeout(context.Background(), 50*time.Millisecond)
 		var out buffer

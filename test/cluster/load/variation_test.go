@@ -63,7 +63,7 @@ func TestSeededPodsDiffer(t *testing.T) {
 	}
 }
 
-func TestTheSameNumberGivesTheSamePod(t *testing.T) {
+func TestSeededPodsAreDeterministic(t *testing.T) {
 	first, second := seededPod(4711), seededPod(4711)
 	if first.UID == second.UID {
 		t.Error("a recreated Pod must have a new UID")
@@ -89,7 +89,7 @@ func TestSeededPodsAreDisplayOnly(t *testing.T) {
 	for i := range 100 {
 		pod := seededPod(i)
 		if pod.Labels[kubelet.DisplayOnlyLabel] == "" {
-			t.Fatal("a kubelet would run it")
+			t.Fatal("the display-only label is missing")
 		}
 		if *pod.Spec.TerminationGracePeriodSeconds != 0 {
 			t.Fatal("no kubelet would complete its graceful deletion")
@@ -124,7 +124,7 @@ func TestStatusesAreConsistent(t *testing.T) {
 	}
 }
 
-func TestAPlanIsDecidedByItsSeed(t *testing.T) {
+func TestPlanIsDeterministic(t *testing.T) {
 	type step struct {
 		op operation
 		i  int

@@ -73,7 +73,7 @@ func TestReservationIsExclusive(t *testing.T) {
 	defer reserved.Release()
 	if other, err := Listen("127.0.0.1", reserved.Port, 0); err == nil {
 		other.Close()
-		t.Error("somebody else could listen on it")
+		t.Error("listening on a reserved port succeeded")
 	}
 	for range 200 {
 		other, err := Reserve()
@@ -82,12 +82,12 @@ func TestReservationIsExclusive(t *testing.T) {
 		}
 		defer other.Release()
 		if other.Port == reserved.Port {
-			t.Fatal("it was reserved twice")
+			t.Fatal("the port was reserved twice")
 		}
 	}
 }
 
-func TestAServerThatSharesThePortGetsTheConnections(t *testing.T) {
+func TestListenOnReservedPort(t *testing.T) {
 	reserved, err := Reserve()
 	if err != nil {
 		t.Fatal(err)

@@ -96,14 +96,14 @@ func TestBrokenWebhooks(t *testing.T) {
 	}
 }
 
-func TestASlowWebhookEndsWithItsCaller(t *testing.T) {
+func TestSlowWebhookStopsOnCancel(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Millisecond)
 	defer cancel()
 	request := httptest.NewRequest(http.MethodPost, "/slow-1h", bytes.NewReader(review("{}"))).WithContext(ctx)
 	start := time.Now()
 	NewRecorder().ServeHTTP(httptest.NewRecorder(), request)
 	if waited := time.Since(start); waited > 5*time.Second {
-		t.Errorf("it held its caller for %v", waited)
+		t.Errorf("the canceled request took %v", waited)
 	}
 }
 
@@ -171,12 +171,12 @@ func TestMemoryIsBounded(t *testing.T) {
 
 func TestServiceNeedsExternalAddress(t *testing.T) {
 	err := CreateService(context.Background(), nil, "hooks", "hook", "", 0)
-	if err == nil || !strings.Contains(err.Error(), "no address beyond loopback") {
+	if err == nil || !strings.Contains(err.Error(), "no non-loopback address") {
 		t.Errorf("got %v", err)
 	}
 }
 
-func TestTheSliceBelongsToItsService(t *testing.T) {
+func TestEndpointSlice(t *testing.T) {
 	slice := endpointSlice("hook", "192.0.2.1", 4443)
 	if slice.Labels["kubernetes.io/service-name"] != "hook" || slice.Endpoints[0].Addresses[0] != "192.0.2.1" ||
 		*slice.Ports[0].Port != 4443 || *slice.Ports[0].Name != "https" {

@@ -19,7 +19,7 @@ const ServicePort = 443
 // the address. An existing EndpointSlice is updated.
 func CreateService(ctx context.Context, client kubernetes.Interface, namespace, name, address string, port int) error {
 	if address == "" {
-		return errors.New("this machine has no address beyond loopback, and EndpointSlices refuse loopback: " +
+		return errors.New("this machine has no non-loopback address, and EndpointSlices refuse loopback: " +
 			"webhooks can be called by URL here, but not through a Service")
 	}
 	_, err := client.CoreV1().Namespaces().Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}, metav1.CreateOptions{})

@@ -1,4 +1,4 @@
-/** Every case runs with real kubectl and with Gatehouse, against the same expectations. */
+/** Connection cases. The table-driven ones run with both kubectl and Gatehouse, and expect the same result. */
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import type { IncomingMessage } from 'node:http'
