@@ -31,7 +31,10 @@ function loadReports({ api, engine, signal }: OpenedSource): Promise<ReportsStat
   return waitForSettled(open, ({ isLoading }) => !isLoading, signal)
 }
 
-/** The evaluated and reported results of a finished audit. Null if the cluster has no engine and no reports. */
+/**
+ * Merges locally evaluated Kyverno and Gatekeeper results with those that the cluster reports. Returns null
+ * if the cluster has no policy engine and no reports.
+ */
 export async function loadEngineResults(
   source: OpenedSource,
   session: AuditSession,

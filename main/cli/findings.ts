@@ -73,7 +73,9 @@ async function loadFindings(source: OpenedSource, options: FindingsOptions): Pro
   }
 }
 
-/** Waits until loading and sample evaluation have finished. */
+/**
+ * Waits until the admission configuration has loaded and all sample requests (`trials`) have been evaluated.
+ */
 function waitForFindings(
   { engine, entry, signal }: OpenedSource,
   { readSecrets, handshake }: FindingsOptions,

@@ -120,7 +120,10 @@ async function checkCluster(
   }
 }
 
-/** Cluster-scoped kinds are included only with -A. Kinds that cannot be watched are computed, like metrics. */
+/**
+ * Includes cluster-scoped kinds only with -A. Skips kinds that cannot be watched, such as metrics, because
+ * they are not stored objects.
+ */
 function kindsWithHealth({ api }: OpenedSource, { allNamespaces }: HealthOptions): readonly ResourceInfo[] {
   const { resources } = api.discovery.get()
   return resources.filter(
@@ -165,7 +168,7 @@ async function checkTarget(target: GetTarget, signal: AbortSignal): Promise<Heal
     const isMissing = name !== undefined && (body.status === 404 || isNotInSnapshot(body))
     const skipped = [{ resource: label, namespace, error: body, isMissing }]
     if (body.status !== 403 || namespace !== '' || !resource.namespaced) return { items, skipped }
-    // As in lists, a forbidden cluster-wide list falls back to the namespaces that are known to be readable.
+    // If listing across the cluster is forbidden, fall back to the namespaces that the user can read.
     const fallback: HealthReport[] = []
     for (const namespace of await api.allowedNamespaces('list', resource, api.session.knownNamespaces()))
       fallback.push(await checkTarget({ ...target, namespace }, signal))

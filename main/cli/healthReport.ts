@@ -1,4 +1,3 @@
-/** The output of `gatehouse health`. */
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import { type Health, healthLabel } from '#shared/kinds/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'

@@ -94,7 +94,8 @@ async function accessFindings(source: OpenedSource): Promise<IncludedFindings> {
       ],
     }
   const escalations = result.paths.flatMap(({ steps, isDefault }) => {
-    // Prefer a non-default grant, but fall back because users can be added to default bindings.
+    // Report a user-created binding if there is one. Otherwise report the built-in binding, since subjects
+    // can be added to those too.
     const permissions = steps[0]?.permissions ?? []
     const binding = (permissions.find(({ grant }) => !grant.isDefault) ?? permissions[0])?.grant.binding
     const evidence = steps.map(

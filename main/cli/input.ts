@@ -88,7 +88,10 @@ function expandPath(path: string): readonly string[] {
   return matches.length > 0 ? matches : [path]
 }
 
-/** Recognizes Kustomize and Helm sources. The name is not enough: Flux objects are often in kustomization.yaml. */
+/**
+ * Returns a hint if the file is a Kustomize or Helm source that must be built first. Checks the content too,
+ * because ordinary Flux manifests are often named kustomization.yaml.
+ */
 function renderHint({ file, text }: ManifestFile): string | undefined {
   const isChart = basename(file) === 'Chart.yaml'
   if (!isChart && !/^kustomization(?:\.ya?ml)?$/i.test(basename(file))) return undefined

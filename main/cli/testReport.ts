@@ -16,7 +16,7 @@ export function testJson({ results, errors, untested }: TestReport): string {
 
 const labels = { passed: 'PASS', failed: 'FAIL', undetermined: 'UNDETERMINED' } as const
 
-/** Passed cases are listed only with `showsAll`, or if they have a message. */
+/** Passed cases are listed only with `showAll`, or if they have a message. */
 export function testText({ results, errors, untested }: TestReport, showsAll: boolean): string {
   const cases = results
     .filter(({ outcome, message }) => showsAll || outcome !== 'passed' || message !== '')

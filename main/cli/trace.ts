@@ -171,7 +171,10 @@ async function traceObject(
   }
 }
 
-/** A dry run cannot see earlier documents, so none is sent for a request whose result depends on them. */
+/**
+ * Verifies the prediction with a server dry run. Skips the dry run if the result depends on earlier input
+ * objects, because those do not exist on the server.
+ */
 async function withDryRun(
   { engine, api, entry, signal, isFirst }: BatchSource,
   query: TraceQuery,

@@ -23,7 +23,11 @@ function withoutParams(view: Address['view']): (context: ContextId) => string {
   return context => contextPath(context, routes[view].path)
 }
 
-/** Builds addresses. Each segment is encoded once, so any Kubernetes name is safe. */
+/**
+ * Builds the URL of each view. Each segment is encoded once, so any Kubernetes name is safe.
+ * Some keys keep their released names: `place` holds a view's parameters, `question` an admission query and
+ * `looks` the log display options.
+ */
 export const addressOf = {
   /** A view of a context with its default parameters. */
   view: (context: ContextId, view: Address['view']): string => contextPath(context, routes[view].path),

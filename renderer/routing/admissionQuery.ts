@@ -5,7 +5,9 @@ import { type QueryValues, toQueryString } from './queryString.ts'
 /** An admission view's request, as stored in the URL. Nothing is evaluated while `resource` is null. */
 export interface AdmissionQuery extends Omit<TraceQuery, 'resource'> {
   readonly resource: Resource | null
-  /** True if the URL refers to YAML that exists only in another page's memory. */
+  /**
+   * True if the YAML is unavailable, because the URL refers to text that only another window has in memory.
+   */
   readonly isTextAway: boolean
 }
 

@@ -26,7 +26,10 @@ export interface LogDisplayOptions {
   readonly search: LogSearch
 }
 
-/** Route parameters of the logs view. */
+/**
+ * Route parameters of the logs view. `looks` holds the display options; its name is part of the released
+ * route format.
+ */
 export interface LogParams {
   readonly target: LogTarget
   readonly options: LogOptions

@@ -94,7 +94,10 @@ export type AccessParams = Readonly<Record<(typeof accessFields)[number], string
 const networkFields = ['from', 'to', 'port', 'tab', 'cell', 'focus'] as const
 export type NetworkParams = Readonly<Record<(typeof networkFields)[number], string>>
 
-/** The route of every view. IDs and field names are part of the released format (see test/compat). */
+/**
+ * The route of every view. IDs and field names are part of the released format (see test/compat): `place`
+ * holds a view's parameters, `question` an admission query and `scratch` the Playground's parameters.
+ */
 export const routes = {
   contexts,
   settings,

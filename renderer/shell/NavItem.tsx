@@ -97,7 +97,10 @@ function StatusBadge({ badge }: { readonly badge: FindingBadge | null }) {
   )
 }
 
-/** The badge of Findings in the sidebar. It starts with the background checks, so that the first view loads first. */
+/**
+ * Returns the sidebar badge for Findings. Loading waits until the background problem checks start or Findings
+ * is opened, so that it does not delay the first view.
+ */
 function useFindingBadge(context: ContextId, isShown: boolean): FindingBadge | null {
   const { value } = useFindings(useProblems(context) !== null || isShown ? context : null)
   return value && getFindingBadge(value.findings)

@@ -60,7 +60,10 @@ export function isExactMatch(item: PaletteItem | undefined, text: string): boole
   return item !== undefined && rank(item, text) > objectScores.exact
 }
 
-/** How long after the last keystroke Enter waits for a better match than `best` while the search is running. */
+/**
+ * Returns how long to delay Enter while the search may still find a better match than `best`, measured from
+ * the last keystroke.
+ */
 export function enterDelayMs(best: PaletteItem | undefined, text: string): number {
   if (best === undefined) return Number.POSITIVE_INFINITY
   if (best.object !== undefined) return 3000

@@ -34,7 +34,10 @@ export function useTabs(context: ContextId | null): ContextTabs {
   return store(state => (context === null ? noTabs : tabsOf(state, context)))
 }
 
-/** Identities of the views that may stay mounted, one per line: open tabs and replaced previews. */
+/**
+ * Returns the IDs of the views that may stay mounted, joined by newlines: open tabs, and views that the
+ * preview tab showed earlier.
+ */
 export function useOpenIdentities(): string {
   return store(({ contexts, replaced }) =>
     [...Object.values(contexts).flatMap(tabs => tabs.addresses), ...replaced].map(tabIdentity).join('\n'),

@@ -34,7 +34,7 @@ export function usePaletteItems(
     const kinds =
       context === null ? [] : preferredKinds(discovery?.resources ?? []).map(kind => kindItem(context, kind))
     const readySession = sessions?.find(({ phase }) => phase === 'ready')
-    // Clusters covers several contexts, so it is offered outside a context too.
+    // The Clusters view (route ID `fleet`) spans contexts, so it is offered even if no context is active.
     const clustersView = viewOf({ view: 'fleet' })
     const clustersItems =
       context === null && readySession && clustersView ? [viewItem(clustersView, readySession.context)] : []
@@ -73,14 +73,14 @@ function kindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
     group: 'Kinds',
     title: pluralOf(kind),
     detail: kind.group === '' ? kind.version : `${kind.group}/${kind.version}`,
-    // `map` is the Map view.
+    // Exclude the alias `map`, so that typing it finds the Map view.
     aliases: kindNames(kind).filter(name => name !== 'map'),
     run: () => navigate(getLastUrl(context, getDefaultListUrl(context, kind))),
   }
 }
 
 /**
- * `po shop`: a kind by its exact name, then a namespace, as in k9s.
+ * Handles k9s-style input such as `po shop`: an exact kind name followed by a namespace.
  * @param namespaces null if they are loading or cannot be listed, in which case any name is accepted
  */
 function namespacedKindItems(
@@ -105,7 +105,10 @@ function namespacedKindItems(
   ]
 }
 
-/** `create netpol`: offered only once the text names a kind, because there are hundreds of kinds. */
+/**
+ * Handles input such as `create netpol`. Items appear only once the text names a kind, because there are
+ * hundreds of kinds.
+ */
 function createItems(
   context: ContextId,
   resources: readonly ResourceInfo[],
@@ -122,7 +125,8 @@ function createItems(
       group: 'Actions',
       title: `Create ${kind.kind}…`,
       detail: ambiguousGroup(resources, kind),
-      // Matches the text as typed: exactly for a full name, and as a prefix otherwise.
+      // Use the input itself as an alias, so that a full kind name ranks as an exact match and a partial one
+      // as a prefix match.
       aliases: [`${text.trim().toLowerCase()}${kindNames(kind).includes(name) ? '' : '…'}`],
       run: () => createObject(context, kind),
     }))

@@ -12,7 +12,10 @@ interface PastedError {
   /** The causes in the current context, then those that exist only in other open contexts. */
   readonly items: readonly PaletteItem[]
   readonly notes: readonly string[]
-  /** Whether the first item is in the current context. Only then does a pending Enter open it. */
+  /**
+   * Whether the first item is in the current context. If the user pressed Enter during the lookup, the item
+   * opens only in that case.
+   */
   readonly hasLocalCause: boolean
 }
 

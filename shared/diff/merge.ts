@@ -60,8 +60,8 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, state: MergeState)
     if (side === 'theirs') state.incomingPaths.push(path)
     return sides[side]
   }
-  // Compare literally first: `"80"` can be a port name and `80` a port number, so a change of notation is
-  // kept unless the other side changed the value.
+  // Compare without the schema first, so that a change from `80` (a port number) to `"80"` (possibly a port
+  // name) counts as an edit. That edit is dropped only if the other side changed the value.
   const changed = changedSide(sides, unknownShape)
   if (changed !== null) return accept(changed)
   if (path.length < maxDepth) {

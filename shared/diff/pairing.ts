@@ -11,7 +11,7 @@ export interface ItemPair {
 
 export interface PairedItems {
   readonly pairs: readonly ItemPair[]
-  /** True when elements are keys or values, unique in each list. */
+  /** True if items were paired by a unique key or value instead of by position. */
   readonly isKeyed: boolean
 }
 

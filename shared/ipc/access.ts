@@ -55,7 +55,10 @@ export interface AllowedSubject extends SubjectGrants {
 
 export interface WhoCanResult {
   readonly type: 'whoCan'
-  /** The request for the first verb. Has a namespace if any verb is namespace-scoped. */
+  /**
+   * The access request for the first queried verb. It has a namespace if any of the verbs is
+   * namespace-scoped.
+   */
   readonly request: AccessRequest
   readonly subjects: readonly AllowedSubject[]
   /** Why the API server's decisions may differ from RBAC. */

@@ -60,9 +60,12 @@ const traceQuery = z.strictObject({
 export type TraceQuery = z.infer<typeof traceQuery>
 
 export type TraceView =
-  /** Dependencies are loading. */
+  /** The cluster data that the trace needs is still loading. */
   | { readonly state: 'reading'; readonly done: number; readonly total: number }
-  /** For example, an invalid manifest or an unserved kind. `line` and `column` are 1-based. */
+  /**
+   * The request cannot be traced, for example because its manifest is invalid. `line` and `column` are
+   * 1-based.
+   */
   | {
       readonly state: 'invalid'
       readonly error: AppErrorBody
@@ -126,10 +129,13 @@ export interface AuditView {
   readonly done: number
   readonly total: number
   readonly durationMs: number
-  /** `policies`, `totals`, `groups` and `gaps` cover native policies only. */
+  /**
+   * This field, `totals`, `groups` and `gaps` cover only Kubernetes admission policies, not Kyverno or
+   * Gatekeeper.
+   */
   readonly policies: number
   readonly totals: AuditTotals
-  /** Absent if the cluster has no policy engine. */
+  /** Kyverno and Gatekeeper results. Absent if neither is installed. */
   readonly engines?: EngineAudit
   /** Sorted by finding count, descending, and truncated for display. */
   readonly groups: readonly AuditGroup[]
@@ -175,7 +181,7 @@ const consentFields = { readsSecrets: z.literal(true).optional(), probesServers:
 export const admission = {
   /** Streams a context's policies with their bindings, parameters and scope. */
   'admission.policies': stateStream<PolicyInventory>()(z.strictObject({ context: contextId }), noParams),
-  /** Streams the policies of all engines in a common model. */
+  /** Streams Kubernetes, Kyverno and Gatekeeper policies in a common format. */
   'admission.catalog': stateStream<PolicyCatalog>()(z.strictObject({ context: contextId }), noParams),
   /** Streams webhooks and their backends, in call order. */
   'admission.webhooks': stateStream<WebhookInventory>()(z.strictObject({ context: contextId }), noParams),
@@ -195,8 +201,8 @@ export const admission = {
     noParams,
   ),
   /**
-   * Streams configuration findings and policy engine health. Reading Secrets requires `readsSecrets` and
-   * connecting to pods requires `probesServers`. Consent lasts until the context closes.
+   * Streams configuration findings and policy engine health. Reading Secrets and connecting to Pods each
+   * require a consent flag, which lasts until the context closes.
    */
   'admission.findings': stateStream<FindingsView>()(
     z.strictObject({ context: contextId, ...consentFields }),

@@ -43,12 +43,12 @@ export interface MapNode {
   readonly count: number
   /** The object's own health, the same as in lists. */
   readonly health: Health
-  /** The worst health among the objects that this one owns or depends on. */
+  /** The worst health among the objects that this object owns or depends on. */
   readonly descendantHealth: HealthState | null
   readonly cause: Cause | null
-  /** The ID of the expanded stack that this node came from. Collapse that ID to fold it again. */
+  /** If the node belongs to an expanded stack, the ID of that stack. Use it to collapse the stack again. */
   readonly stack: string | null
-  /** True for the focus of an object map. */
+  /** True for the object that the map was opened for. */
   readonly isSubject: boolean
   /** Matches the `find` option. */
   readonly isMatch: boolean
@@ -107,12 +107,14 @@ export interface ResourceMap extends Coverage {
 
 /** All objects that fail for one reason. */
 export interface ClusterProblem extends Cause {
-  /** The first few affected objects, each as its topmost owner. */
+  /** The top-level owners of the first few affected objects, such as the Deployment of a failing Pod. */
   readonly affected: readonly LinkedObject[]
-  /** The number of topmost owners, including those that are not in `affected`. */
+  /** The total number of affected top-level owners, including those omitted from `affected`. */
   readonly affectedCount: number
   readonly podCount: number
-  /** The dependency chain from the object that the API server relies on to the root cause. */
+  /**
+   * The dependency chain that leads to the root cause, such as webhook configuration, Service, Deployment.
+   */
   readonly chain: readonly LinkedObject[]
   /** Whether a malfunction makes API requests fail. False for a policy that denies as intended. */
   readonly blocksRequests: boolean
@@ -120,7 +122,7 @@ export interface ClusterProblem extends Cause {
   readonly namespaces: readonly string[] | null
   readonly evidence: readonly Evidence[]
   readonly remedy: string
-  /** The key of the finding that has the fix, or an empty string. */
+  /** The key of the related finding that suggests a fix. Empty if there is none. */
   readonly finding: string
 }
 
@@ -157,8 +159,8 @@ const mapScope = z.discriminatedUnion('type', [
   /** An empty namespace means the whole cluster. */
   z.strictObject({ type: z.literal('namespace'), namespace: z.string().max(maxNameLengths.namespace) }),
   /**
-   * `isFlat` gives every object its own node and raises the node limit. `isBrief` checks only the kinds that
-   * a built-in object usually owns, which saves a request for each other kind.
+   * `isFlat` gives every object its own node and raises the node limit. `commonKindsOnly` saves requests by
+   * searching only the kinds that a built-in object usually owns.
    */
   z.strictObject({
     type: z.literal('object'),
@@ -175,7 +177,10 @@ const mapOptions = z.strictObject({
   /** IDs of groups, cards and stacks that the user opened or closed. Others follow the defaults. */
   expanded: ids,
   collapsed: ids,
-  /** Keeps the groups whose name or members match, expands the first few, and marks the matching nodes. */
+  /**
+   * Search text. Only groups whose name or members match are shown. The first few are expanded and their
+   * matching nodes are marked.
+   */
   find: z.string().max(256),
   problemsOnly: z.boolean(),
   /** Shows only this group, expanded. Empty for all groups. */

@@ -9,7 +9,7 @@ export type Request =
   | { readonly type: 'ack'; readonly id: number; readonly revision: number }
   | { readonly type: 'close'; readonly id: number }
 
-/** Main to renderer. `seq` is that of the last `update` that the value takes into account. */
+/** Main to renderer. `seq` identifies the latest `update` request that the value reflects. */
 export type Reply =
   | { readonly type: 'result'; readonly id: number; readonly value: unknown }
   | { readonly type: 'error'; readonly id: number; readonly error: AppErrorBody }

@@ -13,18 +13,18 @@ const networkQuery = z.strictObject({
   /** `port` is empty, `N` or `N/PROTOCOL`. */
   check: z.strictObject({ from: peer, to: peer, port: z.string().max(20) }).optional(),
   matrix: z.boolean().optional(),
-  /** A pair of namespaces. An empty string means external addresses. */
+  /** Requests the workload matrix between two namespaces. An empty namespace means external addresses. */
   cell: z.strictObject({ from: peer, to: peer }).optional(),
-  /** A workload or a policy. */
+  /** Requests the peers of this workload or policy. */
   peersOf: peer.optional(),
-  /** Empty values do not filter. */
+  /** Requests the connections that match these filters. An empty filter matches everything. */
   list: z.strictObject({ from: peer, to: peer, port: z.string().max(20), namespace: peer }).optional(),
 })
 
 export type NetworkQuery = z.infer<typeof networkQuery>
 
 export interface WorkloadMatrix {
-  /** Peers in query syntax. */
+  /** Source peers, in the peer format of `networkQuery`. */
   readonly from: readonly string[]
   readonly to: readonly string[]
   /** Indexes into `outcomes`, by source and then by target. */
@@ -32,11 +32,13 @@ export interface WorkloadMatrix {
   readonly outcomes: readonly { readonly reach: Reach; readonly ports: string }[]
 }
 
-/** Peers that have the same ports. A namespace or cluster represents all of its workloads. */
+/**
+ * Peers that are reachable on the same ports. A `namespace` or `cluster` group covers all workloads in it.
+ */
 export interface PeerGroup {
   readonly type: 'workload' | 'namespace' | 'cluster' | 'addresses'
   readonly title: string
-  /** One member, in query syntax. */
+  /** One member of the group, in the peer format of `networkQuery`. */
   readonly example: string
   readonly kind: string
   readonly ports: string
@@ -44,7 +46,7 @@ export interface PeerGroup {
 }
 
 export interface NetworkPeers {
-  /** The workload, or those that the policy selects. */
+  /** The queried workload, or the workloads that the queried policy selects. */
   readonly subjects: readonly NetworkRef[]
   readonly sources: readonly PeerGroup[]
   readonly targets: readonly PeerGroup[]
@@ -58,7 +60,7 @@ export interface NetworkResult {
   readonly problems: readonly NetworkProblem[]
   /** Reasons the results may be wrong, such as malformed or unevaluated policies. */
   readonly incomplete: readonly string[]
-  /** False if `incomplete` has a reason or a source is unreadable. Every verdict is then unknown. */
+  /** False if `incomplete` is not empty or a required kind is unreadable. Every result is then unknown. */
   readonly isComplete: boolean
   readonly check?: ReachabilityResult | string
   readonly matrix?: NamespaceMatrix

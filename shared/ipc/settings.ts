@@ -68,7 +68,7 @@ export const settingsSchema = z.strictObject({
   tabs: tabsSchema,
   /** The tabs and dock of the other windows, by window index. */
   windows: z.record(z.string(), layoutSchema),
-  /** The contexts in the rail, in order, including those left open at exit. */
+  /** The contexts in the sidebar, in order, including those left open at exit. */
   rail: z.array(z.string()),
   /** Column visibility and pixel widths by kind, e.g. `apps/deployments`. */
   lists: z.record(

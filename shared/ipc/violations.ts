@@ -6,12 +6,15 @@ import { contextId, noParams, z } from './schemas.ts'
 export interface Violation extends OwnerRow {
   /** The number of results grouped into this row. `members` may be truncated. */
   readonly count?: number
-  /** Set on a summary row: the number of objects a rule was not evaluated for. `object` is blank. */
+  /**
+   * Set on a row that summarizes the objects that a rule was not evaluated for: the number of those objects.
+   * The row's `object` is blank.
+   */
   readonly objects?: number
 }
 
 export interface ViolationGroup {
-  /** The value of `group` in a query that lists the members. */
+  /** Pass this as the query's `group` to list the group's members. */
   readonly key: string
   readonly name: string
   /** The policy's engine. Empty for a namespace. */
@@ -32,12 +35,12 @@ export interface ViolationCap {
 
 export interface ViolationSources {
   readonly isLoading: boolean
-  /** Whether the cluster serves report or constraint kinds. */
+  /** Whether the cluster serves PolicyReports or Gatekeeper constraints. */
   readonly hasReports: boolean
   /** Why reported violations may be missing or outdated. */
   readonly gaps: readonly string[]
   readonly caps: readonly ViolationCap[]
-  /** The finished audit whose results are included. */
+  /** The ID of the completed audit whose results are included, or null. */
   readonly run: string | null
 }
 
@@ -48,9 +51,9 @@ export interface ViolationsView extends ViolationSources {
   /** The visible window. Either `rows` or `groups` is empty. */
   readonly rows: readonly Violation[]
   readonly groups: readonly ViolationGroup[]
-  /** Rows or groups that pass the filter. */
+  /** The number of rows or groups that match the filter. */
   readonly matching: number
-  /** Results in the scope, before the filter. */
+  /** The number of results before filtering. */
   readonly total: number
   readonly byEffect: Readonly<Partial<Record<AuditEffect, number>>>
   readonly newByEffect: ViolationsView['byEffect']
@@ -64,13 +67,13 @@ export interface ViolationCount {
   /** Empty for a cluster-scoped policy. */
   readonly namespace: string
   readonly binding?: string
-  /** Counted by top-level owner. */
+  /** The number of violations, counting each top-level owner once. */
   readonly count: number
   /** The number of violations reported by the cluster, excluding audit results. */
   readonly reported: number
-  /** The constraint has unlisted violations, so `reported` is a minimum. */
+  /** True if Gatekeeper truncated the constraint's violation list, so `reported` is a lower bound. */
   readonly isCapped?: boolean
-  /** Some results are errors, unknown or unlisted. */
+  /** True if the count may be too low, because some results are errors, unknown or truncated. */
   readonly isPartial: boolean
 }
 
@@ -82,7 +85,7 @@ const name = z.string().max(1024)
 
 const scope = z.strictObject({
   context: contextId,
-  /** The audit to include. The default is the context's latest audit without a draft. */
+  /** The ID of the audit to include. Defaults to the context's latest audit that used no draft policies. */
   run: z.string().max(100).optional(),
   /** Names of policies or constraints. */
   policies: z.array(name).max(2000).optional(),

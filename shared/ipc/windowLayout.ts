@@ -10,7 +10,7 @@ export function layoutOf(settings: Settings, window: number): WindowLayout {
   return { tabs, dock }
 }
 
-/** The change to the settings that saves parts of a window's layout. */
+/** Returns the settings patch that saves the given parts of a window's layout. */
 export function layoutPatch(
   settings: Settings,
   window: number,

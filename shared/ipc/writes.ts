@@ -314,7 +314,8 @@ export const writes = {
     z.strictObject({ context: contextId, ref: objectRef, kind: z.string().max(200), patch: text }),
   ),
   /**
-   * Executes a plan. `typed` must match the plan's confirmation text, if any.
+   * Executes a plan. `typed` is the text that the user entered, which must match the plan's confirmation
+   * text, if any. `only` lists the steps to send.
    * @throws AppError if the plan has expired, was already sent or is rejected
    */
   'writes.send': method<{ readonly run: string }>()(

@@ -67,7 +67,7 @@ export interface Failure extends Cause {
   readonly effect: Effect
   /** The unavailable Service or missing parameter behind the failure. */
   readonly dependency?: LinkedObject | undefined
-  /** The Service that a failing webhook calls, even if it looks ready. */
+  /** The Service that a failing webhook calls. Set even if the Service appears ready. */
   readonly service?: LinkedObject | null
   /**
    * Identifies the failing component in API errors: `webhook|NAME`, `policy|NAME`, or `KIND|NAME` for a CRD
@@ -79,6 +79,6 @@ export interface Failure extends Cause {
   readonly affected?: readonly LinkedObject[]
   readonly evidence?: readonly Evidence[]
   readonly remedy?: string | undefined
-  /** The key of the finding that has the fix. */
+  /** The key of the related finding that suggests a fix. */
   readonly finding?: string | undefined
 }

@@ -55,7 +55,7 @@ const tones: Readonly<Record<HealthState, Tone>> = {
   unknown: 'unknown',
 }
 
-/** The color and shape of a state. Null is neutral. */
+/** Returns the display tone for a health state, or null for neutral. */
 export function healthTone(state: HealthState | null): Tone | null {
   return state === null ? null : tones[state]
 }
@@ -88,7 +88,10 @@ const warningPattern =
 const failurePattern =
   /^(Lost|NotReady.*|Evicted|OOMKilled|Denied|False|Degraded|Unhealthy|Failed.*|Err[A-Z].*)$|(BackOff|Error)$/
 
-/** Flags problems in the status cells of kinds without health rules. Never `good`: the object was not checked. */
+/**
+ * Returns the tone for a status cell of a kind without health rules. Never returns `good`, because the text
+ * alone does not show that the object is healthy.
+ */
 export function statusTextTone(status: string): Tone | null {
   if (failurePattern.test(status)) return 'bad'
   return warningPattern.test(status) ? 'warning' : status === 'Unknown' ? 'unknown' : null

@@ -1,6 +1,7 @@
 /**
- * Health for kinds without a rule of their own. Conditions, state fields and replica counts each give
- * signals, and the strongest signal wins. This file must not name any kind or API group.
+ * Infers health for kinds that have no specific rule. Each condition, state field and replica count yields a
+ * signal, such as `failure` or `good`, and the signal with the highest priority wins. Keep this file
+ * independent of any kind or API group.
  */
 import {
   at,
@@ -24,7 +25,10 @@ interface Signal {
   readonly source: unknown
 }
 
-/** An object that is not ready is degraded, unless it reports being paused or in progress. */
+/**
+ * `absent` (not ready) ranks below `paused` and `activity`, so an unready object that is paused or
+ * progressing is not reported as degraded.
+ */
 const strength: Readonly<Record<KeywordClass, number>> = {
   failure: 6,
   paused: 5,
@@ -59,7 +63,8 @@ export function generalHealth(object: unknown): Health {
     generation,
     /^(complete|succe)/i.test(mainState(status)),
   )
-  // A condition such as Initialized describes one component, so an unrecognized phase takes priority.
+  // If the phase is unrecognized, only a summary condition such as Ready can mark the object healthy. A
+  // condition such as Initialized is not enough.
   const isUnrecognized = fields.some(candidate => candidate?.type === 'unknown')
   const signal = strongest([
     ...conditions.filter(
@@ -86,7 +91,10 @@ function strongest(signals: readonly (Signal | null)[]): Signal | null {
   return best
 }
 
-/** Only an empty status counts as unreported, because many kinds never have a status. */
+/**
+ * Whether the status exists but is still empty. A missing status does not count, because many kinds never
+ * have one.
+ */
 function isUnreported(object: unknown): boolean {
   const conditions = at(object, 'status', 'conditions')
   if (conditions !== undefined) return listOf(conditions).length === 0
@@ -123,7 +131,7 @@ function conditionSignals(
   const summaries = conditions.filter(isSummary)
   const isReady =
     summaries.length > 0 ? summaries.every(condition => statusOf(condition) === 'True') : isFinished
-  // The summary conditions come first, so that they give the reason when signals are equally strong.
+  // Put summary conditions such as Ready first, so that they supply the reason in a tie.
   return [...summaries, ...conditions.filter(condition => !isSummary(condition))].map(condition => {
     const signal = conditionSignal(condition)
     if (signal === null || (isReady && isMinor(condition, signal))) return null
@@ -226,7 +234,7 @@ function fieldSignals(source: Fields): readonly (Signal | null)[] {
     })
 }
 
-/** Conditions one level down, such as one list for each parent, and state objects such as `health.status`. */
+/** Reads signals from nested status fields, such as `parents[].conditions` and `health.status`. */
 function nestedSignals(status: Fields, generation: number): readonly (Signal | null)[] {
   const signals: (Signal | null)[] = []
   for (const name of Object.keys(status).slice(0, maxEntries)) {

@@ -1,4 +1,4 @@
-/** Corrections to the general rules for widely used projects. */
+/** Health rules for popular projects whose objects `generalHealth` would misclassify. */
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { generalHealth, waitingForStatus } from './healthGeneral.ts'
 import { conditionOf, health, withDetails } from './healthRules.ts'
@@ -7,7 +7,7 @@ import type { Health, HealthState } from './types.ts'
 
 type Rule = (object: unknown) => Health
 
-/** For kinds whose controller always writes a status. Other kinds without a status have no health. */
+/** For kinds whose controller always writes a status: reports a missing status as "Waiting for status". */
 const reportsStatus: Rule = object => {
   const general = generalHealth(object)
   return general.state === null && general.ready === '' ? waitingForStatus : general

@@ -43,7 +43,7 @@ export const workloadKinds: readonly KindName[] = workloads
   .map(({ group, kind }) => ({ group, kind }))
   .concat(kinds.pod)
 
-/** The workload kinds in sidebar order, except those that store another kind's revisions. */
+/** The workload kinds in sidebar order, excluding revision kinds such as ReplicaSet. */
 export const primaryWorkloads: readonly KindInfo[] = workloads.filter(
   ({ kind }) => !workloads.some(({ revisionKind }) => revisionKind?.kind === kind),
 )

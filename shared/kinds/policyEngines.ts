@@ -1,4 +1,7 @@
-/** Registry entries for Kyverno and Gatekeeper. Generated native policies are found by their owner references. */
+/**
+ * Registry entries for Kyverno and Gatekeeper kinds. The Kubernetes admission policies that they generate are
+ * found through owner references.
+ */
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { health, withDetails } from './healthRules.ts'
 import { kindsIn, namespaceOf, type Reference, referenceByName } from './lookup.ts'

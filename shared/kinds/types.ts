@@ -5,7 +5,10 @@ import type { KindName, Reference } from './lookup.ts'
 export const navGroups = ['Workloads', 'Networking', 'Config', 'Storage', 'RBAC', 'Cluster', 'More'] as const
 export type NavGroup = (typeof navGroups)[number]
 
-/** Operations that depend on the kind. Scale, labels, annotations and delete come from discovery. */
+/**
+ * Operations that only some kinds support. Support for scale, labels, annotations and delete is read from API
+ * discovery instead.
+ */
 export type KindOperation =
   | 'restart'
   | 'pause'
@@ -57,13 +60,13 @@ export interface KindEntry {
   /** Custom resources default to the general rules in `healthGeneral.ts`. */
   readonly health?: (object: KubeObject) => Health
   /**
-   * Gets the same state as `health` from the Table cells. Use it for kinds with many objects. Without it,
-   * lists request the full object with each row.
+   * Computes the same state as `health`, but from Table cells. Set it for kinds with many objects, because
+   * lists otherwise request the full object for each row.
    */
   readonly rowHealth?: (cell: CellText, finalPhase?: string) => Health
   /** Condition types that should be True (positive) or False (negative), if their names do not show it. */
   readonly conditions?: { readonly positive?: readonly string[]; readonly negative?: readonly string[] }
-  /** The starter manifest below `metadata`. See `starters.ts`. */
+  /** The template for a new object, without `apiVersion`, `kind` and `metadata`. See `starters.ts`. */
   readonly starter?: string
   /** The Overview's label for objects that have no health state. */
   readonly idleLabel?: string
@@ -72,8 +75,8 @@ export interface KindEntry {
   /** Pod specs can reference this kind, so `usedBy` includes every workload kind. */
   readonly isUsedByPods?: boolean
   /**
-   * Path to the Pod template. Empty for a Pod, which is its own template. In the Workloads group, it adds
-   * the kind to Overview, Network and the map.
+   * The path to the Pod template, or an empty path for a Pod. Workload kinds that set it appear in the
+   * Overview, Network and map views.
    */
   readonly podTemplate?: readonly string[]
   /** The objects that this one references or selects, in addition to those in its Pod template. */
@@ -86,14 +89,17 @@ export interface KindEntry {
   readonly fieldSelectors?: Readonly<Record<string, readonly string[]>>
   /** The kinds that its controller creates. Without it, a custom resource can own any kind. */
   readonly owns?: readonly KindName[]
-  /** In menu order. */
+  /** The supported operations, in menu order. */
   readonly operations?: readonly KindOperation[]
   readonly streams?: readonly StreamActionId[]
   /** The actions that do not apply to a list row in its current state. */
   readonly inapplicable?: (cell: CellText, health: Health | undefined) => readonly ActionId[]
   /** Lowercase names of Table columns that contain ages although their type is not `date`. */
   readonly ageColumns?: readonly string[]
-  /** A duration column that keeps counting only while another column has this value. */
+  /**
+   * The duration in the `age` column keeps increasing only while `column` equals `value`, as for a running
+   * Job.
+   */
   readonly tickingWhile?: { readonly age: string; readonly column: string; readonly value: string }
 }
 

@@ -20,8 +20,8 @@ export const serviceAccountGroups = (namespace: string): readonly string[] => [
 ]
 
 /**
- * A user as the API server sees it when it is impersonated with these groups. A ServiceAccount gets its own groups
- * only if none are given. Source: apiserver, pkg/endpoints/filters/impersonation.
+ * Adds the groups that the API server assigns to an impersonated user. A ServiceAccount gets its default
+ * groups only if `groups` is empty. Source: apiserver, pkg/endpoints/filters/impersonation.
  */
 export function withImplicitGroups(username: string, groups: readonly string[] = []): User {
   const account = parseServiceAccountUsername(username)

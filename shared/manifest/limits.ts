@@ -7,7 +7,7 @@ export const manifestLimits = {
   characters: 16_000_000,
   /** Keys, scalars and collections, also after alias expansion. */
   nodes: 600_000,
-  /** Line breaks inside strings. Each is a line of a preview or a diff. */
+  /** Line breaks inside string values, each of which adds a line to previews and diffs. */
   lines: 1_000_000,
   documents: 50_000,
   depth: 400,

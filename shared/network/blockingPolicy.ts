@@ -10,7 +10,10 @@ import type { NetworkRef } from './refs.ts'
 
 export interface BlockingPolicy {
   readonly direction: Direction
-  /** The denying policy with the most rules, since a default-deny policy is rarely the culprit. */
+  /**
+   * The denying policy. If there are several, this is the one with the most rules, because a default-deny
+   * policy is rarely the cause.
+   */
   readonly policy: NetworkRef
   /** The Pods' ports, such as `TCP 8080`. */
   readonly ports: string

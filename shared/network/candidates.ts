@@ -1,10 +1,13 @@
-/** Prunes pairs that are certainly denied, so work scales with the number of allowed connections. */
+/**
+ * Skips pairs of peers that are definitely denied, so that the work scales with the number of allowed
+ * connections.
+ */
 import type { Endpoint } from './matching.ts'
 import { cached, type NetworkModel, type Peer } from './model.ts'
 
 /**
- * Returns a function that gives, in ascending order, the positions in `to` that a source may reach.
- * Every other pair has no allowed or uncertain port.
+ * Returns a function that lists the indexes in `to` that a source might reach, in ascending order. All other
+ * targets are denied on every port.
  */
 export function candidateTargets(
   model: NetworkModel,

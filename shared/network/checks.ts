@@ -121,8 +121,8 @@ export function allowedPeers(
 }
 
 /**
- * The API server's address is unknown, so accept any IP block, a tunnel Pod or OpenShift's host-network
- * label.
+ * Whether the selector could match the API server, whose address is unknown. True for any IP block, tunnel
+ * Pods such as konnectivity, and OpenShift's host-network label.
  */
 function couldBeApiServer(model: NetworkModel, selector: PeerSelector): boolean {
   if (selector.type !== 'pods' || selector.namespaces.some(({ key }) => key.endsWith('/host-network')))

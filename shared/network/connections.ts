@@ -52,7 +52,10 @@ export function* connections(model: NetworkModel, filter: ConnectionFilter = {})
     yield { from: source, to: target, ...result }
 }
 
-/** The pairs that have a result. External ranges with the same result object are merged into CIDR blocks. */
+/**
+ * Evaluates each source and target pair, and skips those for which `evaluate` returns false. External address
+ * ranges with the same result are merged into CIDR blocks.
+ */
 function* pairs<Result>(
   from: readonly Peer[],
   to: readonly Peer[],
@@ -94,7 +97,10 @@ function* pairs<Result>(
 
 export type Reach = 'all' | 'some' | 'none' | 'unknown'
 
-/** `unknown` if no port is certainly allowed but one may be. */
+/**
+ * Classifies an outcome by how many ports it allows. Returns `unknown` if only uncertain ports might be
+ * allowed.
+ */
 export function reachOf({ allowed, uncertain }: Outcome): Reach {
   const certain = subtract(allowed, uncertain)
   if (certain.length === 0) return uncertain.length === 0 ? 'none' : 'unknown'
@@ -109,11 +115,13 @@ export function sharesNode(from: Peer, to: Peer): boolean {
 export interface NamespaceMatrix {
   /** Sorted. The last entry is empty and represents external addresses. */
   readonly namespaces: readonly string[]
-  /** `cells[from][to]` counts the pairs of peers by their reach. */
+  /** `cells[from][to]` counts how many pairs of peers can connect on all, some, no or unknown ports. */
   readonly cells: readonly (readonly Readonly<Record<Reach, number>>[])[]
 }
 
-/** Unless `isComplete`, every pair is unknown. */
+/**
+ * Summarizes connectivity between namespaces. If `isComplete` is false, every pair is reported as unknown.
+ */
 export function namespaceMatrix(model: NetworkModel, isComplete = true): NamespaceMatrix {
   const groups = Map.groupBy(model.workloads, ({ ref }) => ref.namespace)
   const namespaces = [...[...groups.keys()].sort(), '']

@@ -5,7 +5,10 @@ import { allPorts } from './ports.ts'
 import { intersect, type Ranges, subtract, union, unionAll } from './ranges.ts'
 import type { PodFacts } from './workloads.ts'
 
-/** A policy that selects the Pod, with how its rules match the other end. */
+/**
+ * A policy that applies to a Pod. `subjectMatch` is whether the policy selects that Pod, and each rule's
+ * `match` is whether the rule matches the remote peer.
+ */
 export interface AppliedPolicy {
   readonly policy: NetworkPolicy
   readonly selects: Match
@@ -15,14 +18,17 @@ export interface AppliedPolicy {
 export interface Step {
   readonly action: Action
   readonly ports: Ranges
-  /** Multiple policies for NetworkPolicy isolation; empty for the default allow. */
+  /**
+   * The policies that cause this action. A NetworkPolicy default deny lists every policy that selects the
+   * Pod, and the default allow lists none.
+   */
   readonly policies: readonly NetworkPolicy[]
   readonly rule: NetworkRule | null
   readonly uncertainty: string
 }
 
 export interface Outcome {
-  /** Ports allowed under the most likely interpretation of each uncertain match. */
+  /** The allowed ports, assuming that each uncertain selector match has its most likely result. */
   readonly allowed: Ranges
   /** Ports that may be either allowed or denied. */
   readonly uncertain: Ranges
@@ -30,7 +36,10 @@ export interface Outcome {
 
 const tieMessage = 'Another policy has the same priority, so the network plugin chooses between them.'
 
-/** Every step that may decide a port. `policies` is sorted by priority. */
+/**
+ * Lists the allow, deny and pass decisions in evaluation order, each with the ports it covers. A port can be
+ * both allowed and denied if a match is uncertain. `policies` must be sorted by priority.
+ */
 export function possibleSteps(
   policies: readonly AppliedPolicy[],
   destination: PodFacts | null,
@@ -51,7 +60,7 @@ export function evaluatePolicies(policies: readonly AppliedPolicy[], destination
   const steps = possibleSteps(policies, destination)
   const uncertain = intersect(portsWith('allow', steps), portsWith('deny', steps))
   if (uncertain.length === 0) return { allowed: portsWith('allow', steps), uncertain }
-  // Resolve each uncertain match to its likely value, and break ties by order.
+  // Evaluate again with each uncertain match set to its most likely result. List order breaks priority ties.
   const likely = policies
     .filter(({ selects }) => selects.matches)
     .map(({ policy, rules }, priority) => ({
@@ -62,7 +71,10 @@ export function evaluatePolicies(policies: readonly AppliedPolicy[], destination
   return { allowed: portsWith('allow', possibleSteps(likely, destination)), uncertain }
 }
 
-/** Adds the steps of one policy's rules, and returns the ports that they certainly match. */
+/**
+ * Appends a step for each of the policy's rules that may match. Returns the ports that definitely match a
+ * rule.
+ */
 function applyRules(
   { policy, selects, rules }: AppliedPolicy,
   remaining: Ranges,
@@ -124,7 +136,10 @@ function applyOrderedTier(
   return union(remaining, passed)
 }
 
-/** NetworkPolicies are additive and deny all else. Returns the ports that may reach the next tier. */
+/**
+ * A port is allowed if any NetworkPolicy allows it, and denied otherwise. Returns the ports that may reach
+ * the next tier.
+ */
 function applyNamespaceTier(
   policies: readonly AppliedPolicy[],
   remaining: Ranges,
@@ -132,7 +147,8 @@ function applyNamespaceTier(
   steps: Step[],
 ): Ranges {
   if (policies.length === 0) return remaining
-  // A policy that only probably selects the Pod is assumed to, so the ports it allows are not denied.
+  // If no policy definitely selects the Pod (for example, with hostNetwork), treat likely matches as
+  // definite. Otherwise, the ports that they allow would also be reported as denied.
   const isIsolated = policies.some(({ selects }) => selects === definiteMatch)
   const assumeSelected = (applied: AppliedPolicy): AppliedPolicy =>
     isIsolated || !applied.selects.matches ? applied : { ...applied, selects: definiteMatch }

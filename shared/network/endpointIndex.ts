@@ -19,7 +19,10 @@ export class EndpointIndex {
     }
   }
 
-  /** The endpoints that match or may match. They keep their order unless a requirement has several values. */
+  /**
+   * Returns the endpoints that the selector matches or might match. The original order is preserved unless a
+   * selector requirement has several values.
+   */
   matching(selector: PeerSelector, tier: Tier): readonly Endpoint[] {
     const key = JSON.stringify([selector, tier])
     const found =

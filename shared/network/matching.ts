@@ -4,7 +4,10 @@ import type { NetworkRule, PeerSelector, Tier } from './policies.ts'
 import { covers, intersect, overlaps, type Ranges } from './ranges.ts'
 import type { PodFacts } from './workloads.ts'
 
-/** One end of a connection: Pods that all policies treat alike, or external addresses. */
+/**
+ * The source or destination of a connection: either external addresses, or a group of Pods that no policy
+ * distinguishes.
+ */
 export interface Endpoint {
   readonly addresses: Ranges
   /** Null for external addresses. */
@@ -15,7 +18,10 @@ export interface Endpoint {
   readonly namespaceLabels: Labels
 }
 
-/** If `uncertainty` is set, `matches` is only the most likely result. */
+/**
+ * The result of matching a selector. If `uncertainty` is not empty, `matches` is a best guess and
+ * `uncertainty` explains why.
+ */
 export interface Match {
   readonly matches: boolean
   readonly uncertainty: string
@@ -72,7 +78,10 @@ export function matchPeer(selector: PeerSelector, tier: Tier, endpoint: Endpoint
   }
 }
 
-/** Whether the source is the target Pods' own node, from which ingress is always allowed. */
+/**
+ * Returns whether the source is the node of all, some or none of the target Pods. A Pod always accepts
+ * traffic from its own node.
+ */
 export function onSameNode(source: Endpoint, { pod }: Endpoint): 'all' | 'some' | 'none' {
   if (source.pod?.isHostNetwork === false || pod === null || pod.isHostNetwork) return 'none'
   const from = source.pod?.nodes ?? source.addresses

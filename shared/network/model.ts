@@ -52,7 +52,10 @@ export interface Workload extends Peer {
   readonly ref: NetworkRef
 }
 
-/** Outcomes for one endpoint and direction, in a tree keyed by how each rule matches the other end. */
+/**
+ * Caches outcomes for one endpoint and direction. Each tree level is keyed by whether one rule matches the
+ * remote peer, so peers that match the same rules share an outcome.
+ */
 interface OutcomeTree {
   readonly next: Map<Match | string, OutcomeTree>
   outcome?: Outcome
@@ -63,7 +66,7 @@ interface Subject {
   readonly rules: readonly {
     readonly rule: NetworkRule
     readonly tier: Tier
-    /** Cached match results, indexed by the peer endpoint's number in `#indexes`. */
+    /** Cached match results, indexed by the remote endpoint's ID in `#endpointIds`. */
     readonly matches: Match[]
   }[]
   readonly hasNamedPorts: boolean
@@ -82,18 +85,18 @@ export const isNetworkPolicy = (object: KubeObject): boolean => hasKind(policyKi
 export class NetworkModel {
   readonly policies: readonly NetworkPolicy[]
   readonly workloads: readonly Workload[]
-  /** All Pods and workloads, including those that are listed under an owner. */
+  /** All Pods and workloads, before they are grouped by top-level owner. */
   readonly facts: readonly WorkloadFacts[]
   readonly services: readonly KubeObject[]
   /** Objects that may affect the results but are not evaluated. */
   readonly unevaluated: readonly NetworkRef[]
-  /** IPv4, and IPv6 if a policy or Pod uses it. */
+  /** All IPv4 addresses, plus all IPv6 addresses if a policy or Pod uses IPv6. */
   readonly addressSpace: Ranges
   readonly #bounds: readonly bigint[]
   readonly #index: EndpointIndex
   readonly #workloadByEndpoint: ReadonlyMap<Endpoint, Workload>
   readonly #onHostNetwork: readonly Endpoint[]
-  /** The policies whose subject may match, for either direction, by priority. */
+  /** The policies that may select each endpoint, sorted by priority. */
   readonly #policiesByEndpoint = new Map<Endpoint, NetworkPolicy[]>()
   readonly #subjects = { ingress: new Map<Endpoint, Subject>(), egress: new Map<Endpoint, Subject>() }
   readonly #sharedSubjects = new Map<string, Subject>()
@@ -167,14 +170,20 @@ export class NetworkModel {
     })
   }
 
-  /** Returns the only Pods that `endpoint` might connect with, or null if that could be most Pods. */
+  /**
+   * Returns the candidate Pods that `endpoint` might connect with. Returns null if the policies rule out too
+   * few Pods for the list to be useful.
+   */
   possiblePeers(direction: Direction, endpoint: Endpoint): readonly Endpoint[] | null {
     const subject = this.#subject(direction, endpoint)
     if (subject.possiblePeers === undefined) subject.possiblePeers = this.#possiblePeers(direction, subject)
     return subject.possiblePeers
   }
 
-  /** If the catch-all rules alone deny a Pod, only Pods matched by another rule can be allowed. */
+  /**
+   * Collects the Pods that specific rules match. Returns null if traffic can be allowed without matching a
+   * specific rule.
+   */
   #possiblePeers(direction: Direction, { policies, rules }: Subject): readonly Endpoint[] | null {
     const catchAll = rules.map(({ rule }) => rule).filter(({ peers }) => peers.some(matchesEveryPod))
     if (catchAll.some(({ namedPorts }) => namedPorts.length > 0)) return null
@@ -209,7 +218,10 @@ export class NetworkModel {
     })
   }
 
-  /** The ports on which some endpoint of `from` reaches some endpoint of `to`. Equal outcomes are the same object. */
+  /**
+   * Returns the ports on which any endpoint of `from` can reach any endpoint of `to`. Outcomes are interned,
+   * so they can be compared by identity.
+   */
   connection(from: Peer, to: Peer): Outcome {
     let result: Outcome | undefined
     for (const source of from.endpoints)
@@ -238,7 +250,7 @@ export class NetworkModel {
     )
   }
 
-  /** The steps that decide one direction of `subject`'s traffic with `other`. */
+  /** Returns the policy decisions for the ingress or egress traffic between `subject` and `other`. */
   steps(direction: Direction, subject: Endpoint, other: Endpoint): readonly Step[] {
     return possibleSteps(
       this.#applied(direction, subject, other),
@@ -251,7 +263,7 @@ export class NetworkModel {
     return this.#subject(direction, endpoint).policies.map(({ policy }) => policy)
   }
 
-  /** The outcome of one direction of `endpoint`'s traffic with `other`. */
+  /** Returns the ports that the ingress or egress policies of `endpoint` allow for `other`. */
   outcome(direction: Direction, endpoint: Endpoint, other: Endpoint): Outcome {
     const { policies, rules, hasNamedPorts, tree } = this.#subject(direction, endpoint)
     if (policies.length === 0) return allowAll
@@ -292,7 +304,7 @@ export class NetworkModel {
         matches: cached(this.#matches, rule, () => []),
       })),
     )
-    // Endpoints that the same policies select share their outcomes.
+    // Endpoints that are selected by the same policies share one cache entry.
     const key = [
       direction,
       ...policies.map(({ policy, selects }) => refId(policy.ref) + selects.uncertainty),
@@ -329,7 +341,7 @@ export function cached<Key, Value>(map: Map<Key, Value>, key: Key, create: () =>
   return map.get(key) ?? store(map, key, create())
 }
 
-/** The hot loops use this instead of `cached`, which would allocate a closure for each pair. */
+/** Hot loops use this instead of `getOrCreate`, which would allocate a closure on each call. */
 function store<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): Value {
   map.set(key, value)
   return value

@@ -38,7 +38,7 @@ export interface Decision {
   readonly policies: readonly NetworkRef[]
   readonly field: string
   readonly ruleName: string
-  /** Why the decision may not apply. Empty if it is certain. */
+  /** Explains why the decision is uncertain, such as a malformed rule. Empty if it is certain. */
   readonly doubt: string
 }
 
@@ -99,7 +99,10 @@ function clusterAddresses({ spec }: KubeObject): Ranges {
   return unionAll(addresses.map(address => parseBlock(stringOf(address)) ?? []))
 }
 
-/** `NAME` and `NAMESPACE/NAME` are accepted if only one workload, or else one Service, has that name. */
+/**
+ * Expands `NAME` or `NAMESPACE/NAME` to a full ID if it matches exactly one workload. Services are searched
+ * if no workload matches.
+ */
 function fullName(model: NetworkModel, text: string): string {
   const filterByName = (refs: readonly NetworkRef[]): readonly NetworkRef[] =>
     refs.filter(({ namespace, name }) => text === name || text === `${namespace}/${name}`)

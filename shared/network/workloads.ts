@@ -111,7 +111,7 @@ function containerPort(entry: unknown): readonly ContainerPort[] {
 
 export interface GroupedWorkload {
   readonly ref: NetworkRef
-  /** Pods that all selectors treat alike are merged. Most workloads have one entry. */
+  /** Pods that no selector distinguishes share one entry, so most workloads have only one. */
   readonly pods: readonly PodFacts[]
 }
 
@@ -153,7 +153,7 @@ export function portsKey({ ports }: PodFacts): string {
   return ports.map(({ name, port }) => `${name}:${port[0]}`).join()
 }
 
-/** The topmost known owner of a Pod or workload, which is the name under which it is listed. */
+/** Returns the top-level owner of the first Pod or workload that matches, or null if none matches. */
 export function findTopOwner(
   all: readonly WorkloadFacts[],
   isNamed: (ref: NetworkRef) => boolean,

@@ -27,7 +27,10 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
   }
 }
 
-/** Removes the rules that an owned role covers. Unchanged lists keep their identity for memoization. */
+/**
+ * Returns a memoized function that removes the rules that are already covered by `owned`. It returns the same
+ * array if nothing is removed, so that later calls hit the cache.
+ */
 function createSubtractor(
   covers: (owned: Rules) => (rule: BoundRule) => boolean,
 ): (rules: Rules, owned: Rules) => Rules {
@@ -80,7 +83,10 @@ export function createGapFinder(
   }
 }
 
-/** Lists subjects whose permissions changed. Access retained through an implicit group is not lost. */
+/**
+ * Lists the subjects whose permissions changed. A permission does not count as lost if the subject still has
+ * it through a group such as `system:authenticated`.
+ */
 export function changedPermissions(before: AccessModel, after: AccessModel): readonly PermissionChange[] {
   let nextId = 0
   const idOfText = memoize((_text: string) => nextId++)

@@ -32,7 +32,7 @@ export interface EscalationPath {
   readonly isDefault: boolean
 }
 
-/** A list is null if it could not be read. */
+/** The Pods and token Secrets that belong to ServiceAccounts. A list is null if it could not be read. */
 export interface AccountUses {
   readonly pods: readonly AccountUse[] | null
   readonly tokens: readonly AccountUse[] | null
@@ -82,7 +82,10 @@ export function escalationPaths(
   return paths
 }
 
-/** The bound subjects. A group of ServiceAccounts is also represented by its `default` account. */
+/**
+ * Returns all subjects that appear in bindings. For a `system:serviceaccounts` group, also adds the `default`
+ * ServiceAccount as a representative member.
+ */
 function candidates(model: AccessModel): readonly RbacSubject[] {
   const subjects = model.subjects().flatMap((subject): readonly RbacSubject[] => {
     const match = subject.kind === 'Group' ? /^system:serviceaccounts(?::(.+))?$/.exec(subject.name) : null

@@ -25,14 +25,14 @@ export interface EscalationContext {
   readonly execVerbs: readonly string[]
 }
 
-/** Each inner list is a set of permissions that is enough on its own. */
+/** Alternative sets of permissions. A subject needs every permission in any one set. */
 type Alternatives = readonly (readonly AccessRequest[])[]
 
 export interface EscalationRule {
   readonly id: string
   /** Completes "The subject can …". */
   readonly summary: string
-  /** The verbs and resources of the permissions that the rule can need. Only roles that have one are searched. */
+  /** The verbs and resources that this escalation can involve. Roles that grant none of them are skipped. */
   readonly uses: { readonly verbs: readonly string[]; readonly resources: readonly string[] }
   /**
    * Returns the permission sets that allow escalating to `target`. The target `system:masters` means becoming
@@ -66,13 +66,19 @@ const forAccounts =
   (target, context) =>
     target.kind === 'ServiceAccount' ? needs(target, context) : []
 
-/** Full control of a ServiceAccount's namespace gives control of the account. */
+/**
+ * For escalations that take over a whole scope: the cluster if the target is `system:masters`, or the
+ * namespace if it is a ServiceAccount.
+ */
 const byScope =
   (needs: (namespace: string, context: EscalationContext) => Alternatives): EscalationRule['needs'] =>
   (target, context) =>
     isMasters(target) || target.kind === 'ServiceAccount' ? needs(target.namespace, context) : []
 
-/** The names that a subject's rules restrict a verb to, and the empty name for no restriction. */
+/**
+ * Returns the `resourceNames` of the subject's rules for a verb and resource, plus an empty name that
+ * represents any object.
+ */
 function getResourceNames(
   verb: string,
   resource: string,
@@ -100,7 +106,10 @@ function writeRequests(
   )
 }
 
-/** Returns the first name plus any in the subject's `resourceNames`. The rest are equivalent. */
+/**
+ * Returns the first object's name and those listed in the subject's `resourceNames`. RBAC treats all other
+ * names the same, so they need no check.
+ */
 function representativeNames(
   uses: readonly AccountUse[],
   { bindings }: EscalationContext,

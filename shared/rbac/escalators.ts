@@ -1,4 +1,7 @@
-/** A subject with a sensitive permission. Indexing these keeps the search for each target small. */
+/**
+ * A subject that has a permission that could be used for privilege escalation. Only these subjects are
+ * searched.
+ */
 
 import { type EscalationContext, type EscalationRule, escalationRules } from './escalationRules.ts'
 import type { AccessModel, Binding } from './model.ts'
@@ -83,8 +86,8 @@ export class Escalators {
   }
 
   /**
-   * Returns the subjects that might escalate to `target`, skipping those already returned for an equivalent
-   * target. Targets of the same shape differ only by namespace and resource names.
+   * Returns the subjects that might escalate to `target`. If a similar target in the same namespace was
+   * already searched, only subjects whose `resourceNames` match this target can give a new result.
    */
   getCandidates(target: RbacSubject, { pods, tokens, isAdmin }: TargetFacts): ReadonlySet<Escalator> {
     const shape = [target.kind, target.name === 'system:masters', isAdmin, pods.length > 0, tokens.length > 0]

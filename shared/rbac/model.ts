@@ -84,7 +84,10 @@ export class AccessModel {
   readonly bindings: readonly Binding[]
   /** Objects with a malformed field. Results may omit the access they grant. */
   readonly malformed: { readonly ref: RbacRef; readonly field: string }[] = []
-  /** The bound default ClusterRoles that are missing from manifests, although every cluster has them. */
+  /**
+   * Default ClusterRoles, such as `view`, that bindings reference but the input does not contain. A real
+   * cluster always has them.
+   */
   readonly absentDefaultRoles = new Set<string>()
   readonly #roles: ReadonlyMap<string, KubeObject>
   readonly #rules = new Map<KubeObject, readonly BoundRule[]>()
@@ -218,7 +221,10 @@ export class AccessModel {
       flag('aggregationRule')
   }
 
-  /** A manifest of an aggregated role has no rules yet, so they are collected as the controller would. */
+  /**
+   * Returns a role's rules. An aggregated ClusterRole from a manifest has no rules yet, so they are collected
+   * as the aggregation controller would.
+   */
   #resolveRules(role: KubeObject): readonly BoundRule[] {
     const cached = this.#rules.get(role)
     if (cached !== undefined) return cached
@@ -234,7 +240,7 @@ export class AccessModel {
     return rules
   }
 
-  /** The roles with rules of their own that an aggregation rule selects, directly or through other roles. */
+  /** Returns the ClusterRoles that contribute rules to an aggregated role, following nested aggregation. */
   #sources(role: KubeObject, seen: Set<KubeObject>): readonly KubeObject[] {
     const selectors = listAt(role, 'aggregationRule', 'clusterRoleSelectors').map(readSelector)
     if (selectors.length === 0) return []

@@ -7,7 +7,10 @@ import type { RoleRule } from './roleRule.ts'
 import type { AccessRequest, RbacSubject } from './subjects.ts'
 import { breakDownRule } from './userRules.ts'
 
-/** A rule in a namespace, or cluster-wide if it is empty. `grant` is null if the source is unknown. */
+/**
+ * A rule and the namespace where it applies (empty for cluster-wide). `grant` is null if the granting binding
+ * is unknown.
+ */
 export interface ScopedRule {
   readonly namespace: string
   readonly rule: RoleRule

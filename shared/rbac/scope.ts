@@ -6,14 +6,16 @@ export const virtualResources = ['users', 'groups', 'uids', 'userextras', 'signe
 
 export const apiVerbs = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection']
 
-/** Other verbs, such as `bind` on a ClusterRole, are checked in the namespace of the object that needs them. */
+/**
+ * Verbs that are authorized cluster-wide for a cluster-scoped resource. Other verbs can be namespaced: `bind`
+ * on a ClusterRole is checked in the RoleBinding's namespace.
+ */
 const clusterVerbs = [...apiVerbs, '*', 'escalate', 'impersonate']
 const objectVerbs = ['get', 'update', 'patch', 'delete']
 
 /**
- * Where the API server authorizes a request, and so which RoleBindings count. `self`: a request for one Namespace is
- * authorized within that namespace.
- *
+ * Returns the scope in which a request is authorized, which determines the RoleBindings that apply. `self`
+ * means that a request for a Namespace is authorized in that same namespace.
  * @param info undefined if discovery does not list the resource
  */
 export function scopeOf(

@@ -58,7 +58,10 @@ export function subjectKeysOf({ username, groups }: Subject): readonly string[] 
   return [...(username === '' ? [] : [userSubject(username)]), ...groups.map(groupSubject)].map(subjectKey)
 }
 
-/** Returns a subject's user info with implicit groups. A group is treated as an unnamed member. */
+/**
+ * Returns a subject's user info with implicit groups. A Group subject becomes a user with an empty name who
+ * belongs to that group.
+ */
 export function identityOfSubject({ kind, name, namespace }: RbacSubject): Subject {
   if (kind !== 'Group')
     return withImplicitGroups(kind === 'User' ? name : serviceAccountUsername(namespace, name))

@@ -24,8 +24,10 @@ export class RequestBudget {
   }
 
   /**
-   * Like `Clock.after`, but then also waits for its turn to send `requests` requests.
-   * @param group tasks of one group share a turn, so that many of them cannot crowd out other tasks
+   * Runs a task after `delayMs`, or later if the rate limit requires it.
+   * @param requests the number of requests that the task sends
+   * @param group after a task runs, others in its group move to the back of the queue, so one group cannot
+   * starve the rest
    */
   after(delayMs: number, requests: number, run: () => void, group?: string): Timer {
     const task = { requests, run, group }

@@ -51,7 +51,7 @@ interface ActiveContext {
   readonly stop: () => void
 }
 
-/** The period over which wake-ups are spread. */
+/** After a wake-up, reconnects are staggered over this period. */
 const wakeSpreadMs = 800
 
 /** Manages the open contexts and their connection state. */
@@ -198,7 +198,7 @@ export class Contexts implements OpenContexts {
         return keepIfUnchanged(change, { type: 'broken', reason: latest.body, since })
       if (change?.type === 'gone') return change
       const renamedTo = this.#findRenamed(active)
-      // A listed context may now have the same short name.
+      // Mark the label as removed, because another context may now have the same short name.
       const entry = { ...active.entry, label: `${active.entry.label} · removed`, subtitle: 'removed' }
       return { type: 'gone', entry, since, ...(renamedTo === null ? {} : { renamedTo }) }
     }

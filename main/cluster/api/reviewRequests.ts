@@ -1,5 +1,3 @@
-/** Authentication and authorization review requests. Each function throws AppError on failure. */
-
 import {
   type ApiRequest,
   accessReviewRequest,

@@ -44,9 +44,9 @@ interface ReviewsOptions {
 }
 
 /**
- * Caches the access reviews of one view or trace and refreshes those in use every minute. Views read outcomes
- * and then call `flush`; traces call `request`. If a review of another user is forbidden, such reviews pause
- * for a minute.
+ * Caches access reviews and repeats those in use every minute. Callers either read outcomes and then call
+ * `flush` to send the missing reviews, or pass a batch to `request`. If the server forbids reviewing another
+ * user, such reviews pause for a minute.
  */
 export class Reviews {
   readonly #session: ClusterSession

@@ -6,8 +6,8 @@ import { ownValue } from '#shared/kube/index.ts'
 const hues = 'blue orange purple green red orange blue purple green red green gray'.split(' ')
 
 /**
- * Assigns initials and colors across all listed contexts, so that opening or closing one does not change the
- * others.
+ * Assigns each context the initials and color of its icon tile. Considers all listed contexts, so that
+ * opening or closing one does not change the others.
  */
 export function withTiles(
   entries: readonly ContextEntry[],

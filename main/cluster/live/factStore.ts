@@ -7,13 +7,16 @@ import type {
 } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 
-/** There are usually few distinct states. Strings beyond this limit are not interned. */
+/** String values such as Pod phases repeat often, so up to this many distinct strings are interned. */
 const maxInterned = 1000
 
 /** Returns a cell's text by lowercase column name, or '' if there is no such column. */
 export type CellGetter = (column: string) => string
 
-/** Extracts the needed fields from an object. Returns null to skip the object. */
+/**
+ * Reduces an object to the small value (the "fact") to store, such as its phase. Returns null to skip the
+ * object.
+ */
 export type FactExtractor<Fact> = (item: ReceivedItem, cell: CellGetter) => Fact | null
 
 /** Stores one small value (a fact) per object instead of the whole object, to save memory. */
@@ -134,7 +137,7 @@ function cellText(value: unknown): string {
   return typeof value === 'number' || typeof value === 'boolean' ? String(value) : ''
 }
 
-/** Creates a store type. Callers that pass the same instance to `watches.share` share one store. */
+/** Callers that pass the same factory instance to `watches.share` share one store. */
 export function factStores<Fact>(
   format: WatchFormat,
   extract: FactExtractor<Fact>,

@@ -30,8 +30,8 @@ interface WatchHandle<Fact> {
 }
 
 /**
- * Watches a kind once it appears in discovery. Falls back to per-namespace watches if the cluster-wide list
- * is forbidden.
+ * Watches a kind once it appears in discovery, and keeps one small extracted value (a "fact") per object.
+ * Falls back to per-namespace watches if the cluster-wide list is forbidden.
  */
 export class KindWatch<Fact> {
   readonly #options: KindWatchOptions

@@ -28,7 +28,10 @@ const initialDebounceMs = 60
 /** Certificates expire without a watch event, so views are also recomputed periodically. */
 const refreshMs = 60_000
 
-/** A stream whose value is recomputed after its inputs change, and sent only when it differs. */
+/**
+ * Recomputes a value when its watched inputs change. If the value differs, calls `notify` so that the
+ * subscriber can fetch it with `take()`.
+ */
 export class LiveView implements KindWatchOptions {
   readonly api: ApiClient
   readonly watches: LiveViewOptions['watches']
@@ -132,7 +135,7 @@ export class LiveView implements KindWatchOptions {
     this.#isClosed = true
     this.#timer?.cancel()
     this.#refreshTimer?.cancel()
-    // A running computation can still start watches, so `#finish` closes the inputs.
+    // A running computation can still start watches, so `#awaitResult` closes the inputs afterward.
     if (!this.#isRunning) for (const input of this.#inputs.splice(0)) input.close()
   }
 
@@ -146,7 +149,7 @@ export class LiveView implements KindWatchOptions {
       void this.#finish(value)
       return false
     } catch (error) {
-      // Rethrown by take(), where the router reports it.
+      // Rethrown by `take()`, so that the IPC router reports it to the client.
       this.#failure = error
       return true
     }

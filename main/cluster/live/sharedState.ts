@@ -96,7 +96,10 @@ export function combineStates<From, To>(
   }
 }
 
-/** Adapts a source to a stream that emits its value at first and after each call of `onChange`. */
+/**
+ * Wraps a source as a stream. `take()` returns the initial value, and then undefined until the source calls
+ * `onChange`.
+ */
 export function streamChanges<Update, Value>(
   notify: () => void,
   open: (onChange: () => void) => { take(): Value; update?(update: Update): void; close(): void },

@@ -23,8 +23,8 @@ export interface Route {
 }
 
 /**
- * The `channels` pool has no idle connections, so it is dropped without closing when replaced. Its WebSockets
- * can survive a system sleep, and their heartbeats detect dead ones.
+ * Separate pools for HTTP requests and WebSockets (`channels`). A replaced WebSocket pool is not closed: it
+ * has no idle connections, its sockets may still work, and their heartbeats detect dead ones.
  */
 interface Pools {
   readonly requests: Dispatcher

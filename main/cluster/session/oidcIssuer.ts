@@ -94,7 +94,7 @@ export class OidcIssuer {
     const response = await this.#send(url, request)
     const next = redirectLocation(response, address)
     if (next === null || redirects === maxRedirects) return response
-    // Only the discovery request, which has no credentials, may leave its origin.
+    // Only the discovery request, which has no credentials, may be redirected to another origin.
     const isSafe = request.method === 'GET' || (next.origin === url.origin && response.statusCode >= 307)
     return isSafe ? this.#fetch(next.href, request, redirects + 1) : response
   }

@@ -14,8 +14,9 @@ export function redirectLocation({ statusCode, headers: { location } }: Response
 }
 
 /**
- * Path and query of a redirect that is safe to follow, or null. Credentials stay on their origin, and
- * a redirect cannot get around the write guard: a write may only move to another path prefix.
+ * Returns the path and query of a redirect that is safe to follow, or null. The origin must not change, to
+ * protect credentials. For a write, only the path prefix may change, so that it remains the request that was
+ * approved.
  */
 export function safeRedirect(request: ApiRequest, response: Response, from: string): string | null {
   const to = redirectLocation(response, from)
@@ -27,7 +28,10 @@ export function safeRedirect(request: ApiRequest, response: Response, from: stri
   return request.method === 'GET' || isSameRequest ? to.pathname + to.search : null
 }
 
-/** The gateway's path prefix is unknown, so the API path could start at any slash. */
+/**
+ * Detects exec, attach, port-forward and proxy paths. A gateway may add an unknown prefix, so the API path
+ * could start at any slash.
+ */
 function reachesWorkload(path: string): boolean {
   return [...path.matchAll(/\//g)].some(({ index }) => isConnectPath(path.slice(index)))
 }

@@ -16,7 +16,8 @@ export function retryDelay(
   { status = 0, retryAfterSeconds, message }: AppErrorBody,
   retries: number,
 ): number | null {
-  // For an eviction, 429 is the verdict of a PodDisruptionBudget, which the caller shows.
+  // For an eviction, 429 means that a PodDisruptionBudget blocked it, so the caller reports it instead of
+  // retrying.
   const isEviction = request.method === 'POST' && request.path.endsWith('/eviction')
   if (request.whenThrottled === 'fail' || isEviction) return null
   // The watch cache returns 429 for as long as a conversion webhook fails.

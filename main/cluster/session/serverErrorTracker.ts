@@ -17,7 +17,7 @@ interface ErrorRecord {
 
 /**
  * Detects a reachable server that returns errors or throttles requests. Ignores isolated failures, and
- * failures limited to one API group, which that group's lists report.
+ * failures limited to one API group, which are shown in the affected resource lists.
  */
 export class ServerErrorTracker {
   readonly #clock: Clock
@@ -36,7 +36,7 @@ export class ServerErrorTracker {
   }
 
   recordError(error: AppErrorBody, path: string): void {
-    // Ignore errors that affect a single kind. Its list reports them.
+    // Ignore errors that affect a single kind. The list view of that kind shows them.
     if (/storage is \(re\)initializing|conversion webhook for /.test(error.message)) return
     // Ignore requests that are forwarded to a kubelet or Service.
     if (/\/(pods|nodes|services)\/[^/]+\/(log|proxy)\b/.test(path)) return

@@ -43,7 +43,10 @@ export function trustOptions(
   return { ...anchors, ...signatureOptions(), minVersion: 'TLSv1.2' }
 }
 
-/** Also trusts the CAs in a PEM file. The installed app needs this, because a fuse removes NODE_EXTRA_CA_CERTS. */
+/**
+ * Also trusts the CAs in a PEM file. The packaged app needs this, because an Electron fuse disables
+ * NODE_EXTRA_CA_CERTS.
+ */
 export function trustExtraCas(file: string | undefined): void {
   extraCaFile = file
   systemTrust = undefined

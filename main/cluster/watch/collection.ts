@@ -39,8 +39,8 @@ const verifyJitterMs = 500
 const openingBrace = 0x7b
 
 /**
- * Runs a reflector's steps against one collection. Each step is a request or a paginated list that writes to
- * the store and returns an outcome.
+ * Sends the list and watch requests for one collection and writes the results to its store. The reflector
+ * chooses each step (streaming list, paginated list, watch or poll) from the previous step's outcome.
  */
 export class CollectionReader implements MonitoredStream, ProbeSource {
   readonly #api: ApiClient
@@ -54,7 +54,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   #stepController = new AbortController()
   readonly #closed = new AbortController()
   #interruption: Outcome | null = null
-  /** This, `#openedAt` and `lastByteAt` are values of `clock.elapsed()`. */
+  /** Monotonic time from `clock.elapsed()`, as are `#openedAt` and `lastByteAt`. */
   #startedAt = 0
   #connection: Connection | null = null
   #openedAt: number | null = null
@@ -64,7 +64,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   lastByteAt = 0
   #needsVersionCheck = false
   #headerTimeoutMs = watchHeaderTimeoutMs
-  /** An existing object that probe requests can watch. */
+  /** An existing object to watch when testing whether a proxy buffers events. */
   #probeObject: ObjectName | null = null
   #probeAbort: AbortController | null = null
   #isStreamed = false

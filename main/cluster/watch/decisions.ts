@@ -41,7 +41,7 @@ export interface ReflectorState {
 /** The status to display. `keep` leaves it unchanged. */
 export type StatusUpdate =
   | { readonly type: 'keep' }
-  /** Becomes stale unless the next step gets a response soon. */
+  /** Marks the data as stale unless the next request gets a response soon. */
   | { readonly type: 'staleSoon'; readonly error: AppErrorBody }
   | { readonly type: 'stale'; readonly error: AppErrorBody }
   | { readonly type: 'relisting'; readonly reason: AppErrorBody }
@@ -222,14 +222,15 @@ function afterFailure(state: ReflectorState, step: Step, error: AppErrorBody): D
 }
 
 function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
-  // A restarted server may have an older store whose versions soon pass the last seen version. That cannot be
-  // detected, so relist.
+  // A refused connection suggests a restart, possibly from a backup. The server could then reuse resource
+  // versions undetectably, so relist.
   const hasVersion = state.hasVersion && error.reason !== 'ECONNREFUSED'
   const next = { ...state, failures: state.failures + 1, hasVersion }
   const seconds = error.retryAfterSeconds
   // A server that fails streaming lists may still serve pages, so alternate between them.
   const tryPages = step === 'stream' && error.kind === 'serverFault' && state.failures % 2 === 1
-  // A watch cache initializes on first use. If that fails, the message also includes a reason.
+  // The server returns exactly this message while its watch cache starts up, so do not report it at first. A
+  // real failure appends a reason.
   const isStarting = error.message === 'storage is (re)initializing' && !hasVersion && state.failures < 2
   return {
     state: next,

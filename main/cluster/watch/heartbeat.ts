@@ -16,7 +16,7 @@ export interface MonitoredStream {
   stalled(error: AppErrorBody, lostAt?: number): void
 }
 
-/** Together, these two keep the detection of a silent server under 12 seconds. */
+/** `maxSilenceMs` plus `responseTimeoutMs` bounds the time to detect an unresponsive server at 12 seconds. */
 const maxSilenceMs = 8500
 const responseTimeoutMs = 3000
 /** Bookmarks arrive once a minute, so a watch that is silent for longer needs a check. */
@@ -28,8 +28,8 @@ const sleepThresholdMs = 4000
 const wakeJitterMs = 800
 
 /**
- * Detects a silent server, and a single silent watch, for one context. Any response or event shows
- * that the server is up, so a heartbeat is sent only when there is no other traffic.
+ * Detects when a context's server, or one of its watches, stops responding. Any response or event shows that
+ * the server is up, so a heartbeat is sent only when there is no other traffic.
  */
 export class Heartbeat {
   readonly #session: ClusterSession
@@ -76,7 +76,7 @@ export class Heartbeat {
     const delayMs = Math.max(0, Math.min(tickMs, this.#heartbeatDelayMs))
     const [elapsed, date] = [clock.elapsed(), clock.now()]
     this.#timer = clock.after(delayMs, () => {
-      // On some systems `elapsed` stops during sleep, so the date is compared too.
+      // On some systems the monotonic clock stops during sleep, so compare wall-clock time too.
       const lateMs = Math.max(clock.elapsed() - elapsed, clock.now() - date) - delayMs
       if (lateMs > sleepThresholdMs) this.#wake()
       else this.#tick()

@@ -132,7 +132,7 @@ export class Reflector {
     }
   }
 
-  /** Replaces a step that is known not to work in this context. */
+  /** Falls back to polling behind a buffering proxy, and to a paginated list if streaming lists hang. */
   #toUsableStep(step: Step): Step {
     const { delivery } = this.#environment
     if (delivery.state.get() === 'buffered') return 'poll'
@@ -227,7 +227,10 @@ export class Reflector {
     }
   }
 
-  /** Also returns in `unreachable`, because only a request can detect recovery. */
+  /**
+   * Waits until the session is `ready` or `unreachable`. An unreachable server must still get requests, so
+   * that its recovery is detected.
+   */
   async #waitForSession(): Promise<void> {
     for (;;) {
       const state = this.#api.session.state.get()

@@ -70,7 +70,7 @@ export interface ReceivedItem {
   readonly cells: readonly unknown[]
   /** The phase of a finished Pod, from its Table row. The cells can show `Completed` in any phase. */
   readonly finalPhase?: string
-  /** Null for the `table` format, unless `keepsRowObjects` is set. */
+  /** Null for the `table` format, unless `keepRowObjects` is set. */
   readonly object: KubeObject | null
 }
 

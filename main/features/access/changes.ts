@@ -1,5 +1,3 @@
-/** Compares permissions before and after changes to roles and bindings. */
-
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
@@ -24,7 +22,11 @@ const namespaceOf = ({ kind, metadata }: KubeObject): string =>
 const labelOf = (object: KubeObject): string =>
   rbacLabel({ kind: object.kind, namespace: namespaceOf(object), name: object.metadata.name })
 
-/** @param unreadableKinds kinds whose objects may be missing from `stored` */
+/**
+ * Compares permissions before and after changes to roles and bindings. The returned `gaps` explain why the
+ * result may be incomplete.
+ * @param unreadableKinds kinds whose objects may be missing from `stored`
+ */
 export function accessEffects(
   stored: readonly KubeObject[],
   changes: readonly Change[],
@@ -99,7 +101,8 @@ function computeEffects(
     ownLosses.length === 0
       ? []
       : [cause(`You (${self?.username}) would lose`, summarizePermissions(ownLosses))]
-  // A remaining unreadable role might permit an undo. Default bindings grant too little for that.
+  // If the user remains bound to a role that could not be read, it might let them undo the change. Built-in
+  // bindings are ignored, because they grant too little for that.
   const keepsUnknownRole =
     self !== null &&
     blocked.length > 0 &&

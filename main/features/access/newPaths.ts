@@ -1,4 +1,3 @@
-/** The escalation paths that a change creates. */
 import type { ImpactEffect } from '#shared/ipc/index.ts'
 import { type EscalationPath, escalationPaths } from '#shared/rbac/escalation.ts'
 import type { AccessModel } from '#shared/rbac/model.ts'
@@ -6,7 +5,7 @@ import { identityOfSubject, rbacLabel, subjectKey, subjectKeysOf } from '#shared
 import { pluralize } from '#shared/text/index.ts'
 import { cause, effect } from './effects.ts'
 
-/** Excludes steps that need an existing Pod or token Secret. */
+/** Passing no Pods or token Secrets limits the search to escalations that RBAC alone allows. */
 const rbacOnly = { pods: [], tokens: [] }
 
 function formatPath({ steps }: EscalationPath): string {

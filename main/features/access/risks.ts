@@ -23,8 +23,8 @@ const podStores = factStores('objects', ({ namespace, name, object }): AccountUs
 )
 
 /**
- * Compares only the Pods and tokens of accounts with an escalation path, so that unrelated Pod changes do not
- * rerun the search.
+ * Compares only the Pods and tokens of ServiceAccounts that have an escalation path, so that unrelated Pod
+ * changes do not rerun the search.
  */
 function hasSameRelevantUses(paths: readonly EscalationPath[], a: AccountUses, b: AccountUses): boolean {
   const accounts = new Set(paths.map(({ subject }) => `${subject.namespace}/${subject.name}`))
@@ -33,7 +33,7 @@ function hasSameRelevantUses(paths: readonly EscalationPath[], a: AccountUses, b
   return isEqual(relevant(a), relevant(b))
 }
 
-/** Escalation paths and binding problems. Secrets are read as metadata only. */
+/** Finds privilege escalation paths and broken bindings. Reads only the metadata of Secrets. */
 export class RiskReader {
   readonly #pods: KindWatch<AccountUse>
   readonly #isSnapshot: boolean
@@ -57,7 +57,7 @@ export class RiskReader {
       fieldSelector: 'type=kubernetes.io/service-account-token',
     })
     const pods = this.#pods.source()
-    // Only `sources` reports whether Pods may be missing from a snapshot.
+    // The Pod watch cannot detect that a snapshot is incomplete, so also read Pods through `sources`.
     const snapshotPods = this.#isSnapshot ? sources.readKind('', 'Pod', { format: 'metadata' }) : null
     const notes: readonly SourceNote[] = [
       toStrictSourceNote('ServiceAccount', accounts),

@@ -1,5 +1,3 @@
-/** Queries about one subject: listing its permissions and checking a single request. */
-
 import { printYaml } from '#shared/diff/index.ts'
 import type { AccessCheckResult, PermissionsResult } from '#shared/ipc/index.ts'
 import { isEqual } from '#shared/kube/index.ts'

@@ -1,5 +1,3 @@
-/** Reports changes to bindings whose role is unreadable, which is common for namespace admins. */
-
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import type { AccessModel, Binding } from '#shared/rbac/model.ts'
 import type { Subject } from '#shared/rbac/request.ts'
@@ -28,7 +26,10 @@ function findSubjectsWithoutRole(other: AccessModel, bindings: readonly Binding[
   )
 }
 
-/** @param isAffected true for a changed binding whose role may exist but was not read */
+/**
+ * Reports changes to bindings whose role is unreadable, which is common for namespace admins.
+ * @param isAffected true for a changed binding whose role may exist but was not read
+ */
 export function unknownRoleEffects(
   before: AccessModel,
   after: AccessModel,

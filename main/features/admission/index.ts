@@ -108,7 +108,7 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
     },
     'admission.causes': ({ contexts: ids, text, namespace }, notify) => {
       const read = createCauseReader(text, namespace)
-      // A closed context throws, so get all clients before any view is opened.
+      // `contexts.get` throws for a closed context, so get all clients before opening any view.
       const clients = ids.map(context => ({ context, api: contexts.get(context) }))
       const views = clients.map(({ context, api }) => {
         ObservedCalls.recheck(api, text)

@@ -1,4 +1,4 @@
-/** Simulates admission for a request that a controller keeps failing. Sends no write or dry run. */
+/** The result when the request cannot be traced. */
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'

@@ -39,7 +39,10 @@ function toPodListing(objects: readonly KubeObject[], target: Target): PodListin
   return { candidates, podSpec: preferredPod?.spec ?? null }
 }
 
-/** Returns the target's ports and Pods, and suggests a free local port for each TCP port. */
+/**
+ * Returns the target's ports and Pods, and suggests a free local port for each TCP port. A port's `asked`
+ * field is the name or number by which the user requests it.
+ */
 export async function getForwardChoices(
   target: Target,
   { candidates, podSpec }: PodListing,

@@ -18,7 +18,10 @@ export interface ForwardSetup {
   readonly api: ApiClient
   readonly target: Target
   readonly address: string
-  /** A `local` of 0 picks any free port. `remote` is a fallback until a Pod is selected. */
+  /**
+   * `asked` is the port name or number that the user requested. A `local` of 0 picks any free port. `remote`
+   * is a fallback until a Pod is selected.
+   */
   readonly ports: readonly ForwardedPort[]
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock

@@ -7,7 +7,10 @@ import { type Target, targetName } from './target.ts'
 
 export interface DeclaredPort {
   readonly asked: string
-  /** 0 if it cannot be resolved without a Pod. */
+  /**
+   * The container port that `asked` (the requested port name or number) resolves to. 0 if that requires a
+   * Pod.
+   */
   readonly remote: number
   readonly name: string
   readonly protocol: string

@@ -35,7 +35,10 @@ export interface ForwardRequest {
 /** Throttles updates of the traffic counters. */
 const publishIntervalMs = 100
 
-/** Manages running and saved port forwards. */
+/**
+ * Manages running and saved port forwards. Each port is saved with `asked`, the name or number that the user
+ * requested.
+ */
 export class ForwardRegistry {
   readonly list = new Observable<ForwardList>({ forwards: [] })
   readonly #options: ForwardsOptions

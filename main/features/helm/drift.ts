@@ -123,7 +123,10 @@ class Projection {
     return left !== undefined && left === right
   }
 
-  /** Webhooks and controllers add items such as sidecars to lists with keys, so extra items are ignored there. */
+  /**
+   * Ignores extra items in lists with a merge key, because webhooks and controllers add items such as
+   * sidecars.
+   */
   #projectList(expected: readonly unknown[], live: readonly unknown[], field: string): readonly unknown[] {
     if (orderedLists.includes(field)) return live
     if (field === 'finalizers') return expected.filter(item => live.includes(item))
@@ -143,7 +146,8 @@ class Projection {
     field: string,
   ): readonly unknown[] {
     const project = (item: unknown, liveItem: unknown): unknown => this.project(item, liveItem, field, '')
-    // Match the largest items first, so that a subset does not claim their live counterpart.
+    // Match the largest items first, so that an item with fewer fields does not match the live item of a more
+    // specific one.
     const bySize = expected
       .map((item, index) => ({ item, index, size: JSON.stringify([item]).length }))
       .sort((a, b) => b.size - a.size)

@@ -1,4 +1,3 @@
-/** Builds view data from a decoded release. */
 import { compare, diffLines, printYaml } from '#shared/diff/index.ts'
 import type { HelmChange, HelmContent, HelmDetails, HelmDiff } from '#shared/ipc/index.ts'
 import {
@@ -77,7 +76,9 @@ const parse = (release: Fields): readonly [manifest: ManifestObjects, hooks: Man
   parseManifestObjects(joinHookManifests(release)),
 ]
 
-/** An invalid document could be a Secret that contains any of the values. */
+/**
+ * Masks all values if a document cannot be parsed, because it could be a Secret that contains any of them.
+ */
 const createMask = (parts: readonly ManifestObjects[]): Mask =>
   parts.some(({ invalidDocuments }) => invalidDocuments > 0)
     ? maskValues

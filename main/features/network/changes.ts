@@ -86,7 +86,7 @@ export function computeNetworkChanges(
   }
 }
 
-/** Groups connections by source or target, whichever the changed policies probably select. */
+/** Groups connections by source if the change looks like an egress change, and otherwise by destination. */
 function buildEffect(
   side: 'gained' | 'lost',
   changes: readonly ConnectionChange[],

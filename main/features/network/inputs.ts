@@ -1,4 +1,7 @@
-/** Watches the inputs of the reachability model. Stores only the relevant fields of Pods and workloads. */
+/**
+ * The data for the reachability model. Pods and workloads are reduced to their network-related fields
+ * (`WorkloadFacts`).
+ */
 
 import { LRUCache } from 'lru-cache'
 import { factStores, type KindWatch, type LiveView, type Sources } from '#main/cluster/live/index.ts'
@@ -25,7 +28,7 @@ export interface NetworkInputs extends NetworkInput {
   readonly unreadable: readonly string[]
 }
 
-/** Includes the kinds between a workload and its Pods, and the legacy ReplicationController. */
+/** Includes intermediate owners such as ReplicaSet, and the legacy ReplicationController. */
 const workloadKinds = [
   kinds.pod,
   { group: '', kind: 'ReplicationController' },

@@ -41,7 +41,8 @@ export function createOperations(options: OperationsOptions): HandlersOf<'operat
       targets,
       operation,
     )),
-    // `origins` is empty for drains and collection deletes, so all their targets are re-planned.
+    // `origins` has the keys of the targets to retry. It is empty for drains and collection deletes, which
+    // re-plan all targets.
     replan: (origins, retrySignal) =>
       buildPlanRequest(
         context,

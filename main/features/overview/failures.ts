@@ -1,4 +1,3 @@
-/** Reports failed API server health checks and expiring certificates to the problem list. */
 import { commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
 import type { ClusterCertificate, ControlPlane, FailureReport, HealthReport } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'

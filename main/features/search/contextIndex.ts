@@ -93,7 +93,10 @@ export class ContextIndex {
     this.#onChange()
   }
 
-  /** Falls back to single namespaces if the cluster-wide list is forbidden. */
+  /**
+   * Lists one kind, falling back to individual namespaces if the cluster-wide list is forbidden. Returns null
+   * if the list is complete.
+   */
   async #listReadable(info: ResourceInfo, groups: EntryGroup[], refresh: Refresh): Promise<Skip | null> {
     let { namespaces } = this.#scope
     let skip: Skip | null = null

@@ -54,12 +54,18 @@ function rankOf(info: Resource): number {
   return ranks.get(qualifiedName(info)) ?? rank.other
 }
 
-/** The best rank that listing this kind can produce. */
+/**
+ * Returns the best rank that a search result from this resource can have. Secrets and ConfigMaps can store
+ * Helm releases, which rank as applications.
+ */
 export function bestRankOf(info: Resource): number {
   return storesHelmReleases(info) ? rank.application : rankOf(info)
 }
 
-/** One version of each listable kind, in loading order. Pods start early because they take the longest. */
+/**
+ * Returns the preferred version of each listable kind, in loading order. Pods are loaded early because they
+ * take the longest.
+ */
 export function searchableKinds(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
   const order = (info: Resource): number => (rankOf(info) === rank.pod ? rank.common : bestRankOf(info))
   return resources

@@ -6,12 +6,12 @@ import { at, listAt, type ResourceInfo, textAt, textsAt, tryParseJson } from '#s
 import { decodeMetadataList, isProtobuf, type MetadataPage, type ObjectEntry } from './protobuf.ts'
 
 const protobufList = 'application/vnd.kubernetes.protobuf;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io'
-/** A JSON page is parsed in one task, so it must be small. Protobuf pages are decoded in slices. */
+/** JSON parsing blocks the event loop, so JSON pages are small. Protobuf is decoded incrementally. */
 const jsonPageSize = 500
 const protobufPageSize = 2000
 const idleTimeoutMs = 20_000
 
-/** Shared by all search work, so that several contexts together stay within one time slice. */
+/** Yields to the event loop periodically. All searches share it, so they share one time budget. */
 export const slicer: Slicer = new Slicer()
 
 /** Lists the names and labels of one kind, page by page. @throws AppError */

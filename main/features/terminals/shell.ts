@@ -16,7 +16,6 @@ export function getShellCommands(isWindows: boolean, isTty: boolean): readonly (
   return [['sh', '-c', `${findShell}${printMarker}; exec $s`], ['bash'], ['ash'], ['/busybox/sh']]
 }
 
-/** The shell names for error messages. */
 export function shellNames(isWindows: boolean): string {
   return isWindows ? 'powershell, cmd' : linuxShells.join(', ')
 }

@@ -179,7 +179,7 @@ export class MetricsFeed {
     const delayMs = due - this.#clock.elapsed()
     const poll = (): void => void this.#poll(entries)
     const requests = entries.reduce((sum, { fallback }) => sum + (fallback?.namespaces.length ?? 1), 0)
-    // A view that was just opened does not wait for the request budget.
+    // Skip the shared rate limit for the first poll, so that a newly opened view loads quickly.
     this.#timer =
       isNew || (delayMs <= 0 && !wasScheduled)
         ? this.#clock.after(Math.max(0, delayMs), poll)

@@ -17,7 +17,7 @@ interface ContainerHistory {
 /** The usage history of one Pod or node. */
 export class MetricsHistory {
   readonly containers = new Map<string, ContainerHistory>()
-  /** The last poll that included this object. */
+  /** The sequence number of the last poll that included this object. */
   tick = -1
 
   /** @param usages keyed by container name, or by an empty string for a node */

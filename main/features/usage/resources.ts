@@ -16,7 +16,7 @@ export interface PodResources {
   readonly created: number
   readonly requests: CpuMemory
   readonly limits: CpuMemory
-  /** Values such as `cpu request` that a container omits and the Pod level does not set. */
+  /** Fields, such as `cpu request`, that at least one container omits and that are not set at Pod level. */
   readonly missing: readonly string[]
 }
 
@@ -153,7 +153,7 @@ function readQuota({ namespace, name, object }: ReceivedItem): QuotaResources | 
   return lines.length === 0 ? null : { namespace, lines }
 }
 
-// Module-level, so that all consumers of a kind share one watch.
+// Store factories are defined once here, because consumers share a watch only if they use the same factory.
 export const podResourceStores = factStores('objects', readPod)
 export const podDetailStores = factStores('objects', readPodDetail)
 export const nodeResourceStores = factStores('objects', readNode)

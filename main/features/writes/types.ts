@@ -41,7 +41,8 @@ export interface PlannedRequest {
   /** Indexes of the steps that must finish first. */
   readonly after?: readonly number[]
   /**
-   * The subset of `after` without which the dry run may fail, such as a Pod's ServiceAccount or a CRD update.
+   * Indexes from `after` that create something the dry run needs, such as a Pod's ServiceAccount or a CRD.
+   * The dry run may fail until those steps are applied.
    */
   readonly enabledBy?: readonly number[]
   /** Identifies the source document, target or history entry for `PlanRequest.replan`. */
@@ -55,7 +56,7 @@ export interface PlannedRequest {
   readonly noUndoReason?: string
   /** For server-side apply: takes ownership of the conflicts shown in the plan, but no others. */
   readonly force?: boolean
-  /** Set during planning. Uses the format of `FieldConflict.field`. */
+  /** Fields whose ownership will be forced, as paths like `spec.replicas`. Set during planning. */
   readonly forcedFields?: readonly string[]
   /** Ownership conflicts that the dry run would not report. */
   readonly conflicts?: readonly ApplyConflict[]
@@ -72,7 +73,7 @@ export interface PlannedRequest {
   readonly locate?: (field: string) => Promise<{ readonly line: number; readonly column: number } | null>
   /** The object as requested, to distinguish user changes from server changes. Defaults to the body. */
   readonly intent?: unknown
-  /** Uses the format of `FieldConflict.field`. */
+  /** Fields that the request removes, as paths like `spec.replicas`. */
   readonly droppedFields?: readonly string[]
   /** Changes only `managedFields`. */
   readonly isOwnershipOnly?: boolean
@@ -96,7 +97,10 @@ export interface PlanRequest {
   readonly confirmation?: Plan['confirmation']
   /** Overrides how steps are sent. Must honor its abort signal. */
   readonly execute?: Executor
-  /** Rebuilds the requests for some origins from live state. Omitted if they do not depend on it. */
+  /**
+   * Rebuilds the requests with the given `origin` values from live state, for a retry. Omitted if the
+   * requests do not depend on live state.
+   */
   readonly replan?: (origins: ReadonlySet<string>, signal: AbortSignal) => Promise<PlanRequest>
 }
 
@@ -158,9 +162,7 @@ export interface WatchedObject {
 export interface AdmissionChange {
   /** Uses the format of `FieldConflict.field`. Includes nested fields. */
   readonly field: string
-  /**
-   * For example `policy team-label` or `webhook a or b`. Null if the source is unknown but not defaulting.
-   */
+  /** For example `policy team-label`. Null if admission changed the field but the exact source is unknown. */
   readonly changedBy: string | null
 }
 

@@ -5,7 +5,7 @@ import { excerpt } from '#shared/text/index.ts'
 /** A native dialog does not scroll. */
 const maxLines = 8
 
-/** Reads the same lists that the dock shows. */
+/** Returns the current writes, file transfers, terminals and port forwards. */
 export function getCurrentWork(handlers: EngineHandlers): Work {
   const ignore = (): void => undefined
   return {

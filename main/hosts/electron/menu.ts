@@ -66,7 +66,7 @@ const submenu = (label: string, entries: readonly MenuEntry[]): MenuEntry => ({
   entries,
 })
 
-// These use Shift, because terminals need Ctrl+N and Ctrl+W closes a tab.
+// These shortcuts use Shift because Ctrl+N is needed in terminals, and Ctrl+W already closes a tab.
 const newWindow: MenuEntry = { type: 'newWindow', label: 'New Window', accelerator: 'CmdOrCtrl+Shift+N' }
 const closeWindow: MenuEntry = { type: 'role', role: 'close', accelerator: 'CmdOrCtrl+Shift+W' }
 const settings = command('settings', 'Settings…', { accelerator: 'CmdOrCtrl+,' })

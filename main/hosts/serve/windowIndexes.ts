@@ -1,6 +1,9 @@
 /** Gives each browser tab the lowest window index that no other connected tab has. */
 export class WindowIndexes {
-  /** A slot remembers its last page. A reloaded page may connect before its old connection closes. */
+  /**
+   * Each slot keeps the ID of the last tab that used it, so a reloaded tab gets the same index. Connections
+   * are counted because the new one can open before the old one closes.
+   */
   readonly #slots: { readonly page: string; connections: number }[] = []
 
   claim(page: string): { readonly index: number; release(): void } {

@@ -1,4 +1,7 @@
-/** The Kyverno and Gatekeeper policies, the objects in `labs` that they check, and the engines' audit results. */
+/**
+ * Sample Kyverno and Gatekeeper policies, with their audit results and the objects they check in the `labs`
+ * namespace.
+ */
 import type { KubeObject } from '#shared/kube/index.ts'
 import { registry, type SampleBuilder } from './builder.ts'
 import type { SampleKindName } from './kinds.ts'

@@ -1,4 +1,7 @@
-/** Kyverno and Gatekeeper: their CRDs, controllers, settings and webhooks. The webhooks match only `labs`. */
+/**
+ * Sample Kyverno and Gatekeeper installations: CRDs, controllers, settings and webhooks. The webhooks match
+ * only the `labs` namespace.
+ */
 import type { SampleBuilder } from './builder.ts'
 import { addCrd, anyObject } from './crds.ts'
 import { kinds, type SampleKindName } from './kinds.ts'

@@ -149,7 +149,8 @@ function addResourceChecks(builder: SampleBuilder): void {
   const memory =
     'object.spec.template.spec.containers.all(c, has(c.resources) && has(c.resources.limits) && "memory" in c.resources.limits)'
   const replicas = 'object.spec.replica <= 20'
-  // Real API server warnings. The server cannot type quantity maps, so it also flags `limits`.
+  // These warnings come from a real API server. It cannot type-check maps of quantities, so it also reports
+  // the valid `limits` field.
   const prefix = 'apps/v1, Kind=Deployment: '
   const limits = `${prefix}${undefinedFieldError('limits', memory, 68)}${undefinedFieldError('limits', memory, 115)}`
   const replica = `${prefix}${undefinedFieldError('replica', replicas, 12)}`

@@ -88,7 +88,7 @@ export function addWebhooks(builder: SampleBuilder): void {
   add('Mutating', 'sidecar-injector', 200, sidecarInjector(builder))
 }
 
-/** Argo CD applies the configuration; cert-manager's injector fills in the bundles. */
+/** Adds managedFields in which Argo CD owns the configuration and cert-manager owns each `caBundle`. */
 function withFieldManagers(
   object: KubeObject,
   webhooks: readonly Webhook[],

@@ -14,7 +14,10 @@ const releasedKeys: ReadonlyMap<string, string> = new Map([
   ['totalMs', 'totalMillis'],
 ])
 
-/** Restores the released field names, for compatibility of CLI JSON output and support bundles. */
+/**
+ * Renames fields to the legacy names used by earlier releases, so that CLI JSON output and support bundles
+ * stay compatible.
+ */
 export function withReleasedKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withReleasedKeys)
   if (!isMapping(value)) return value

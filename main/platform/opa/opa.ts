@@ -31,7 +31,9 @@ interface Job {
 
 type Batch = readonly RegoQuery[]
 
-/** On standard error, the output of a shim or of the Go runtime can surround opa's JSON. */
+/**
+ * Extracts opa's JSON from stderr, where a version manager or the Go runtime may print other text around it.
+ */
 function extractJson(text: string): string {
   return text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
 }
@@ -77,7 +79,8 @@ export class Opa {
           resultsByKey.set(key, result)
           if (result.type !== 'unavailable') this.#cache.set(key, result)
         }
-        // A template that reached a limit is not run again for the remaining inputs.
+        // If a whole batch could not be evaluated, e.g. after a timeout, skip the template's remaining
+        // inputs.
         if (results.every(({ type }) => type === 'unavailable')) failure ??= results[0] ?? null
       }
     })
@@ -110,7 +113,8 @@ export class Opa {
     let capabilities = this.#capabilities.get(program)
     if (capabilities === undefined) {
       const result = await runOpa(program, ['capabilities', '--current', '--v0-compatible'], {
-        // A version manager picks the version by folder, and queries run in a temporary folder.
+        // Version managers such as asdf choose the version by working directory, so use the temp folder, as
+        // the queries do.
         cwd: tmpdir(),
         env: this.#options.env,
         timeoutMs: 10_000,
@@ -202,8 +206,8 @@ const noViolationRule: RegoResult = {
 function buildArgs({ rego, version }: RegoProgram, files: readonly string[]): readonly string[] | null {
   const name = /^[ \t]*package[ \t]+([A-Za-z_][\w.]*)/m.exec(rego)?.[1]
   if (name === undefined) return null
-  // `input.inventory` is bound first, because `with input` replaces it.
-  // A case has no value if the package has no `violation` rule, so that it does not count as passed.
+  // Read `input.inventory` first, because `with input as` replaces `input`. If the package has no `violation`
+  // rule, the query yields no result, rather than an empty list that would look like a pass.
   const messages = `all := data.${name}.violation with input as c with data.inventory as synced; found := [m | all[v]; m := v.msg]`
   return [
     ...['eval', '--format=json', '--stdin-input', '--capabilities=capabilities.json'],

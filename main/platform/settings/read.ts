@@ -13,7 +13,7 @@ export interface SettingsFile {
   readonly raw: Readonly<Record<string, unknown>> | null
   readonly valid: Partial<Settings>
   readonly invalidKeys: readonly string[]
-  /** Why the read-only settings could not be read, or null if they were. */
+  /** Why the settings in `writeGuardKeys` could not be read, or null if they were. */
   readonly error: string | null
 }
 
@@ -70,7 +70,8 @@ function validateKeys(text: string, invalidKeys: readonly string[]): string | nu
   let parent = ''
   for (const { key, depth } of scanJsonKeys(text)) {
     if (depth === 1) {
-      // JSON.parse keeps the last value, which is usually the empty list that Gatehouse wrote.
+      // JSON.parse keeps the last duplicate, so Gatehouse's default empty list could silently override the
+      // user's entry.
       if (seen.has(key)) return `The key ${JSON.stringify(key)} appears more than once.`
       seen.add(key)
       parent = key

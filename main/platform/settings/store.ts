@@ -9,7 +9,10 @@ export interface SettingsStore {
   readonly value: ReadonlyObservable<Settings>
   /** Set while the file is invalid or could not be saved. */
   readonly problem: ReadonlyObservable<AppErrorBody | null>
-  /** Explains why all cluster writes are blocked. Set while the read-only settings cannot be read. */
+  /**
+   * Explains why all cluster writes are blocked. Set while the settings that mark contexts as read-only
+   * cannot be loaded.
+   */
   readonly writeBlock: string | null
   /** Rereads the file if it changed on disk. */
   refresh(): void
@@ -59,7 +62,8 @@ class FileSettings implements SettingsStore {
     if (this.#fingerprint !== null && this.#fingerprint === getFileFingerprint(this.#file)) return
     const before = this.#guardState()
     this.#load()
-    // Publishing every change would make two running instances react to each other's tabs.
+    // Notify only for errors and write restrictions. Otherwise two running instances would keep applying each
+    // other's saved tabs.
     if (this.#guardState() !== before) this.#publish()
   }
 
@@ -73,7 +77,7 @@ class FileSettings implements SettingsStore {
     this.#load()
     const changed = Object.fromEntries(Object.entries(patch).filter(([, value]) => value !== undefined))
     const block = this.#blockMessage()
-    // Right after a repair, the caller's patch is still based on the defaults.
+    // If the file was just repaired, reject the patch, because the caller computed it from default values.
     const rejection = block ?? (this.writeBlock === null ? null : 'The settings file has changed. Try again.')
     if (rejection !== null && writeGuardKeys.some(key => key in changed)) {
       this.#publish()
@@ -142,7 +146,7 @@ class FileSettings implements SettingsStore {
     this.value.set({ ...this.#saved, ...this.#unsaved })
   }
 
-  /** Serializes the read errors and read-only settings, which must take effect immediately. */
+  /** Serializes the load errors and write restrictions, so that `refresh` can detect changes to them. */
   #guardState(): string {
     return JSON.stringify([this.#readProblem(), writeGuardKeys.map(key => this.#saved[key])])
   }

@@ -28,7 +28,7 @@ import { actOnSelection, moveTarget, selectableBoxes } from './navigation.ts'
 import { useViewport } from './useViewport.ts'
 
 export interface GraphHandle {
-  /** Lays out the graph again and shows as much of it as stays legible. */
+  /** Recomputes the layout and zooms out to fit, down to the minimum readable zoom. */
   readonly fit: () => void
   readonly graph: PositionedGraph | null
 }

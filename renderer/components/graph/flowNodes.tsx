@@ -90,7 +90,7 @@ function toPositionProps({ x, y, width, height }: Box) {
   return { position: { x, y }, width, height, measured: { width, height }, handles: noHandles, domAttributes }
 }
 
-/** Routes a group's edges. To reduce clutter, framed groups label only the selected node's edges. */
+/** Routes a group's edges. To reduce clutter, a group with a header labels only the selected node's edges. */
 export function drawnEdges(
   group: GraphGroup,
   { content }: GroupLayout,

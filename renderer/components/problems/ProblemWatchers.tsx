@@ -5,7 +5,7 @@ import type { ClusterProblems } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 const reports = create<ReadonlyMap<ContextId, ClusterProblems | null>>()(() => new Map())
-/** The contexts whose Overview is open, once for each open view. */
+/** The contexts that have an Overview page open. A context is listed once per open page. */
 const viewers = create<{ readonly contexts: readonly ContextId[] }>()(() => ({ contexts: [] }))
 
 /** Background checks start this long after connecting, so that the first view loads first. */
@@ -17,7 +17,7 @@ export function useProblems(context: ContextId): ClusterProblems | null {
   return reports(state => state.get(context) ?? null)
 }
 
-/** While enabled, the context is checked without delay, whatever its size. */
+/** While enabled, checks the context for problems immediately, even if the cluster is very large. */
 export function useForegroundProblems(context: ContextId, isEnabled: boolean): void {
   useEffect(() => {
     if (!isEnabled) return

@@ -6,7 +6,10 @@ import type { DisplayColumn } from './columns.ts'
 import { MetricRenderer } from './MetricRenderer.ts'
 import styles from './VirtualTable.module.css'
 
-/** The DOM structure of a cell. */
+/**
+ * The DOM structure of a cell. `bracket` is text with a dimmed part in parentheses, like `3 (5m ago)`, and
+ * `figure` is a CPU or memory metric.
+ */
 type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'figure' | 'custom'
 
 /**

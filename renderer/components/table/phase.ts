@@ -7,7 +7,7 @@ interface Progress {
   readonly total: number | null
 }
 
-/** The freshness of a list: the worst status among its sources. */
+/** The freshness of a list, which is the worst status among the watches that supply its rows. */
 export type Liveness =
   | { readonly state: 'live'; readonly fallback?: WatchFallback }
   | { readonly state: 'waiting' }

@@ -79,7 +79,7 @@ function getCellState(
   row: PermissionRow,
   verb: string,
 ): CellState {
-  // A rules review covers only one namespace.
+  // A SelfSubjectRulesReview reports the permissions in only one namespace.
   const covers = ({ isFromReview, rules }: PermissionsResult): boolean =>
     !isFromReview || rules.some(({ namespace }) => namespace === row.target.namespace)
   const isAllowed = (side: PermissionsResult): boolean | null =>

@@ -6,7 +6,7 @@ import styles from './Compare.module.css'
 
 const columns = ['Path', 'Before', 'After', 'Managed by']
 
-/** Renders the result of `changeRows`. Long paths wrap, because they often differ only at the end. */
+/** Renders the result of `buildChangeRows`. Long paths wrap, because they often differ only at the end. */
 export function ChangeList({ rows }: { readonly rows: readonly (readonly string[])[] }) {
   const head = (
     <div role="row" className={styles.changeHeader}>

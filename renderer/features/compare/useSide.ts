@@ -10,10 +10,10 @@ import { parseManifest } from '#shared/manifest/parse.ts'
 export interface Side {
   readonly context: ContextId
   readonly ref: ObjectRef | null
-  /** Null if the side is a cluster object. */
+  /** The pasted YAML, or null if this side shows a cluster object. */
   readonly text: string | null
   readonly setText: (text: string | null) => void
-  /** The object's revisions, or the objects in the text. The first has an empty ID. */
+  /** The selectable revisions, or the objects in the pasted text. The default choice has an empty ID. */
   readonly choices: readonly { readonly id: string; readonly label: string }[]
   readonly selectedId: string
   readonly select: (id: string) => void

@@ -3,7 +3,7 @@ export function fieldKey(path: readonly string[]): string {
   return path.length === 0 ? '(kind)' : path.map(step => step.replaceAll('.', '..')).join('.')
 }
 
-/** The inverse of `fieldKey`. */
+/** The inverse of `toFieldKey`. */
 export function fieldPath(key: string): readonly string[] {
   if (key === '' || key === '(kind)') return []
   return key.split(/(?<!\.)\.(?!\.)/).map(step => step.replaceAll('..', '.'))

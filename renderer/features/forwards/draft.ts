@@ -66,7 +66,10 @@ export function isDraftValid({ locals, customRemote, customLocal, isEmpty }: Dra
   return locals.size === 0 && customRemote === undefined && customLocal === undefined && !isEmpty
 }
 
-/** Converts the draft to the request format. Local port 0 means any free port. */
+/**
+ * Converts the draft to the request format. `asked` is the remote port's number or name, and local port 0
+ * means any free port.
+ */
 export function toPortRequests({ ports, custom }: Draft): { asked: string; local: number }[] {
   const selected = ports.filter(({ isSelected }) => isSelected)
   const remote = custom.remote.trim()

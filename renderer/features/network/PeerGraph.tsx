@@ -27,7 +27,7 @@ export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps
   const [selection, setSelection] = useState<{ readonly focus: string; readonly id: string | null } | null>(
     null,
   )
-  // The graph keeps the selection in view, so a tall graph starts with its subject visible.
+  // Select the center node by default. The graph scrolls to the selection, so that node starts in view.
   const selected = selection?.focus === focus ? selection.id : 'subject'
   const peers = isLoading ? undefined : result.peers
   const groups = useMemo(() => (typeof peers === 'object' ? [buildGraphGroup(peers)] : []), [peers])

@@ -104,7 +104,7 @@ type Side = (typeof sides)[number]
 type Containers = Extract<Operation, { readonly type: 'containers' }>
 type ContainerChange = Containers['containers'][string]
 
-/** Drops an empty change, so that it does not enable the review. */
+/** Sets a container's change. An empty change is removed, so that the form still counts as unmodified. */
 function withContainer(operation: Containers, name: string, change: ContainerChange): Containers {
   const others = omitKeys(operation.containers, name)
   const isEmpty = Object.keys(change).length === 0

@@ -20,7 +20,7 @@ export function usePair(field: string, onProblem: FormProps['onProblem']) {
   return [pair, change] as const
 }
 
-/** Validates a pair. Set `allowsAnyValue` for annotations. */
+/** Validates a pair. Set `allowAnyValue` for annotations. */
 export function validatePair({ key, value }: Pair, allowsAnyValue = false) {
   return { key: validatePairKey(key), value: allowsAnyValue ? null : validateLabelValue(value) }
 }

@@ -14,7 +14,10 @@ export interface FormProps<Type extends Operation['type'] = Operation['type']> {
   readonly onSubmit: () => void
 }
 
-/** Returns functions that give the props of the input for one field of the operation. */
+/**
+ * Returns helpers that bind an input to a field of the operation, e.g. `<TextField {...bind.text('node')}
+ * />`.
+ */
 export function bindFields<Type extends Operation['type']>(props: FormProps<Type>) {
   const { operation, onChange, onProblem, onSubmit } = props
   type Field = keyof typeof operation

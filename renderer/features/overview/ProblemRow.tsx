@@ -23,7 +23,10 @@ const stateLabels: Readonly<Record<ClusterProblem['state'], string>> = {
 const collapsedAffected = 2
 const collapsedChain = 3
 
-/** One root cause. Expanding the row shows the chain, the evidence and the remedy. */
+/**
+ * A row for one cluster problem. Expanding it shows the objects involved, the supporting messages
+ * (`evidence`) and the suggested fix.
+ */
 export const ProblemRow = memo(function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
   const { state, title, detail, since, finding } = problem

@@ -16,7 +16,7 @@ import { ViolationsRow } from './ViolationsRow.tsx'
 
 interface ProblemsCardProps extends ContextProps {
   readonly report: ClusterProblems | null
-  /** The namespaces that the user's access is limited to. Empty without such a limit. */
+  /** The namespaces that the user's access is limited to. Empty if access is not limited. */
   readonly namespaces: readonly string[]
 }
 

@@ -12,7 +12,10 @@ import { FeatureSlots } from './featureSlots.ts'
 const query = { start: 0, count: 200 }
 const maxVisibleRows = 2
 
-/** Why the list may be incomplete. */
+/**
+ * Returns notes that explain why the list may be incomplete. `gaps` holds messages about data that could not
+ * be read.
+ */
 function getNotes({ rows, gaps, total }: ViolationsView): readonly string[] {
   const isUnaudited = total > 0 && rows.every(({ source }) => source !== undefined)
   return [

@@ -2,7 +2,7 @@ import { type ComponentType, createContext } from 'react'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
 
-/** The shell supplies these components, because one domain folder cannot import another. */
+/** Components from other features. The app shell injects them, because features cannot import each other. */
 export const FeatureSlots = createContext<{
   readonly Admission: ComponentType<ObjectProps>
   readonly Logs: ComponentType<ObjectProps>

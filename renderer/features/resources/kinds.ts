@@ -2,7 +2,7 @@ import { kindInfo, navGroups } from '#shared/kinds/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 
 export interface KindGroup {
-  /** `Workloads`, …, or the API group of custom kinds. */
+  /** A built-in category such as `Workloads`, or the API group for custom kinds. */
   readonly title: string
   readonly kinds: readonly ResourceInfo[]
 }

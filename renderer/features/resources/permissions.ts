@@ -14,7 +14,7 @@ export interface AccessCheck {
   readonly name: string
 }
 
-/** The permissions that an action can use. It needs at least one of them. */
+/** Returns the access checks for an action. The action is allowed if at least one of them passes. */
 export function getAccessChecks(
   id: GuardedAction,
   { resource, namespace, name }: ObjectRef,
@@ -65,7 +65,7 @@ export function getAccessChecks(
 
 export interface Permissions {
   readonly isLoading: boolean
-  /** False only if the API server denied every permission that the action can use. */
+  /** Returns false only if the API server denied all of the action's access checks. */
   readonly allows: (action: { readonly id: GuardedAction }) => boolean
 }
 

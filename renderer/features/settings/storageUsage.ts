@@ -36,7 +36,7 @@ function formatContents({ category, files }: StoredItem, counts: StorageCounts):
   }
 }
 
-/** Returns an empty string for zero, since any remaining files were not written by the app. */
+/** Returns an empty string for a count of zero, so that only the size is shown. */
 function formatCount(count: number, singular: string, plural: string): string {
   return count === 0 ? '' : `${count} ${count === 1 ? singular : plural}`
 }

@@ -1,6 +1,6 @@
 /**
  * Coordinates windows that show the same terminal. The window in which the user last typed owns the terminal:
- * it sets the size and replies to the process's queries.
+ * it sets the size and replies to escape sequence queries, such as the cursor position.
  */
 export class TerminalControl {
   readonly #channel: BroadcastChannel

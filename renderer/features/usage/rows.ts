@@ -41,7 +41,10 @@ export const usageColumns = units.map(([, name]) => ({ name, description: `${nam
 
 type MetricCells = LocalRow['metrics']
 
-/** Builds the usage, request and limit cells, each relative to its bound. */
+/**
+ * Builds the usage, request and limit cells. Each is shown as a share of a bound: the node's allocatable
+ * resources or the namespace's quota.
+ */
 function buildMetricCells(
   usage: ComputeUsage,
   boundLabel: BoundLabel,

@@ -43,7 +43,8 @@ export function methodOptions(hasObject: boolean): readonly Option[] {
 }
 
 /**
- * Applies are planned with `force` so that a preview is available. Review waits until conflicts are resolved.
+ * Server-side apply always uses `force`, so that the dry run returns a preview despite ownership conflicts.
+ * The editor requires the user to resolve them before the review opens.
  */
 export function toWriteMethod(name: MethodName): WriteMethod {
   if (name === 'apply') return { type: 'apply', manager: 'gatehouse', force: true }

@@ -36,7 +36,10 @@ export function getSendableSteps(steps: readonly PlanStep[]): readonly number[] 
     .map(({ index }) => index)
 }
 
-/** Includes unsendable steps as well as the selected ones, so that the run can report and retry them. */
+/**
+ * Returns the steps to submit: the selected ones, plus those that cannot be sent, so that the results list
+ * them and the user can retry them.
+ */
 export function getRunSteps(steps: readonly PlanStep[], selected: ReadonlySet<number>): readonly number[] {
   const sendable = new Set(getSendableSteps(steps))
   return steps.map(({ index }) => index).filter(index => selected.has(index) || !sendable.has(index))

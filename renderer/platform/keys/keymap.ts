@@ -62,7 +62,7 @@ export function findConflict(chord: Chord, id: string, overrides: KeyOverrides):
   )
 }
 
-/** `Mod 1 … 9` covers nine chords. */
+/** Returns whether a key or a range of keys, such as `Mod 1 … 9`, includes the chord. */
 function covers(key: Chord, chord: Chord): boolean {
   const range = /^(.*?)(\d) … (\d)$/.exec(key)
   if (range === null) return key === chord

@@ -1,4 +1,7 @@
-/** Large values that many components read. Each context has one stream of each, open while it is in use. */
+/**
+ * Streams whose large values are read by many components. Each is opened once per context and closed when
+ * unused.
+ */
 import { useCallback, useSyncExternalStore } from 'react'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
 import type { Contract, Discovery, FindingsView, UpdateOf, ValueOf } from '#shared/ipc/index.ts'
@@ -29,7 +32,9 @@ export function useFindings(context: ContextId | null): StreamState<FindingsView
   return useShared('admission.findings', context)
 }
 
-/** Reads serving certificates from Secrets until the context is closed. */
+/**
+ * Tells the admission checks to read webhook serving certificates from Secrets, until the context is closed.
+ */
 export function readSecretsForFindings(context: ContextId): void {
   sharedStreams.get(`admission.findings ${context}`)?.stream?.update({ readsSecrets: true })
 }

@@ -1,4 +1,4 @@
-/** Reads and evaluates the policies of all engines. Pure and synchronous, like `traceRequest`. */
+/** The supported policy engines. Reading and evaluating their policies is pure and synchronous. */
 
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
@@ -39,7 +39,8 @@ export function engineResources({ resources }: ServedResources): readonly Resour
 }
 
 /**
- * Reads `engineResources` from the source. Engine configuration is read later, and only when a rule needs it.
+ * Loads the policies and exceptions of all engines. Kinds that cannot be listed are recorded in `gaps`.
+ * Engine configuration is read later, and only when a rule needs it.
  * @param isOffline the objects come from test files, so no engine is installed and exceptions are enabled
  */
 export function readEngines(source: EngineObjects, isOffline = false): EngineState {
@@ -70,7 +71,7 @@ export function readEngines(source: EngineObjects, isOffline = false): EngineSta
   }
 }
 
-/** The engine that sends policy decisions through this webhook. */
+/** Returns the engine that owns a policy webhook, or null. */
 export function findWebhookEngine(webhook: Webhook): EngineId | null {
   return Object.values(policyEngines).find(engine => engine.ownsWebhook(webhook))?.id ?? null
 }
@@ -87,7 +88,7 @@ function getDefaultPath({ name, phase }: Webhook): string {
   return type === undefined ? '' : `/${type}/${failurePolicy}`
 }
 
-/** Whether a call of the webhook runs the check. */
+/** Returns whether the engine evaluates a check (one policy rule) when this webhook is called. */
 export function isServedBy(policy: EnginePolicy, check: EngineCheck, webhook: Webhook): boolean {
   if (check.webhook?.phase !== webhook.phase || !policyEngines[policy.engine].ownsWebhook(webhook))
     return false
@@ -119,7 +120,10 @@ export interface EvaluateOptions extends EngineOptions {
   readonly select?: (policy: EnginePolicy, check: EngineCheck) => boolean
 }
 
-/** Returns at least one result for each selected check. Later checks see the object as earlier mutations left it. */
+/**
+ * Evaluates the selected checks in order and returns at least one result for each. Each check receives the
+ * object with earlier mutations applied.
+ */
 export function evaluateEngines(
   state: EngineState,
   original: TraceRequest,

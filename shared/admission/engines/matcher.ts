@@ -1,4 +1,7 @@
-/** Three-valued match criteria that report the deciding field. */
+/**
+ * Matchers decide whether a policy rule applies to a request. The result is a match, a mismatch or unknown.
+ * The last two name the policy field responsible.
+ */
 
 import { findNamespace } from '#shared/admission/matching/namespace.ts'
 import {
@@ -63,7 +66,10 @@ export function allOf(matchers: readonly Matcher[]): Matcher {
   }
 }
 
-/** Matches if any matcher does. Otherwise prefers to report a mismatch other than `kinds`. */
+/**
+ * Matches if any matcher does. Otherwise returns the most informative result: an unknown one, then a mismatch
+ * on a field other than `kinds`.
+ */
 export function anyOf(matchers: readonly Matcher[]): Matcher {
   return subject => {
     const mismatches: Mismatch[] = []

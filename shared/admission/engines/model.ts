@@ -44,10 +44,10 @@ export interface EnginePolicy extends EngineResource {
   readonly rules: readonly EngineRule[]
   /** A template's constraints. Null for kinds that need no binding. */
   readonly bindings: readonly EngineBinding[] | null
-  /** One for each Kyverno rule, Gatekeeper constraint or mutator. Not serializable. */
+  /** One check per Kyverno rule, Gatekeeper constraint or mutator. Not serializable. */
   readonly checks: readonly EngineCheck[]
   readonly exceptions: readonly EngineException[]
-  /** The native policy that the engine generates from this one, if it can. */
+  /** The native admission policy that the engine generates from this one, or null if there is none. */
   readonly generated: {
     readonly kind: 'ValidatingAdmissionPolicy' | 'MutatingAdmissionPolicy'
     readonly name: string
@@ -62,7 +62,10 @@ export interface EngineRule {
   /** The path in the policy, such as `spec.rules[0]`. */
   readonly field: string
   readonly type: 'validate' | 'mutate' | 'generate' | 'verifyImages' | 'delete'
-  /** `other` covers patterns, JMESPath and Gatekeeper's mutators, which Gatehouse only matches. */
+  /**
+   * `other` covers patterns, JMESPath and Gatekeeper's mutators. Gatehouse checks whether those rules apply
+   * but does not evaluate them.
+   */
   readonly language: 'cel' | 'rego' | 'other'
   readonly expressions: readonly EngineExpression[]
   /** The Pod controller kinds that Kyverno extends the rule to. */
@@ -104,9 +107,12 @@ export interface EngineCheck {
   readonly binding: EngineBinding | null
   /** The default actions, before per-namespace overrides are applied. */
   readonly actions: readonly EngineAction[]
-  /** The matched resources as native rules, autogen included. Names, labels and users can narrow them. */
+  /**
+   * The resources that the rule applies to, in webhook rule format, including Kyverno's autogen Pod
+   * controllers. Name, label and user criteria may narrow the match further.
+   */
   readonly resources: readonly Rule[]
-  /** The policy's own namespace scope. `namespaceConditions` adds the engine-wide exclusions. */
+  /** The policy's own namespace scope. `getNamespaceConditions` adds the engine-wide exclusions. */
   readonly namespaces: readonly NamespaceCondition[]
   /** Null if the rule does not run during admission. */
   readonly webhook: { readonly phase: WebhookPhase; readonly path: string } | null
@@ -121,7 +127,10 @@ export interface EngineState {
   readonly exceptions: readonly EngineException[]
   /** The engines that have resources in the cluster. */
   readonly installations: readonly Installation[]
-  /** Why policies or exceptions may be missing: still loading, or forbidden. */
+  /**
+   * The kinds that could not be listed (still loading or forbidden), so policies or exceptions may be
+   * missing.
+   */
   readonly gaps: readonly { readonly engine: EngineId; readonly kind: string; readonly reason: string }[]
 }
 
@@ -164,10 +173,10 @@ export interface EngineOptions {
   readonly point?: EnforcementPoint
   /** Returns undefined for a query that has not run yet. The result then carries the query. */
   readonly rego?: (query: RegoQuery) => RegoResult | undefined
-  /** Omits sub-expression values, for evaluating many objects. */
+  /** Omits sub-expression values from traces, which speeds up evaluating many objects. */
   readonly isBrief?: boolean
   readonly isCancelled?: () => boolean
-  /** Gatekeeper reviews an object without an operation. Always true in an audit. */
+  /** Passes only the object to Gatekeeper, without an admission operation. Always true in an audit. */
   readonly isBareObject?: boolean
   /** Test data: registry metadata by image. */
   readonly images?: ReadonlyMap<string, unknown>
@@ -189,7 +198,7 @@ export interface Outcome {
   readonly outcome: 'notMatched' | 'skip' | 'pass' | 'fail' | 'error' | 'notEvaluated'
   /** One or two sentences. For `notEvaluated`, they include how to get a result. */
   readonly reason: string
-  /** The deciding field of the policy, or of `source` if that is set. */
+  /** The path of the field that determined the outcome, in the policy or in `source` if that is set. */
   readonly field: string
   /** The constraint, exception or engine configuration that `field` belongs to. */
   readonly source?: Pick<EngineResource, 'kind' | 'ref'>
@@ -201,7 +210,7 @@ export interface Outcome {
   readonly evidence?: readonly Evidence[]
   /** Set if a namespace override changes the check's actions. */
   readonly actions?: readonly EngineAction[]
-  /** The object after a mutation that passed. */
+  /** The mutated object, if a mutation succeeded. */
   readonly object?: JsonObject
   /** For `notEvaluated`: how to get a result. `runQuery` requires `query`. */
   readonly remedy?: 'dryRun' | 'installOpa' | 'runQuery' | 'provideObject'

@@ -1,8 +1,8 @@
-/** Identifies the rule behind a result or a generated native policy, as plain data. */
+/** Maps evaluation results and generated native policies back to their Kyverno or Gatekeeper rule. */
 import type { PolicyOrigin } from '#shared/apiserver/request/types.ts'
 import type { EngineCheck, EnginePolicy, EngineState } from './model.ts'
 
-/** @param field an expression of the check's rule; any other field selects the whole rule */
+/** @param field the path of one of the rule's expressions. Any other value refers to the whole rule. */
 export function toPolicyOrigin(
   { engine, kind, ref }: EnginePolicy,
   { rule, binding }: EngineCheck,

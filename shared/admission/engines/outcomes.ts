@@ -1,4 +1,4 @@
-/** Helpers that both engines use to read policies and report outcomes. */
+/** Helpers shared by the Kyverno and Gatekeeper engines for reading policies and reporting outcomes. */
 
 import { LRUCache } from 'lru-cache'
 import { CompiledPolicies, type CompiledPolicy } from '#shared/admission/evaluation/compiled.ts'
@@ -34,7 +34,10 @@ export const needsObject = (field: string): Outcome => ({
   reason: 'The result depends on the object. Provide a manifest to evaluate the rule.',
 })
 
-/** The outcome of an expression with unknown input. `reason` is a clause from the CEL trace. */
+/**
+ * Returns the outcome for an expression whose input is unknown. `reason` is the CEL evaluator's explanation,
+ * without a final period.
+ */
 export const unknownInput = (reason: string, field: string, { request }: EngineContext): Outcome =>
   request.isObjectKnown ? notEvaluated(`Result unknown: ${reason}.`, field) : needsObject(field)
 

@@ -1,4 +1,4 @@
-/** Finds the validation of an engine's rule that produced a message. */
+/** Determines which validation in a Kyverno or Gatekeeper rule produced a denial message. */
 
 import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
 import { at } from '#shared/kube/index.ts'
@@ -11,7 +11,7 @@ function getParentEntry(object: unknown, field: string): unknown {
     .reduce((value, key) => (Array.isArray(value) ? value[Number(key)] : at(value, key)), object)
 }
 
-/** The field of the expression, or of the whole rule if the message does not identify one. */
+/** Returns the path of the failed expression, or of the whole rule if the message does not identify one. */
 export function findFailedExpression({ object }: EnginePolicy, rule: EngineRule, message: string): string {
   const validations = rule.expressions.filter(({ role }) => role === 'validation' || role === 'rego')
   const spec = { validations: validations.map(({ field }) => getParentEntry(object, field)) }

@@ -175,7 +175,10 @@ const isFieldPath = (expr: Expr): boolean =>
 
 const identifierCache = new WeakMap<Compiled, ReadonlySet<string>>()
 
-/** Returns every identifier in the source. Words in string literals are safe false positives. */
+/**
+ * Returns every identifier in the source. It also matches words in string literals, which at worst
+ * overestimates the variables used.
+ */
 function findIdentifiers(compiled: Compiled): ReadonlySet<string> {
   const cached = identifierCache.get(compiled)
   if (cached !== undefined) return cached

@@ -100,7 +100,10 @@ class FieldFinder {
     return isVariable ? this.#evaluation.variables.find(expr.field)?.expr : undefined
   }
 
-  /** Returns paths to the element where a macro stopped. Derived lists are searched by `name`. */
+  /**
+   * Returns the paths of the element at which a macro such as `all` stopped. If the list is computed (e.g.
+   * filtered), the element is looked up in the original list by its `name`.
+   */
   #elementPaths(macro: Expr & { kind: 'comprehension' }, scope: Scope): readonly Path[] {
     const { object, trace } = this.#evaluation
     const element = trace.get(macro.id)?.element

@@ -13,7 +13,7 @@ export function entryFinding(
   return { id, label, title, detail, severity: severity === 'high' ? 'medium' : severity, ...fields }
 }
 
-/** A check that could not run. */
+/** Creates a finding that reports that a check could not run. */
 export function unchecked(label: string, title: string, detail: string): EntryFinding {
   return { id: 'unchecked', severity: 'info', label, title, detail }
 }

@@ -73,7 +73,7 @@ export interface EntryFinding extends Pick<Finding, 'severity' | 'title'> {
   readonly detail: string
   /** No rule can match a request. */
   readonly matchesNothing?: true
-  /** Set if no call can succeed: the reason, as one clause. */
+  /** Set if every call to the webhook must fail. Holds the reason as a short phrase. */
   readonly failure?: string
 }
 

@@ -17,7 +17,10 @@ export interface HealthSources extends ServiceSources {
 
 const noEvidence: CallEvidence = { observations: [], changedAt: 0, isChangeObserved: false }
 
-/** The single source of truth for a webhook's status. */
+/**
+ * Computes a webhook's status from its configuration, its serving certificate and the observed calls
+ * (`evidence`).
+ */
 export function webhookHealth(
   entry: WebhookEntry,
   allEntries: readonly WebhookEntry[],
@@ -98,7 +101,10 @@ function getOwnVerdict(
   )
 }
 
-/** @param settings the fields besides the address that affect whether a call succeeds */
+/**
+ * Fingerprints the configuration and ready endpoints, so that calls made before a change can be ignored.
+ * @param settings other fields that affect whether a call succeeds, such as the CA bundle
+ */
 export function computeRevision(
   settings: unknown,
   writers: readonly Writer[],

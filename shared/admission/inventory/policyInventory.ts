@@ -63,7 +63,7 @@ export interface BindingEntry {
   /** A one-line summary of matchResources. */
   readonly scopeSummary: string
   readonly params: ParamResolution
-  /** `null` without a policy. */
+  /** The namespaces and resources that the binding applies to. Null if the policy is missing. */
   readonly reach: Reach | null
   readonly problems: readonly EntryFinding[]
 }

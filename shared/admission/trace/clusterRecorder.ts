@@ -90,7 +90,7 @@ function dropMalformed(result: ObjectListState): ObjectListState {
 
 const mapReplacer = (_key: string, value: unknown): unknown => (value instanceof Map ? [...value] : value)
 
-/** A partial list is not a gap if it contains the requested object. */
+/** Returns whether the list contains the named object. If so, an error from a partial list can be ignored. */
 function containsName(result: ObjectListState, name: string): boolean {
   return (
     name !== '' &&

@@ -60,7 +60,8 @@ export function findDenials(original: string): readonly Denial[] {
   const rawDenials = parse(original)
   const stripped = withoutLinePrefix(original)
   const unprefixed = stripped === original ? rawDenials : parse(stripped)
-  // The common start of similar errors can be mistaken for a log prefix, so keep the better parse.
+  // If several errors start with the same text, it can be mistaken for a log prefix and stripped. Use
+  // whichever version yields more information.
   const score = (denials: readonly Denial[]): number =>
     denials.length + denials.filter(denial => denial.namespace).length
   return score(unprefixed) >= score(rawDenials) ? unprefixed : rawDenials

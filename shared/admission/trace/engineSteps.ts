@@ -43,7 +43,10 @@ function getEngineState(run: Run): EngineState {
   return state
 }
 
-/** Null for a webhook of another product, and if the cluster has none of the engine's resources. */
+/**
+ * Returns null if the webhook is not Kyverno's or Gatekeeper's, or if the cluster has none of that engine's
+ * resources.
+ */
 export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
   if (run.engines.hasRealResponses) return null
   if (webhook.name === 'check-ignore-label.gatekeeper.sh') return predictLabelCheck(run)
@@ -90,7 +93,10 @@ export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
 
 const ignoreLabel = 'admission.gatekeeper.sh/ignore'
 
-/** Only the namespaces in Gatekeeper's flags may have the label. Source: gatekeeper, pkg/webhook/namespacelabel.go. */
+/**
+ * Predicts Gatekeeper's webhook that rejects the ignore label on non-exempt namespaces. Returns null if the
+ * label is set, because the exemptions are unknown. Source: gatekeeper, pkg/webhook/namespacelabel.go.
+ */
 function predictLabelCheck(run: Run): Prediction | null {
   const { isObjectKnown, object } = run.request
   if (!isObjectKnown || at(object, 'metadata', 'labels', ignoreLabel) !== undefined) return null

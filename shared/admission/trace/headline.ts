@@ -1,7 +1,10 @@
 import type { Trace, Verdict } from '#shared/apiserver/request/types.ts'
 import { findPossibleDenial } from './possibleDenial.ts'
 
-/** The kind whose validation rules were neither modeled nor observed in a dry run, or null. */
+/**
+ * Returns the object's kind if Gatehouse does not implement its validation rules and no dry run checked them.
+ * Otherwise returns null.
+ */
 export function unmodeledKind({ steps }: Pick<Trace, 'steps'>): string | null {
   return steps.find(step => step.isUnmodeled === true && step.certainty !== 'observed')?.kind ?? null
 }

@@ -47,7 +47,10 @@ export class Run {
   readonly isCancelled: (() => boolean) | undefined
   readonly engines: EngineSetup
   readonly cluster: ClusterState
-  /** Like `cluster`, but does not record gaps. For callers that report gaps themselves. */
+  /**
+   * Like `cluster`, but its read errors are not added to the trace's `gaps` (the list of data that could not
+   * be read). For callers that report such errors themselves.
+   */
   readonly untrackedCluster: ClusterState
   readonly #request: TraceRequest
   readonly #recorder: ClusterRecorder
@@ -134,7 +137,10 @@ export class Run {
     return { before: this.#objects.length - 2, after: this.#objects.length - 1 }
   }
 
-  /** Denies the request. The first certain denial wins, and tracing continues after uncertain ones. */
+  /**
+   * Denies the request. If `isCertain` is false, the denial depends on unknown data, so tracing continues.
+   * The first certain denial ends the request.
+   */
   end(status: TraceStatus, source: string, isCertain = true): void {
     if (this.#ended !== null) return
     if (isCertain) this.#ended = { status, source, isComplete: this.#isComplete() }

@@ -201,7 +201,8 @@ function validateWithSchema(
     isDryRun: dryRun,
     isPatch: verb === 'patch',
   })
-  // Where rules exist, they replace the schema's required fields and enums, which are less exact.
+  // If Gatehouse implements the kind's validation, skip the schema's required fields and enums, which are
+  // less exact.
   const schemaErrors = rules.isModeled
     ? validateBuiltInMetadata(object, old)
     : validateBuiltInSchema(schema, object, getValidateOptions(run)).filter(

@@ -4,6 +4,8 @@ import tableJson from './builtIn.gen.json' with { type: 'json' }
 /**
  * The Go types of the built-in kinds, from a generated table. Structs are parsed lazily, because most are
  * never used.
+ * In the table, `varied`, `clocked` and `gated` list the defaults that depend on the parent struct, the
+ * current time and a feature gate.
  */
 
 /** The parts of a Go type that affect its JSON form. */
@@ -54,7 +56,7 @@ const table: TypeTable = tableJson as unknown as TypeTable
 /** The Kubernetes release that the table was generated from, such as `v1.36.3`. */
 export const defaultsVersion: string = table.version
 
-/** Fields whose default depends on the parent struct. Defaulting rules handle these. */
+/** Fields whose default varies with the parent struct. Defaulting rules handle these. */
 export const variedFields: Readonly<Record<string, string>> = table.varied
 
 const typeCodes: Readonly<Record<string, GoType>> = {

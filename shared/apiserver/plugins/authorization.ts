@@ -27,7 +27,10 @@ function isStream({ operation, resource, subresource }: TraceRequest): boolean {
   )
 }
 
-/** A stream's verb depends on the client. Describes the assumed verb and access to the other one. */
+/**
+ * Clients open exec, attach and port-forward streams with GET (verb `get`) or POST (verb `create`). Describes
+ * which one the trace assumes, and whether the user has the other permission.
+ */
 function describeStreamAssumption(request: TraceRequest, cluster: ClusterState): string {
   const otherVerb = request.verb === 'get' ? 'create' : 'get'
   const { result } = checkAccess(toAttributes(request, otherVerb, request.name), cluster)

@@ -49,7 +49,7 @@ export interface ClusterState {
   objects(query: ObjectQuery): ObjectListState
   /** The kind's OpenAPI v3 schema. `root` is its key in `schemas`. */
   schema(kind: GroupVersionKind): SchemaLookup
-  /** Each decision's reason names its source. */
+  /** Checks whether a user is authorized. The decision's reason says where the decision came from. */
   readonly authorize: AuthorizationLookup
   /** Returns null if the response is unknown. */
   readonly webhookResponse: (call: WebhookCall) => WebhookResponse | null
@@ -135,7 +135,7 @@ export interface TraceStep {
   readonly certainty: Certainty
   /** User-facing explanation of the outcome. */
   readonly reason: string
-  /** Why the webhook is called. Set if its response is unknown, and still valid after a dry run. */
+  /** Why the webhook matches the request. Set only if the trace cannot predict the webhook's response. */
   readonly matchReason?: string
   /** For authorization: the user who makes the request. */
   readonly access?: { readonly user: string }
@@ -152,7 +152,9 @@ export interface TraceStep {
   readonly change?: {
     readonly before: number
     readonly after: number
-    /** The steps that may have made the change, if ambiguous. Set only on the last of those steps. */
+    /**
+     * If it is unclear which of several steps made the change, the last of them lists all candidates here.
+     */
     readonly among?: readonly string[]
   }
   readonly expressions?: readonly ExpressionTrace[]
@@ -170,7 +172,10 @@ export interface TraceStep {
   readonly matchedAs?: string
   /** On a Kyverno or Gatekeeper webhook: one step for each rule or constraint that the webhook runs. */
   readonly children?: readonly TraceStep[]
-  /** On a child step, and on a native policy that an engine generated. */
+  /**
+   * The originating Kyverno or Gatekeeper rule. Set on child steps and on admission policies generated from
+   * such a rule.
+   */
   readonly origin?: PolicyOrigin
 }
 
@@ -253,7 +258,9 @@ export interface Trace {
   readonly objects: readonly (JsonObject | null)[]
   /** User-facing descriptions of the assumptions behind this trace. */
   readonly assumptions: readonly string[]
-  /** Read errors. Any gap turns an otherwise certain verdict into `incomplete`. */
+  /**
+   * Errors from reading cluster data. If there are any, an otherwise certain verdict becomes `incomplete`.
+   */
   readonly gaps: readonly AppErrorBody[]
   /** When the input data became stale, in milliseconds since the epoch. Absent if it is current. */
   readonly staleSince?: number

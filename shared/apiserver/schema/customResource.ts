@@ -150,7 +150,7 @@ export class CustomKind {
     return { errors, warnings: isStatus ? [] : finalizerWarnings(object, old) }
   }
 
-  /** @param field Empty for the whole object. */
+  /** @param field The top-level field to validate, or an empty string for the whole object. */
   #validateSchema(object: JsonObject, old: JsonObject | null, field: string): readonly FieldProblem[] {
     const schema = field ? this.#schema.properties.get(field) : this.#schema
     const value = field ? object[field] : object

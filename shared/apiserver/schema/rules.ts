@@ -22,7 +22,10 @@ export function evaluateRules(tree: RuleTree | null, value: JsonObject, old: Jso
   return { errors: evaluator.errors, warnings: evaluator.warnings }
 }
 
-/** A failure is ratcheted if the node is unchanged. An uncorrelated node uses its parent. */
+/**
+ * Ratcheting downgrades a failure to a warning if the value is unchanged. A value that cannot be matched to
+ * an old value counts as unchanged if its parent is.
+ */
 interface Ratchet {
   readonly current: Correlation | null
   readonly parent: Correlation | null

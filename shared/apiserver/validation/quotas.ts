@@ -109,7 +109,10 @@ export const resourceQuota: Rule = {
   },
 }
 
-/** Rows are [lower field, higher field, error field, displayed field, message]. */
+/**
+ * Each row has two fields that must be in ascending order, the field that gets the error, the field whose
+ * value the error shows, and the message.
+ */
 const limitOrder = [
   ['min', 'max', 'min', 'min', 'min value %s is greater than max value %s'],
   [

@@ -70,7 +70,7 @@ function* templateWarnings({ kind, object, old, minor }: PodWarningInput, path: 
     yield* storageWarnings(claim.get('spec').withPath(old === null ? claim.path : `${claim.path}.Spec`))
 }
 
-/** The generation increases when the spec changes, or a Deployment's annotations. */
+/** The generation increases when the spec changes, and for a Deployment also when its annotations change. */
 function isNewGeneration({ kind, object, old }: PodWarningInput): boolean {
   const annotations = (value: JsonObject | null): unknown =>
     fieldsOf(fieldsOf(value).metadata).annotations ?? {}

@@ -76,7 +76,7 @@ function isTimestamp({ literal }: Literal): boolean {
   return parsed !== null && !(parsed instanceof CelError)
 }
 
-/** Only the first argument is checked. In the global form of `matches`, that is the text. */
+/** Only the first argument is checked, even in `matches(text, pattern)`, where it is not the pattern. */
 const isPattern = ({ literal }: Literal): boolean =>
   literal.type !== 'string' || !(compilePattern(literal.value) instanceof CelError)
 

@@ -108,7 +108,7 @@ export interface AdmissionInput {
   readonly namespaceObject: unknown
   /** Null if the expression has no authorizer, even if its variables were compiled with one. */
   readonly authorize: AuthorizationLookup | null
-  /** Values of a dialect's additional variables. */
+  /** Values of the additional variables that a CEL variant, such as Kyverno's, declares. */
   readonly extras?: ReadonlyMap<string, Value>
 }
 

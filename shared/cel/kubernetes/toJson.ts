@@ -107,7 +107,10 @@ function convertFields(
   return result
 }
 
-/** A conversion error takes precedence over the panic. */
+/**
+ * Converts a list element or map value. An `Object{…}` here makes the API server panic, unless its conversion
+ * fails first.
+ */
 function convertItem(value: Value): Json | ConversionError {
   const json = convertValue(value)
   return !isConversionError(json) && unwrapOptional(value) instanceof ObjectValue

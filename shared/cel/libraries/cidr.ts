@@ -106,7 +106,7 @@ export const cidrFunctions: readonly FunctionDefinition[] = [
     (text: string) => readCidr(text) instanceof CidrValue,
     oneTraversal,
   ),
-  // As upstream, the non-string overloads come last and provide the by-name cost.
+  // As upstream, a call whose overload is chosen at run time is charged the cost of the non-string overload.
   member('containsIP', 'cidr_contains_ip_string', [cidrType, string], bool, containsIpString, {
     cost: containsIpCost(true),
   }),

@@ -49,7 +49,10 @@ export class YamlSyntaxError extends Error {
   }
 }
 
-/** Braces at the start of a line or value. Inside a string they are content, as in Prometheus rules. */
+/**
+ * Matches `{{` at the start of a line or value. Braces inside a string, as in Prometheus rules, are not a
+ * template.
+ */
 const template = /^[ -]*(?:[\w./][\w./-]*: +)?\{\{/
 const exactCodes: ReadonlySet<SyntaxCode> = new Set([
   'tab',
@@ -92,7 +95,10 @@ function likelyCause(
   return null
 }
 
-/** Replaces the offending tab and tabs that start a line. Others may be content, such as a Makefile. */
+/**
+ * Builds a fix for the offending tab and all leading tabs. Other tabs may be content, as in an embedded
+ * Makefile.
+ */
 function replaceTabs(text: string, from: number, errorOffset: number): ManifestProblem['fix'] {
   const edits: TextEdit[] = []
   const tabs = /\t[ \t]*/g

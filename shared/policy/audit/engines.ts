@@ -27,7 +27,10 @@ export interface EngineAuditOptions extends Pick<EngineOptions, 'rego' | 'isCanc
   readonly user: Subject
   /** Filters policies and constraints by name. */
   readonly isSelected: (name: string) => boolean
-  /** True to predict admission for a draft or review. False to reproduce the engine's background scan. */
+  /**
+   * If true, predicts admission results, to compare them before and after a change. If false, reproduces the
+   * engine's background scan.
+   */
   readonly isComparison: boolean
 }
 
@@ -48,7 +51,7 @@ export function isEngineObject(object: KubeObject): boolean {
   return Object.values(policyEngines).some(engine => engine.owns(info))
 }
 
-/** The names of the policies or constraints whose results an engine object determines. */
+/** Returns the object's own name or, for a PolicyException, the names of the policies that it refers to. */
 export function affectedNames(object: KubeObject): readonly string[] {
   if (object.kind !== 'PolicyException') return [object.metadata.name]
   return [
@@ -67,7 +70,7 @@ export function withEngineKinds(cluster: ClusterState, objects: readonly KubeObj
   return { ...cluster, served: { ...cluster.served, resources: [...resources, ...added] } }
 }
 
-/** `Kind/name` of the native policies that the engines generate. */
+/** Returns the `Kind/name` of each Kubernetes admission policy that Kyverno or Gatekeeper generates. */
 export function generatedPolicies(cluster: ClusterState): ReadonlySet<string> {
   return new Set(
     readEngines(cluster).policies.flatMap(({ generated }) =>
@@ -101,11 +104,14 @@ export class EngineAuditor {
   readonly #options: EngineAuditOptions
   readonly #state: EngineState
   readonly #checks = new Set<EngineCheck>()
-  /** The engine rule behind each generated native binding. */
+  /** Maps each generated admission policy binding to the Kyverno or Gatekeeper rule that it came from. */
   readonly #sources = new Map<string, EngineRuleId>()
   readonly #uncertainties = new Set<string>()
 
-  /** Skips a rule if the cluster has its generated native policy and binding. */
+  /**
+   * Collects the rules to audit. Skips rules that are already enforced through a generated Kubernetes
+   * admission policy and binding.
+   */
   constructor(cluster: ClusterState, options: EngineAuditOptions) {
     this.#cluster = cluster
     this.#options = options
@@ -152,7 +158,7 @@ export class EngineAuditor {
     return [...this.#state.gaps.map(({ reason }) => reason), ...this.#uncertainties]
   }
 
-  /** Links the finding of a generated native policy to its source. */
+  /** If the finding comes from a generated admission policy, adds the rule that generated the policy. */
   withSource(finding: AuditFinding): AuditFinding {
     const generatedFrom = this.#sources.get(`${finding.kind}/${finding.policy}/${finding.binding}`)
     return generatedFrom === undefined ? finding : { ...finding, generatedFrom }

@@ -33,8 +33,8 @@ const columns = [
 const sourceColumns = ['engine', 'rule', 'source', 'time']
 
 /**
- * Formats findings as CSV (RFC 4180). Gaps are appended as rows with the effect `incomplete`, so that they
- * stay with the file when it is shared.
+ * Formats findings as CSV (RFC 4180). Each gap (a reason why the audit is incomplete) is appended as a row
+ * with the effect `incomplete`, so that readers of the file see it.
  */
 export function formatAuditCsv(report: AuditReport, hasSources = false): string {
   const header = [...columns, ...(hasSources ? sourceColumns : [])]
@@ -80,7 +80,7 @@ function formatNotEvaluated({ kind, policy, binding, rule, objects, reason }: No
   return `${kind} ${name} was not evaluated for ${pluralize(objects, 'object')}. ${reason}`
 }
 
-/** Every reason why the engine results are incomplete. */
+/** Returns the reasons why the Kyverno and Gatekeeper results are incomplete. */
 export function engineGaps(engines: EngineAudit | undefined): readonly string[] {
   if (engines === undefined) return []
   return [

@@ -16,7 +16,7 @@ export type ImpactType =
   /** No longer sent to a webhook. */
   | 'uncalled'
 
-/** One difference that a change makes for one object. */
+/** One effect of a policy change on one object. */
 export interface ImpactItem {
   readonly type: ImpactType
   readonly source: string
@@ -28,12 +28,12 @@ interface Cause extends Omit<ImpactItem, 'type'> {
   readonly examples: { readonly kind: string; readonly ref: ObjectRef }[]
 }
 
-/** All objects with one type of difference. */
+/** Summarizes all objects that have the same impact type. */
 export interface ImpactGroup {
   readonly type: ImpactType
-  /** Each top-level owner counts once, however many causes it has. */
+  /** The number of affected top-level owners by kind. An owner with several causes counts once. */
   readonly kinds: readonly { readonly kind: string; readonly resource: string; readonly count: number }[]
-  /** The kinds of the affected objects themselves. */
+  /** The kinds of the directly affected objects, such as Pod when the owner is a Deployment. */
   readonly memberKinds: readonly string[]
   /** True if some owners are affected only through the objects that they own. */
   readonly isIndirect: boolean
@@ -87,7 +87,10 @@ export function compareResults(before: ObjectAuditResult, after: ObjectAuditResu
   ]
 }
 
-/** Unknown results, except those of engine rules that are known to match. */
+/**
+ * Returns the findings with an unknown result, excluding those from Kyverno or Gatekeeper rules that
+ * definitely match the object.
+ */
 function undecided({ findings, coverage }: ObjectAuditResult): readonly AuditFinding[] {
   const matched = coverage.filter(({ engine }) => engine !== undefined)
   const unknown = findings.filter(({ effect }) => effect === 'unknown')
@@ -130,7 +133,7 @@ const maxCauses = 20_000
 interface Tally {
   readonly kinds: Map<string, ImpactGroup['kinds'][number]>
   readonly causes: Map<string, Cause>
-  /** The sources that each owner is already counted for. */
+  /** Maps each owner to the policies and webhooks for which it has already been counted. */
   readonly owners: Map<string, readonly string[]>
   readonly memberKinds: Set<string>
   isIndirect: boolean

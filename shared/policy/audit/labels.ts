@@ -6,7 +6,10 @@ const violationEffects: readonly string[] = ['denied', 'warned', 'audited', 'rep
 
 export const isViolation = ({ effect }: AuditFinding): boolean => violationEffects.includes(effect)
 
-/** Returns the engine rule that generated the finding's native policy, or else the finding itself. */
+/**
+ * Returns the Kyverno or Gatekeeper rule if the finding's policy was generated from one. Otherwise returns
+ * the finding.
+ */
 export function sourceRule(finding: AuditFinding): AuditFinding | EngineRuleId {
   return finding.generatedFrom ?? finding
 }

@@ -17,7 +17,7 @@ export const isWorkloadKind = (kind: string): boolean =>
 export const ownerDepth = ({ kind }: { readonly kind: string }): number =>
   ['ReplicaSet', 'Job', 'Pod'].indexOf(kind)
 
-/** Omits the API group of workloads, because older constraint statuses do not have it. */
+/** Omits the API group of workloads, because older Gatekeeper versions do not report it. */
 export const objectKey = ({ apiVersion, kind, namespace, name }: AuditedObject): string =>
   `${isWorkloadKind(kind) ? '' : parseApiVersion(apiVersion).group}/${kind}/${namespace}/${name}`
 
@@ -27,7 +27,7 @@ export function groupByOwner(findings: readonly AuditFinding[], ownerOf: OwnerRe
     const { object, effect, change, webhook } = finding
     if (object.name === '') return finding
     const { kind, policy, binding, rule } = sourceRule(finding)
-    // Kyverno derives the rules for workloads from the rule for Pods.
+    // Kyverno generates `autogen-` rules for workloads from a Pod rule. Group them with that rule.
     const podRule = rule?.replace(/^autogen-(cronjob-)?/, '')
     return [kind, policy, binding, podRule, webhook, effect, change, objectKey(ownerOf(object))].join('\n')
   })

@@ -17,7 +17,7 @@ export interface LevelChange {
   readonly namespace: string
   readonly before: PodSecurityPolicy
   readonly after: PodSecurityPolicy
-  /** Such as `enforce from baseline:latest to restricted:latest`, one for each mode that changes. */
+  /** One description for each changed mode, such as `enforce from baseline:latest to restricted:latest`. */
   readonly modes: readonly string[]
   readonly isRelaxed: boolean
 }

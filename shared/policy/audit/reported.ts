@@ -120,7 +120,10 @@ export function readConstraint(constraint: KubeObject): ReportedFindings | null 
   return findings.length === 0 ? null : { findings }
 }
 
-/** The key omits native bindings and API groups, which reports and older constraints do not include. */
+/**
+ * The key omits admission policy bindings and API groups, because PolicyReports and older Gatekeeper versions
+ * may not report them.
+ */
 function keyOf({ kind, policy, binding, rule }: Omit<EngineRuleId, 'engine'>, object: AuditedObject): string {
   const part = kind === 'ConstraintTemplate' ? binding : rule
   return [kind, policy, part, object.kind, object.namespace, object.name].join('\n')

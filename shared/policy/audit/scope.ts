@@ -16,8 +16,8 @@ export function getAuditResources(
 }
 
 /**
- * Returns the resources that engine rules match. Engine rules specify kinds, so their resource names are
- * guessed plurals, which are also accepted here.
+ * Returns the resources that Kyverno and Gatekeeper rules match. These rules specify kinds, so a resource
+ * also matches by the plural that is guessed from its kind.
  */
 export function engineRuleResources(cluster: ClusterState, rules: readonly Rule[]): readonly ResourceInfo[] {
   return matchedResources(

@@ -110,13 +110,16 @@ export interface AuditGroup
   readonly examples: readonly AuditedObject[]
 }
 
-/** Human-readable gaps and assumptions of an audit. */
+/** User-facing messages about what an audit could not check (`gaps`) and what it assumed. */
 export interface AuditCaveats {
   readonly gaps: readonly string[]
   readonly assumptions: readonly string[]
   /** Absent if the cluster has no policy engine and no reports. */
   readonly engines?: EngineReport
-  /** Whether engine results and gaps keep their severity in SARIF. Otherwise they are notes. */
+  /**
+   * If true, Kyverno and Gatekeeper results keep their severity in SARIF output. Otherwise they have the
+   * level `note`.
+   */
   readonly countsEngines?: boolean
 }
 

@@ -37,7 +37,7 @@ export function catalogNamespace(object: KubeObject): CatalogNamespace {
 interface PolicyListing {
   readonly key: string
   readonly name: string
-  /** For a constraint, its template with that constraint as the only binding. */
+  /** For a Gatekeeper constraint, this is a copy of its template whose only binding is that constraint. */
   readonly policy: CatalogPolicy
   readonly constraint?: CatalogBinding
 }

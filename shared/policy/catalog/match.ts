@@ -1,4 +1,4 @@
-/** The match fields that native policies, bindings and webhooks share. */
+/** Helpers that describe the match fields of admission policies, bindings and webhooks. */
 
 import type { MatchCondition } from '#shared/admission/model/conditions.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
@@ -34,7 +34,7 @@ export function matchLimits(
   return limits
 }
 
-/** Returns an empty list if the text is empty. */
+/** Creates a fact, which is a label and a value to display. Returns an empty list if the text is empty. */
 export function fact(term: string, text: string | undefined): Fact[] {
   return text ? [{ term, text }] : []
 }

@@ -1,4 +1,4 @@
-/** Validating- and MutatingAdmissionPolicies and their bindings. */
+/** Converts ValidatingAdmissionPolicies, MutatingAdmissionPolicies and their bindings to catalog entries. */
 
 import {
   type BindingEntry,

@@ -1,10 +1,10 @@
-/** The expressions and type check of a Validating- or MutatingAdmissionPolicy. */
+/** Converts an admission policy's expressions and type-check status for display. */
 
 import type { Policy } from '#shared/admission/model/policies.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { CatalogCode, CatalogPolicy, CatalogRule } from './types.ts'
 
-/** In evaluation order. */
+/** Returns the policy's expressions in evaluation order. */
 export function nativeRules(policy: Policy): readonly CatalogRule[] {
   const unmatchedWarnings = new Set(
     policy.typeChecking.state === 'warnings' ? policy.typeChecking.warnings : [],

@@ -69,7 +69,9 @@ export function podSecurityLevels(namespaces: readonly CatalogNamespace[]): read
   })
 }
 
-/** All of Pod Security as one policy. The result is valid only for this namespace. */
+/**
+ * Returns the namespace's Pod Security settings as a single policy, with one binding for each active mode.
+ */
 export function getNamespacePodSecurity({ labels }: CatalogNamespace): CatalogPolicy {
   const bindings = getActiveModes(labels ?? {}).map(({ mode, level }): CatalogBinding => {
     const state = ({ enforce: 'enforced', warn: 'warned', audit: 'audited' } as const)[mode]

@@ -60,7 +60,10 @@ export interface CatalogBinding {
   readonly namespaces: readonly NamespaceCondition[] | null
   /** Descriptions of further restrictions within a namespace, such as an object selector. */
   readonly limits: readonly string[]
-  /** Replaces the result of `actions` in the listed matching namespaces, or in all of them. */
+  /**
+   * The outcome to show instead of the one that `actions` implies, for example if a parameter is missing.
+   * Applies to the given namespaces, or to all matching ones by default.
+   */
   readonly override?: Outcome & { readonly namespaces?: readonly string[] }
   readonly parameter: CatalogParameter | null
   /** Empty if the binding does not narrow the policy's rules. */
@@ -115,7 +118,7 @@ export interface CatalogPolicy {
   readonly problems: readonly EntryFinding[]
   /** When the policy or a binding last changed, in milliseconds since the epoch. Older audit results do not apply. */
   readonly changedAt?: number
-  /** The exceptions, and the native policy that is generated from this one. */
+  /** Related objects: PolicyExceptions, and any admission policy that is generated from this policy. */
   readonly related?: readonly { readonly role: string; readonly ref: ObjectRef; readonly note: string }[]
   /** The IDs of the generated native policy and its bindings. Links to them select this policy. */
   readonly aliases?: readonly string[]
@@ -127,7 +130,7 @@ export interface CatalogPolicy {
   readonly tools: readonly ('audit' | 'playground')[]
 }
 
-/** What one engine contributes. An engine that is not installed returns two empty lists. */
+/** The policies of one engine and their load status. Both lists are empty if the engine is not installed. */
 export interface CatalogSource {
   readonly sources: readonly SourceNote[]
   readonly policies: readonly CatalogPolicy[]
@@ -136,6 +139,6 @@ export interface CatalogSource {
 export interface PolicyCatalog extends CatalogSource {
   /** Sorted by name. Null if namespaces could not be listed. */
   readonly namespaces: readonly CatalogNamespace[] | null
-  /** The source is a snapshot, so a kind that is not in `sources` may still have objects. */
+  /** True for a snapshot. The cluster may then have policy kinds that are missing from `sources`. */
   readonly isPartial?: boolean
 }

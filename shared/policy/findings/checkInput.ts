@@ -109,7 +109,10 @@ export function* buildCheckInput(sources: FindingSources): Steps<CheckInput> {
   }
 }
 
-/** Fills in the check's default text and renders the fix. */
+/**
+ * Converts a draft to a finding, using the check's default text for omitted fields. In the result, `why` is
+ * the impact and `fix.words` describes the fix.
+ */
 export function toFinding(draft: FindingDraft): Finding {
   const texts = checkTexts[draft.id]
   const [first] = draft.objects

@@ -13,7 +13,10 @@ export interface FindingsGap {
   readonly message: string
 }
 
-/** Lists what could not be checked, so that missing findings are not mistaken for a clean result. */
+/**
+ * Lists what could not be checked, so that missing findings are not mistaken for a clean result. `trials` is
+ * the progress of testing expressions against existing objects.
+ */
 export function getFindingsGaps({ sources, loading, trials }: FindingsView): readonly FindingsGap[] {
   const sourceGaps = sources.flatMap(({ kind, state, error }): readonly FindingsGap[] => {
     if (state === 'unreadable') return [{ kind, message: error?.message ?? `Could not load ${kind}.` }]

@@ -68,7 +68,8 @@ export function* checkSteps(sources: FindingSources): Steps<CheckResults> {
   const drafts = deduplicate((yield* mapSteps(checks, check => check(input))).flat())
   const sortBySeverity = (list: readonly FindingDraft[]): readonly FindingDraft[] =>
     list.toSorted((a, b) => rankOf(a) - rankOf(b))
-  // Engine findings are omitted first, so that they cannot hide a finding that sets the exit code.
+  // Sort Kyverno and Gatekeeper findings last, so that the size limit drops them before any finding that
+  // affects the CLI's exit code.
   const sorted = [...sortBySeverity(drafts), ...sortBySeverity(deduplicate(checkEngines(input)))]
   // Deduplicate: kinds from two API groups can produce the same note, and views use notes as keys.
   const engineNotes = [...new Set(engineGaps(input))]

@@ -1,4 +1,7 @@
-/** A PolicyTest runs Kyverno and Gatekeeper policies behind stub webhooks to keep the chain order. */
+/**
+ * Policy tests run Kyverno and Gatekeeper policies behind stub webhooks, so that they run in the real
+ * admission order. Each pair is a configuration name and a webhook name.
+ */
 
 import { findWebhookEngine } from '#shared/admission/engines/engine.ts'
 import type { EngineState } from '#shared/admission/engines/model.ts'
@@ -25,7 +28,7 @@ const isEngineConfiguration = (object: KubeObject): boolean =>
   object.kind.endsWith('WebhookConfiguration') &&
   readWebhooks(object).some(webhook => findWebhookEngine(webhook) !== null)
 
-/** Replaces the engines' own webhook configurations. */
+/** Replaces the Kyverno and Gatekeeper webhook configurations with stubs. */
 export function withStubWebhooks(objects: readonly KubeObject[], state: EngineState): readonly KubeObject[] {
   const configurations = state.installations.flatMap(({ engine, policies }) =>
     (['mutating', 'validating'] as const)

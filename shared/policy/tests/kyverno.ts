@@ -1,4 +1,4 @@
-/** `kyverno-test.yaml`. Source: kyverno, cmd/cli/kubectl-kyverno. */
+/** Reads Kyverno CLI test files (`kyverno-test.yaml`). Source: kyverno, cmd/cli/kubectl-kyverno. */
 
 import { evaluateEngines, readEngines } from '#shared/admission/engines/engine.ts'
 import type { EnginePolicy, EngineResult, EngineState } from '#shared/admission/engines/model.ts'

@@ -10,7 +10,10 @@ export interface SavedTest {
   readonly verdict: 'allowed' | 'denied'
   /** The policy or built-in plugin that denies the request, or a policy that evaluates an allowed one. */
   readonly policy?: string
-  /** Part of the denial. Use the policy's own message, without the name of an engine's webhook. */
+  /**
+   * Text that the denial message must contain. Use the policy's own message, without the Kyverno or
+   * Gatekeeper webhook prefix.
+   */
   readonly message?: string
 }
 

@@ -56,7 +56,10 @@ type Page = Awaited<ReturnType<ApiClient['list']>>
 
 let lastAuditId = 0
 
-/** Runs one audit and keeps its results until `close` is called. */
+/**
+ * Evaluates admission policies against existing objects in a worker, and keeps the results until `close` is
+ * called. Data that could not be loaded is recorded in `gaps`.
+ */
 export class AuditSession {
   readonly run = `audit-${++lastAuditId}`
   readonly #stateKey: string
@@ -143,7 +146,7 @@ export class AuditSession {
     }
   }
 
-  /** Returns the impact computed so far for the change under review. */
+  /** Returns the impact computed so far for the planned writes in `options.review`. */
   impact(): Pick<AuditProgress, 'impact' | 'skipsSecrets' | 'resources'> {
     const { impact = [], skipsSecrets = false, resources = [] } = this.#progress ?? {}
     const written = this.#options.review?.changes.flatMap(({ after }) => after ?? []) ?? []
@@ -163,7 +166,7 @@ export class AuditSession {
   }
 
   /**
-   * @param engines replaces the audit's own engine results, for example to add reported ones
+   * @param engines replaces the audit's Kyverno and Gatekeeper results, for example to include PolicyReports
    * @throws AppError if no results are available
    */
   async exportFile(
@@ -181,7 +184,10 @@ export class AuditSession {
     return { ...file, text: maskTexts(file.text, this.#loader.loadedSecrets()) }
   }
 
-  /** The native and engine findings so far. They stay in the worker until this is called. @throws AppError */
+  /**
+   * Fetches the findings so far from the worker, for both native and engine policies.
+   * @throws AppError
+   */
   findings(): Promise<readonly AuditFinding[]> {
     const fetchRest = async (): Promise<readonly AuditFinding[]> => {
       while (this.#progress !== null) {
@@ -457,7 +463,7 @@ export class AuditSession {
     else if (durationMs < batchDurationMs.min) this.#batchSize = Math.min(pageSize, this.#batchSize * 2)
   }
 
-  /** Records a gap and returns null if the page cannot be read. */
+  /** Returns null if the page cannot be read, and records the error to mark the audit as incomplete. */
   #readPage(info: ResourceInfo, namespace: string, token: string): Promise<Page | null> {
     const { signal } = this.#readAbort
     const pendingPage = this.#options.api

@@ -28,14 +28,17 @@ export interface Review {
   readonly webhooks: readonly string[]
 }
 
-/** The Rego queries of one template. The inventory can be large, so it is sent only once. */
+/**
+ * The Rego queries of one Gatekeeper ConstraintTemplate. They share the inventory of cluster objects, which
+ * can be large.
+ */
 export interface RegoBatch extends Omit<RegoQuery, 'key' | 'input'> {
   readonly inputs: Map<string, string>
 }
 
 export interface RegoResults {
   readonly results: ReadonlyMap<string, RegoResult>
-  /** No more queries will run. */
+  /** True on the last attempt. Queries that still have no result are not retried. */
   readonly isFinal: boolean
 }
 

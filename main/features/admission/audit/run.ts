@@ -55,7 +55,7 @@ export class AuditRun {
   readonly #compiled = new CompiledPolicies()
   readonly #tally = new AuditTally()
   readonly #engines = new EngineTally()
-  /** Findings from both tallies, in discovery order. */
+  /** Findings from native policies and from Kyverno and Gatekeeper, in the order they were found. */
   readonly #findings: AuditFinding[] = []
   readonly #impact = new ImpactTally()
   readonly #byKind = new Map<string, ResourceInfo>()
@@ -95,7 +95,7 @@ export class AuditRun {
     const rules = scenarios.flatMap(({ engines }) => engines.rules)
     const engineOnly = engineRuleResources(cluster, rules).filter(info => !byName.has(resourceName(info)))
     for (const info of engineOnly) byName.set(resourceName(info), info)
-    // Listing Secrets raises alerts in many clusters, so reviews skip them.
+    // Listing Secrets raises alerts in many clusters, so skip them when previewing planned writes.
     if (review !== undefined) this.#skipsSecrets = byName.delete('/secrets')
     this.#resources = [...byName.values()].sort((a, b) => (review ? ownerDepth(a) - ownerDepth(b) : 0))
     this.#engineResources = engineOnly.map(resourceName)
@@ -230,7 +230,8 @@ export class AuditRun {
       ...(draft ?? []),
       ...(review?.changes.flatMap(({ before, after }) => after ?? before ?? []) ?? []),
     ]
-    // A generated native policy does not reflect a change to its source, so the source is evaluated instead.
+    // Kyverno and Gatekeeper can generate native policies, which would be outdated after a change to the
+    // source policy. Skip them and evaluate the source.
     const outdated = written.some(isEngineObject) ? generatedPolicies(cluster) : new Set<string>()
     const isSelected = this.#createPolicyFilter()
     const createScenario = (state: ClusterState): Scenario => {
@@ -258,7 +259,10 @@ export class AuditRun {
     return new Set(configurations.map(({ metadata }) => metadata.name))
   }
 
-  /** Selects policies by name. A draft selects its own policies, or all if it has parameters or namespaces. */
+  /**
+   * Selects the policies to evaluate. By default these are the draft's policies, or all policies if the draft
+   * contains other objects, such as parameters or namespaces.
+   */
   #createPolicyFilter(): (name: string) => boolean {
     const { policies, draft } = this.#config
     const hasOnlyPolicies = draft?.every(object => isAdmissionKind(object.kind) || isEngineObject(object))

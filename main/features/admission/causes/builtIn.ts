@@ -38,7 +38,8 @@ export function quotaCause(denial: Denial, sources: Sources): DenialCause {
       new RegExp(`${label}:([\\w./-]+)=([\\d.]*\\d(?:[KMGTPE]i|[mkMGT])?)`).exec(compactText(denial)) ?? []
     return isSameQuantity(at(quota, 'status', field, resource), value)
   }
-  // Same-named quotas are told apart by their limit. Usage changes often, so it only ranks them.
+  // If several namespaces have a quota of this name, keep those whose limit matches the message. Usage
+  // changes often, so it is used only for sorting.
   const sameLimit = candidates.filter(quota => matchesReported(quota, 'limited', 'hard'))
   const targets = (sameLimit.length > 0 ? sameLimit : candidates)
     .toSorted(

@@ -1,5 +1,3 @@
-/** Resolves denials from admission policies and webhooks. */
-
 import type { Sources } from '#main/cluster/live/index.ts'
 import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'

@@ -84,7 +84,10 @@ export function engineWarningCause(denial: Denial, sources: Sources): DenialCaus
   return findMentionedRules(denial, `${denial.phrase} ${denial.message}`, sources)
 }
 
-/** Null unless an engine generated the native policy. */
+/**
+ * Traces a denial by a generated native policy back to its Kyverno or Gatekeeper source. Returns null for
+ * other policies.
+ */
 export function generatedPolicyCause(denial: Denial, sources: Sources): DenialCause | null {
   const { kind, name } = denial.attribution
   if (!hasGeneratedPrefix(name)) return null

@@ -16,7 +16,9 @@ type Revisions = { readonly lists: readonly ObjectListState[]; readonly revision
 const crds = { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' }
 const apiServices = { group: 'apiregistration.k8s.io', kind: 'APIService' }
 
-/** Null for an admission denial. */
+/**
+ * Finds the cause of a conversion, discovery, timeout or Helm error. Returns null for an admission denial.
+ */
 export function failureCause(denial: Denial, sources: Sources, releases: RevisionReader): DenialCause | null {
   const { failure } = denial.attribution
   const find = ({ group, kind }: typeof crds, namePattern: string, detail: string): DenialCause => {

@@ -14,7 +14,10 @@ const notProbedNote =
 const notCheckedNote =
   'Serving certificates were not checked. The check requires reading Secrets, or a TLS handshake with each webhook over a port forward.'
 
-/** Loads the check inputs that are not watched. Certificates are read only with the user's consent. */
+/**
+ * Loads data that the admission checks need but cannot watch: webhook call metrics, CEL evaluations on sample
+ * objects (`trials`) and, with the user's consent, serving certificates.
+ */
 export class BackgroundSources {
   readonly calls: ObservedCalls
   readonly trials: Trials

@@ -79,7 +79,7 @@ function toFailures(
   const isBackend = kind === 'APIService' || kind === 'CustomResourceDefinition'
   if (isBackend && severity === 'high' && id !== 'ca-bundle-expires')
     return [backendFailure(base, related, input)]
-  // Key by the CA in the evidence, so that configurations sharing a CA yield one failure.
+  // The first evidence line identifies the certificate, so configurations that share a CA yield one failure.
   if (expiryPattern.test(id))
     return [{ ...base, id: `${id}|${evidence[0]}`, state: 'progressing', effect: 'stuck' }]
   if (inactivePolicyPattern.test(id))

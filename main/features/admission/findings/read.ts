@@ -26,7 +26,10 @@ export type FindingsResult = Pick<
   'findings' | 'omitted' | 'sources' | 'notes' | 'engineGaps' | 'engines' | 'loading'
 > & { readonly checkInput: CheckInput }
 
-/** @param background if omitted, only the configuration of webhooks and native policies is checked */
+/**
+ * Runs the admission checks, yielding between stages so that the caller can time-slice the work.
+ * @param background if omitted, only the configuration of webhooks and native policies is checked
+ */
 export function* findingSteps(
   baseSources: Sources,
   setup: FindingsSetup,

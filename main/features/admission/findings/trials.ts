@@ -52,8 +52,8 @@ interface TrialTask {
 }
 
 /**
- * Evaluates the expressions of bound policies and the match conditions of webhooks against a sample of
- * existing objects. Runs in a worker and refreshes the samples periodically.
+ * Runs trials. A trial evaluates the CEL expressions of one policy or webhook against a sample of existing
+ * objects, to find runtime errors. Trials run in a worker, and the samples are refreshed periodically.
  */
 export class Trials {
   readonly #api: ApiClient
@@ -248,7 +248,10 @@ function keyOf({ info, namespace }: Sample): string {
   return objectQueryKey(sampleQuery(info, namespace))
 }
 
-/** Samples per namespace if a policy selects only a few, which a cluster-wide page could miss. */
+/**
+ * If a policy selects only a few namespaces, lists each separately, because one cluster-wide page might
+ * contain none of their objects.
+ */
 function selectSamples(infos: readonly ResourceInfo[], reach: BindingEntry['reach']): readonly Sample[] {
   const selected = reach?.everyNamespace === false ? reach.namespaces : null
   const isNarrow = selected !== null && selected.length <= maxSampledNamespaces

@@ -80,8 +80,8 @@ function webhookFailure(
 }
 
 /**
- * Webhooks with failed calls that the metrics cannot tie to a time or to one webhook. Their current status is
- * unknown.
+ * Finds webhooks whose status is unknown: the metrics show failed calls, but not when they failed or which of
+ * several same-named webhooks failed.
  */
 export function findUnverifiedWebhooks({
   webhooks: { webhooks },

@@ -15,7 +15,10 @@ type Revision = Pick<CallTarget, 'fingerprint'> & Omit<CallEvidence, 'observatio
 
 const instances = new WeakMap<ApiClient, ObservedCalls>()
 
-/** Collects evidence about a context's webhook calls. Instances are shared and reference-counted. */
+/**
+ * Tracks webhook call outcomes from API server metrics, Warning events, request errors and tests. One
+ * reference-counted instance exists per context.
+ */
 export class ObservedCalls {
   readonly metricsPoller: MetricsPoller
   readonly warnings: WarningEventPoller

@@ -123,7 +123,8 @@ function buildImpact(scope: Scope, audit: AuditSession, findings: FindingChanges
       ...(configuration.some(({ id }) => id === 'podSecurity')
         ? ['The API server is assumed to have no Pod Security defaults or exemptions.']
         : []),
-      // The audit's first assumption describes its own requests, which differ from those of a review.
+      // Drop the audit's first assumption, which describes the simulated requests. The first entry above
+      // replaces it.
       ...assumptions.slice(1),
     ],
   }

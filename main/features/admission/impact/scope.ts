@@ -143,7 +143,10 @@ function isLikelyParameter(change: ObjectChange): boolean {
   })
 }
 
-/** Requests that cannot be derived from existing objects. */
+/**
+ * Returns a note if the rules match requests that are not simulated, such as DELETE, CONNECT and subresource
+ * requests.
+ */
 function ruleGaps(rules: readonly unknown[]): readonly string[] {
   const values = (field: string) => rules.flatMap(rule => stringsOf(at(rule, field)))
   const resources = values('resources')

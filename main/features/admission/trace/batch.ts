@@ -13,7 +13,7 @@ import type { TraceResult, TraceSession } from './traceSession.ts'
 export interface BatchOptions {
   readonly worker: AdmissionWorker
   readonly signal: AbortSignal
-  /** The objects are admitted workloads, and only their Pods are traced. */
+  /** Treats each object as an already admitted workload and traces only the creation of its Pods. */
   readonly isPodOnly?: boolean
   /** A fixed time for all requests. */
   readonly now?: number
@@ -39,7 +39,7 @@ export class TraceBatch {
     this.#options = options
   }
 
-  /** Resources that earlier CRDs define. */
+  /** Resource types defined by CRDs earlier in the batch. */
   get resources(): readonly ResourceInfo[] {
     return this.#state.resources
   }
@@ -108,7 +108,8 @@ export async function traceSeries<Result>(
   let hasRego = false
   const evaluate = async (newQueries: readonly RegoQuery[]) => {
     hasRego = true
-    // An inventory is large and can change with each document, so those queries are left to the second pass.
+    // Skip queries that include Gatekeeper's inventory of cluster objects. It is large and can change with
+    // each document, so they run in the second pass.
     queries.push(...newQueries.filter(({ inventory }) => inventory === '{}'))
     return new Map()
   }

@@ -16,7 +16,7 @@ export class BatchState {
   #loaded: ReadonlyMap<string, Dependency> = new Map()
   #lastSync = { generation: 0, count: 0 }
 
-  /** Resources that earlier CRDs define. */
+  /** Resource types defined by CRDs earlier in the batch. */
   get resources(): readonly ResourceInfo[] {
     return this.#resources
   }
@@ -34,7 +34,10 @@ export class BatchState {
     return this.#objects.filter(({ kind }) => kind === 'Secret')
   }
 
-  /** The objects that this generation of the worker has not received yet. */
+  /**
+   * Returns the objects that the worker has not received yet. A new `generation` means that it restarted and
+   * needs them all.
+   */
   updates(generation: number): readonly StateUpdate[] {
     const from = this.#lastSync.generation === generation ? this.#lastSync.count : 0
     this.#lastSync = { generation, count: this.#objects.length }

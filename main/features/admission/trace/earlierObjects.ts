@@ -20,7 +20,8 @@ interface KindEntry {
 }
 
 /**
- * Placeholder UID for a quota that has already inherited the cluster's usage, so that later charges are kept.
+ * Marks a ResourceQuota whose usage was already copied from the cluster. Copying it again would erase the
+ * usage added by later requests.
  */
 const inheritedUsageUid = 'usage-taken-over'
 
@@ -36,7 +37,10 @@ function withClusterUsage(object: KubeObject, cluster: readonly KubeObject[]): K
   })
 }
 
-/** Objects from earlier documents of the input. They replace or add to the objects of the cluster. */
+/**
+ * When tracing a multi-document manifest, overlays the objects from earlier documents on the cluster's
+ * objects.
+ */
 export class EarlierObjects {
   readonly #byKind = new Map<string, KindEntry>()
 
@@ -57,7 +61,8 @@ export class EarlierObjects {
     const { group, kind, namespace, name } = query
     const entry = this.#byKind.get(`${group}/${kind}`)
     const exactMatch = entry?.objects.get(`${namespace}/${name}`)
-    // Record the Secret as a dependency even on a hit, or its values would not be masked.
+    // Always call `readCluster` for a Secret. It records the dependency, without which the Secret's values
+    // would not be masked.
     if (kind === 'Secret') readCluster()
     if (exactMatch !== undefined) return { state: 'known', staleSince: null, items: [exactMatch] }
     const cluster = readCluster()

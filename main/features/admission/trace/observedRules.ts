@@ -55,8 +55,8 @@ function markReported(
 }
 
 /**
- * Updates a rule that the response does not mention. Ignored call failures and audit-only rules leave no
- * evidence.
+ * Updates a rule that the response does not mention. That does not prove that it passed: the rule may be
+ * audit-only, or the webhook call may have failed and been ignored.
  */
 function markUnreported(rule: TraceStep, webhook: TraceStep): TraceStep {
   if (webhook.isNotReached) return rule.outcome === 'notMatched' ? rule : { ...rule, isNotReached: true }

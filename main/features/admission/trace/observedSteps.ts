@@ -95,9 +95,9 @@ function deniedReason({ outcome, isNotReached, reason }: TraceStep, message: str
 }
 
 /**
- * The index of the denying step. Prefers a predicted denial (with the same message, if any), then a step
- * with an unknown result, then the only candidate. Messages do not name the parameter, so the result is -1
- * if several steps remain.
+ * Returns the index of the denying step. Prefers a predicted denial (with the same message, if any), then a
+ * step with an unknown result, then the only candidate. Returns -1 if several remain, for example steps that
+ * differ only in their policy parameter, which messages do not name.
  */
 function findDenyingStep(
   steps: readonly TraceStep[],

@@ -6,7 +6,9 @@ import { containsCredential } from './mask.ts'
 /** Above this many characters, parsed objects stay in the worker. Copying a large object blocks both threads. */
 export const largeTextThreshold = 100_000
 
-/** The manifests of a request's outlined objects. */
+/**
+ * The full manifest text of objects that were reduced to an outline (apiVersion, kind, name and namespace).
+ */
 export interface OutlinedTexts {
   readonly object?: string
   readonly oldObject?: string

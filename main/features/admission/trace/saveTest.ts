@@ -1,5 +1,3 @@
-/** Turns a trace into a self-contained PolicyTest. */
-
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { readEngines } from '#shared/admission/engines/engine.ts'
 import { causeOfStep, withChildren } from '#shared/admission/trace/children.ts'

@@ -148,7 +148,10 @@ export class ClusterStateLoader {
     this.#watchSet.releaseUnused()
   }
 
-  /** The updates that this generation of the worker has not received. */
+  /**
+   * Returns the updates that the worker has not received. A new `generation` means that it restarted and
+   * needs the full state.
+   */
   updates(generation: number): readonly StateUpdate[] {
     if (generation !== this.#sentGeneration) this.#resetSent(generation)
     return [

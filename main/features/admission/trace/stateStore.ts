@@ -37,7 +37,7 @@ export class ClusterStateStore {
   readonly #schemas = new Map<string, SchemaLookup>()
   readonly #reviews = new AuthorizationCache()
   readonly #earlier = new EarlierObjects()
-  /** Resources of the CRDs in `#earlier`. */
+  /** Resource types defined by CRDs in earlier documents of the traced manifest. */
   readonly #crdResources: ResourceInfo[] = []
 
   get served(): ServedResources {

@@ -41,11 +41,11 @@ export interface TraceSessionOptions {
   /** The traced request is itself a dry run. */
   readonly dryRun: boolean
   /**
-   * The trace is only for the renderer. Large objects are returned as JSON text, and the returned request
-   * has only their outlines.
+   * Set if the result is only displayed. Large objects are then returned as JSON text, and the returned
+   * request has only their outlines (apiVersion, kind, name and namespace).
    */
   readonly isForRenderer?: boolean
-  /** The query's object is an admitted workload, and only its Pod is traced. */
+  /** Treats the object as an already admitted workload and traces only the creation of its Pod. */
   readonly isPodOnly?: boolean
   /** Set for batch requests, which are traced once and not updated. */
   readonly batch?: BatchState
@@ -329,7 +329,7 @@ export class TraceSession {
     const dependencies: readonly Dependency[] =
       needsStored(query) && name !== '' ? [{ type: 'objects', query: objectQuery }] : []
     let stored: ObjectListState = { state: 'loading' }
-    // A kind that an earlier document defines has no stored objects.
+    // If the kind's CRD is only in an earlier input document, the cluster has no objects of that kind.
     if (served === null) stored = { state: 'known', staleSince: null, items: [] }
     else if (dependencies.length > 0) {
       this.#load(loader, [...dependencies, ...this.#dependencies])

@@ -1,4 +1,7 @@
-/** Pure functions that merge, filter, sort, group and count violations. */
+/**
+ * Merged violations. `caps` lists the Gatekeeper constraints whose status reports only some of their
+ * violations.
+ */
 
 import type {
   Violation,
@@ -56,7 +59,7 @@ export function mergeResults(
   return { rows, caps }
 }
 
-/** For the results of one object: drops a rule's unknown result if the engine reports a result for that rule. */
+/** Drops an object's unknown result for a rule if Kyverno or Gatekeeper has reported the actual result. */
 export function dropResolvedUnknowns(rows: readonly Violation[]): readonly Violation[] {
   const keyOf = ({ kind, policy, binding, rule, object }: Violation): string =>
     [kind, policy, binding, rule, object.kind].join('/')

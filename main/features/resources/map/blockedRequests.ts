@@ -1,4 +1,4 @@
-/** Identifies what rejected a controller's request, based on the error that the controller reported. */
+/** A request that a controller sent and the API server rejected. */
 import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { type KindName, kinds, type LinkedObject, webhookKinds } from '#shared/kinds/index.ts'
 import { listAt, textAt } from '#shared/kube/index.ts'
@@ -15,7 +15,7 @@ import { type Fact, kindFor, linkByName, linkedObject } from './facts.ts'
 interface FailedRequest {
   /** The object that reports the error. */
   readonly object: LinkedObject
-  /** Completes "Policy X denies …". */
+  /** A noun phrase for titles, such as "new Pods" in "Policy X denies new Pods". */
   readonly action: string
   readonly message: string
   readonly since: number

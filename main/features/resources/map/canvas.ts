@@ -8,7 +8,7 @@ type NodeFields = Pick<MapNode, 'id' | 'type' | 'kind' | 'title' | 'health'> & P
 
 const maxEdgesPerNode = 3
 
-/** The nodes and edges of one group, up to a limit. */
+/** Collects the nodes and edges to draw for one application or namespace, up to `maxNodes`. */
 export class Canvas {
   readonly #maxNodes: number
   readonly #nodes = new Map<string, MapNode>()
@@ -102,7 +102,10 @@ export class Canvas {
     }
   }
 
-  /** Whether the source fails with its target. NetworkPolicies, HPAs and RoleBindings do not. */
+  /**
+   * Whether a problem in the edge's target also affects its source. False for NetworkPolicies, HPAs and
+   * RoleBindings.
+   */
   #isDependency({ from, to, type, label }: MapEdge): boolean {
     if (this.#nodes.get(to)?.type === 'missing') return true
     if (type === 'selects') return this.#nodes.get(from)?.kind === 'Service'

@@ -1,4 +1,6 @@
-/** Collapses a workload's related objects into its card. */
+/**
+ * Nodes and edges to draw. A workload is drawn as a card, into which its related objects can be collapsed.
+ */
 import type { MapEdge, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import type { HealthState } from '#shared/kinds/index.ts'
 import { idOfObject, worse } from './causes.ts'

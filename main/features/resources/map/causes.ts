@@ -1,4 +1,4 @@
-/** Building blocks for the diagnosis rules. */
+/** The result of a diagnosis rule: why an object is unhealthy. */
 import type { Cause, Effect, HealthState, LinkedObject } from '#shared/kinds/index.ts'
 import { printLabelSelector } from '#shared/kube/index.ts'
 import { type Fact, type Link, linkByName, linkedObject } from './facts.ts'
@@ -10,9 +10,9 @@ export interface Explanation {
   readonly effect?: Effect
   /** The objects between the symptom and the responsible object. */
   readonly chain?: readonly LinkedObject[]
-  /** The `errorKey` of each failure that would explain this cause. */
+  /** Keys that link this cause to a reported failure with the same `errorKey`, such as `webhook|NAME`. */
   readonly errorKeys?: readonly string[]
-  /** The ID of the object whose request the responsible object rejects. */
+  /** The ID of the object whose request was rejected, such as a ReplicaSet that cannot create Pods. */
   readonly blockedId?: string
 }
 

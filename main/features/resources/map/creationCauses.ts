@@ -36,7 +36,10 @@ export function creationCause(owner: Fact, symptom: Symptom, context: RuleContex
   )
 }
 
-/** Timeout and validation errors do not identify a webhook or policy, so find it with a trace. */
+/**
+ * Timeout and validation errors do not name the responsible webhook or policy, so simulate admission to find
+ * it.
+ */
 function tracedCause(owner: Fact, { message, since }: Symptom, context: RuleContext): Explanation | null {
   const isTimeout = findDenials(message).some(({ attribution }) => attribution.failure?.type === 'timeout')
   if (!isTimeout && !message.includes(' is invalid: ')) return null

@@ -29,7 +29,7 @@ import { RootCauses } from './rootCauses.ts'
 import { RouteCauses } from './routeCauses.ts'
 
 const stuckProgressMs = 15 * minuteMs
-/** Bounds the search below one object. Its remaining children are still diagnosed individually. */
+/** Maximum number of children searched for an object's cause. The others are still diagnosed individually. */
 const maxChildren = 50
 /** Errors of Argo CD and Flux themselves, which the health of the managed objects does not explain. */
 const syncErrors = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$/

@@ -1,4 +1,7 @@
-/** Draws objects with everything that they own or reference, and stacks similar objects. */
+/**
+ * Options for drawing objects with everything that they own or reference. Similar siblings, such as replicas,
+ * are combined into one node, called a stack.
+ */
 import type { MapNode, MapOptions } from '#shared/ipc/index.ts'
 import type { Cause, Effect, Failure, Health, LinkedObject, Relation } from '#shared/kinds/index.ts'
 import { printLabelSelector } from '#shared/kube/index.ts'
@@ -263,7 +266,7 @@ export class Drawing {
         for (const target of link.relation === 'selects' ? this.#workloadsOf(targets) : targets)
           set.add(target)
       }
-    // All configuration objects share one stack, regardless of how they are referenced.
+    // ConfigMaps, Secrets and ServiceAccounts share one stack, regardless of how they are referenced.
     const isConfiguration = (relation: Relation, fact: Fact): boolean =>
       facts[0] !== this.#setup.subject &&
       fact.kind !== claimKind &&

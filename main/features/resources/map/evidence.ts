@@ -2,7 +2,10 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { StreamFactory } from '#main/cluster/live/index.ts'
 import type { FailureReport, OpenState, StalledRequest, StalledTrace } from '#shared/ipc/index.ts'
 
-/** Failure reports and traces that other features contribute to a diagnosis. */
+/**
+ * Diagnosis inputs from other features: failure reports (admission, Helm, control plane) and simulated
+ * admission traces.
+ */
 export interface EvidenceSources {
   readonly reports: readonly StreamFactory<never, FailureReport>[]
   trace(api: ApiClient, request: StalledRequest, notify: () => void): OpenState<never, StalledTrace>

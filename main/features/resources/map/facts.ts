@@ -1,5 +1,3 @@
-/** Reduces each watched object to the few fields that maps and diagnoses need. */
-
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { FactStore } from '#main/cluster/live/index.ts'
 import type { ReceivedItem, StoreFactory } from '#main/cluster/watch/index.ts'
@@ -136,7 +134,8 @@ export function isUnhealthy({ health, symptom }: Fact): boolean {
 }
 
 /**
- * @param previous the preceding fact. Replicas arrive consecutively, so equal fields are shared to save
+ * Reduces a watched object to the few fields that maps and diagnoses need.
+ * @param previous the preceding result. Replicas arrive consecutively, so equal fields are shared to save
  * memory.
  */
 export function toFact(

@@ -6,7 +6,7 @@ const emptySet: ReadonlySet<Fact> = new Set()
 const maxOwnerDepth = 32
 export const apiExtensions = /^(admissionregistration|apiextensions|apiregistration)\.k8s\.io$/
 
-/** Sets of facts by key. */
+/** A multimap from a key to resources. */
 class FactIndex {
   readonly #sets = new Map<string, Set<Fact>>()
 
@@ -34,7 +34,7 @@ export class ResourceGraph {
   /** Objects removed from `suspects`, indexed by the ID of each object that they reference. */
   readonly #cleared = new FactIndex()
   readonly #targetIds = new Map<Fact, readonly string[]>()
-  /** Objects that are unhealthy, or whose references may be broken. Only these can have a cause. */
+  /** Objects that need to be diagnosed, because they are unhealthy or their references may be broken. */
   readonly suspects = new Set<Fact>()
   onChange: (id: string) => void = () => undefined
 

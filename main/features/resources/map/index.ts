@@ -1,6 +1,7 @@
 /**
- * The resource map and the problem list. Watches fill a graph of small facts (`graph.ts`), `diagnosis.ts`
- * finds root causes in it, and `drawing.ts` turns the visible part into nodes and edges.
+ * Dependencies of the resource map and the problem list. Watched objects are indexed by their relationships
+ * (`graph.ts`), `diagnosis.ts` finds the root causes of failures, and `drawing.ts` produces the nodes and
+ * edges to display.
  */
 
 import { sharedState, type ViewDependencies } from '#main/cluster/live/index.ts'

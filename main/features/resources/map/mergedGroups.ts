@@ -2,7 +2,7 @@
 import { applicationGroupId } from '#shared/kinds/index.ts'
 import { type Group, nameOfGroup } from './groupNames.ts'
 
-/** In a namespace with more components than this, each keeps its own group. */
+/** If more groups than this would merge into a namespace's default group, they stay separate. */
 const maxComponents = 60
 
 /** Returns the merged groups, sorted by title, each mapped to its source groups. */
@@ -24,7 +24,10 @@ export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Gro
   return new Map(titled.toSorted(byTitle).map(group => [group, merged.get(group.id)?.parts ?? []]))
 }
 
-/** Finds the release that a label or hook group belongs to. Hooks and PVCs carry only its labels. */
+/**
+ * Finds the Helm, Flux or Argo CD release for a group that was identified only by labels or a Helm hook.
+ * Hooks and PVCs have the release's labels, but no other reference to it.
+ */
 function findRelease({ application }: Group, groups: ReadonlyMap<string, Group>): Group | undefined {
   if (application?.source !== 'Labels' && application?.source !== 'Helm hook') return undefined
   const { source, namespace } = application

@@ -1,5 +1,3 @@
-/** The map of one object: its owners, everything below it, and the objects that use it. */
-
 import { appError } from '#shared/errors/index.ts'
 import type { MapOptions, MapScope } from '#shared/ipc/index.ts'
 import { type KindName, kindInfo, podSelectorKinds, type Relation, routeKinds } from '#shared/kinds/index.ts'

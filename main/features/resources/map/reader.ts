@@ -18,7 +18,10 @@ export interface LookupResult {
   readonly availability: Availability
 }
 
-/** A selector must also find workloads that have no Pods at the moment. */
+/**
+ * Selectors are also matched against the Pod templates of these kinds, to find workloads that currently have
+ * no Pods.
+ */
 const templateKinds = longRunningWorkloads.map(kindFor)
 /** Up to this many custom kinds are watched without checking first whether they have objects. */
 const maxUnscannedKinds = 30

@@ -36,7 +36,10 @@ export class RootCauses {
   readonly #context: RuleContext
   readonly #blockers: ReadonlyMap<string | undefined, Failure>
   readonly #paths = new Map<Failure, Path | null>()
-  /** Causes that count as problems only because the API server depends on them, keyed by object ID. */
+  /**
+   * Causes such as a webhook's Deployment being scaled to zero, which are problems only because the API
+   * server calls that backend. Keyed by object ID.
+   */
   readonly #roots = new Map<string, Cause>()
   readonly #byObject = new Map<string, Failure>()
 

@@ -42,8 +42,8 @@ export function getScannedKinds(
 const scans = new WeakMap<ApiClient, Map<string, KindScan>>()
 
 /**
- * Samples the metadata of many kinds, to find the few that are worth watching. After the first round
- * it reads one kind at a time, within the request budget. Views share a scan.
+ * Lists the metadata of many kinds, to find the few that need a watch. After the first pass, it refreshes one
+ * kind at a time under the background rate limit. Views share one instance.
  */
 export class KindScan {
   readonly #api: ApiClient

@@ -25,7 +25,10 @@ interface GroupEntry {
 }
 
 export const maxNodes = 300
-/** Most drawn nodes are folded into cards, so a drawing can be this much larger than what is shown. */
+/**
+ * Most nodes are later collapsed into their workload's node, so build this many times more nodes than are
+ * shown.
+ */
 const foldRatio = 4
 const maxGroups = 200
 const maxAutoExpanded = 3

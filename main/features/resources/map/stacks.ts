@@ -1,4 +1,4 @@
-/** Decides which sibling objects are drawn as one node. */
+/** Where siblings are drawn: at the top level, next to the focused object, or below another node. */
 import type { MapNode } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -11,7 +11,7 @@ interface Bucket {
   /** Stable across updates. */
   readonly key: string
   readonly members: Fact[]
-  /** Has enough members for a stack. */
+  /** Whether there are enough members to draw them as one combined node (a stack). */
   readonly isLarge: boolean
 }
 
@@ -59,7 +59,7 @@ export function groupIntoStacks(
     }))
 }
 
-/** Workloads, and the objects that fold into their cards, are stacked only in very large groups. */
+/** Whether to draw workloads and their Services or autoscalers as individual cards instead of one stack. */
 export function shouldUseCards(members: readonly Fact[]): boolean {
   const [first] = members
   if (first === undefined || members.length > maxCards || /^(Pod|ReplicaSet|Job)$/.test(first.kind.kind))

@@ -142,7 +142,7 @@ function createDebugSource(
 }
 
 /**
- * Sends a write that the user confirmed. This is the only place that creates a consent.
+ * Sends a write that the user confirmed, with the consent token that the session requires for writes.
  * @throws AppError
  */
 async function sendConfirmed(

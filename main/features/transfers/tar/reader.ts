@@ -18,7 +18,7 @@ export interface TarEntry {
   readonly content: AsyncIterable<Uint8Array>
 }
 
-/** A `damage` item reports an invalid header. Reading resumes at the next valid one. */
+/** A `corrupt` item reports an invalid header. Reading resumes at the next valid one. */
 export type TarItem = TarEntry | { readonly type: 'corrupt' }
 
 /** Longer than any OS allows. A PAX header contains little more than two paths. */

@@ -7,7 +7,10 @@ import type { FileEncoding } from '#shared/manifest/encoding.ts'
 import type { FieldDigest } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
 
-/** The data needed to determine the outcome of an in-flight request after a crash. */
+/**
+ * The data needed to determine the outcome of an in-flight request after a crash. `marks` contains digests of
+ * the fields that the request changes.
+ */
 export interface PendingRequest {
   readonly request: Pick<PlannedRequest, 'ref' | 'kind' | 'title' | 'method' | 'path' | 'query' | 'dryRun'>
   /** The object's identity and managedFields before the write. */
@@ -15,7 +18,7 @@ export interface PendingRequest {
   readonly marks?: readonly FieldDigest[]
 }
 
-/** The stored part of a draft other than its text. */
+/** The stored part of a draft other than its current text. `opened` is the text before any edits. */
 export interface DraftMetadata {
   readonly id: string
   readonly context: string

@@ -17,7 +17,7 @@ import { valueAt } from './fields.ts'
 export interface Attribution {
   /** The requested object, or null if the request specifies no fields. */
   readonly intent: unknown
-  /** Whether the intent is the full object, so that omitted fields are removed. */
+  /** Whether `intent` is the full object. If so, the fields that it omits are being removed. */
   readonly isFullObject: boolean
   readonly droppedFields: readonly string[]
   readonly manager: string
@@ -111,7 +111,7 @@ function findCause(
   const isChangedByUser = requested !== undefined && !isSame(requested, getBeforeAndAfter(change)[0])
   const attribute = (actor: string): string => (isChangedByUser ? `you, then ${actor}` : actor)
   if (names.length > 0) return { by: 'admission', text: attribute(names.join(', then ')) }
-  // An atomic value can include server defaults and still be the user's change.
+  // Attribute the change to the user if the result is the requested value plus server defaults.
   if (change.kind === 'removed' ? requested === undefined : isContained(change.after, requested))
     return userCause
   if (requested !== undefined) return { by: 'unknown', text: attribute('API server') }

@@ -55,7 +55,10 @@ const immutableFields: Readonly<Record<string, readonly string[]>> = {
 /** Fields locked by `immutable: true` on a Secret or ConfigMap. */
 const lockedFields = ['data', 'stringData', 'binaryData', 'immutable']
 
-/** Returns the immutable fields that the intent would change. Both objects must already be redacted. */
+/**
+ * Returns the immutable fields that differ between the live and desired objects. Both must already be
+ * redacted.
+ */
 export function findImmutableChanges(live: KubeObject | null, intent: unknown): Immutable {
   if (live === null || !isMapping(intent)) return []
   const [version = '', group = ''] = live.apiVersion.split('/').reverse()

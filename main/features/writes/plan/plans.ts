@@ -208,7 +208,7 @@ function limitPreviewSize(steps: readonly PlannedStep[]): Plan['steps'] {
   })
 }
 
-/** Adds the predicted result for the Pods to every step that writes a workload. */
+/** Adds a prediction of whether the Pods will be admitted to each step that writes a workload. */
 async function withPodPreviews(
   steps: readonly PlannedStep[],
   api: ApiClient,
@@ -228,11 +228,11 @@ async function withPodPreviews(
   })
 }
 
-/** The object that a step would store, if it can affect new Pods. */
+/** Returns the object that a step would store, or null if the step cannot affect new Pods. */
 function storedObject({ step, request, live, result }: PlannedStep): KubeObject | null {
   if (step.problem !== undefined || step.isUnchanged || step.isOwnershipOnly) return null
   if (step.method === 'DELETE' || parseRequestPath(request)?.subresource !== '') return null
-  // New webhooks are applied last, and their Services have no endpoints yet.
+  // Ignore new webhook configurations: they are applied last, and their Services have no endpoints yet.
   if (live === null && step.kind.endsWith('WebhookConfiguration')) return null
   const object = result ?? (live === null ? (parseRequestBody(request) as KubeObject | null) : null)
   return numberAt(object, 'spec', 'replicas') === 0 ? null : object

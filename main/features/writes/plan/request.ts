@@ -6,7 +6,10 @@ export const ownManager = 'gatehouse'
 export const applyType = 'application/apply-patch+yaml'
 export const jsonPatchType = 'application/json-patch+json'
 
-/** JSON for an apply. The API server parses it as YAML, which rejects or folds some characters that JSON allows. */
+/**
+ * Serializes a server-side apply body. The API server parses it as YAML, so escape the characters that JSON
+ * allows but YAML rejects or folds.
+ */
 export function applyBody(value: unknown): string {
   return JSON.stringify(value).replace(
     /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
@@ -14,7 +17,7 @@ export function applyBody(value: unknown): string {
   )
 }
 
-/** `Deployment shop/web`, `Node a`. */
+/** Returns a name such as `Deployment shop/web` or `Node worker-1`. */
 export function formatObjectName(
   kind: string,
   { namespace, name }: Pick<ObjectRef, 'namespace' | 'name'>,

@@ -52,7 +52,7 @@ export interface StepContext {
   readonly traces: { remaining: number }
 }
 
-/** Attempts to get a read and a dry run without a concurrent write between them. */
+/** Maximum attempts to read and dry-run the same version of an object that is being modified concurrently. */
 const maxReadAttempts = 3
 
 /**

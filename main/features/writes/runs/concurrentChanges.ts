@@ -8,8 +8,8 @@ import type { PlannedStep } from '../plan/step.ts'
 import { concurrentChangeError } from '../plan/update.ts'
 
 /**
- * Throws if a field that the plan sets now has neither its reviewed nor its desired value. A patch or forced
- * apply would silently overwrite it.
+ * Throws if another client has changed a field since the review, unless it now has the desired value. A patch
+ * or forced apply would silently overwrite that change.
  * @param before the object just before sending
  * @throws AppError `conflict`
  */
@@ -18,7 +18,8 @@ export function assertNoConcurrentChanges(
   before: KubeObject | null,
 ): void {
   if (request.method !== 'PATCH' && request.method !== 'PUT') return
-  // Otherwise an apply would recreate the object with only the edited fields.
+  // Fail if the object was deleted or replaced, because an apply would recreate it with only the edited
+  // fields.
   if (live !== null && live.metadata.uid !== before?.metadata.uid) throw concurrentChangeError([])
   if (before === null || before.metadata.resourceVersion === live?.metadata.resourceVersion) return
   const applied = request.contentType === applyType ? parseRequestBody(request) : null
@@ -33,8 +34,8 @@ export function assertNoConcurrentChanges(
 }
 
 /**
- * An apply also sets fields that the review showed as unchanged, forces whole subtrees, and removes fields
- * that another user has since applied under the same manager.
+ * Returns the concurrently changed fields that a server-side apply would overwrite: fields in the request
+ * body, fields under a forced path, and fields since applied under the same field manager.
  */
 function findAffectedPaths(
   applied: unknown,

@@ -90,7 +90,10 @@ export function buildApplyRequests(
   return applyStep.problem === undefined ? [...ownershipSteps, applyStep] : [{ ...applyStep, after: [] }]
 }
 
-/** Builds the apply body, without preserved fields and metadata copied from `kubectl get -o yaml`. */
+/**
+ * Builds the apply body. Omits the fields that keep their live values, and metadata that was copied from
+ * `kubectl get -o yaml`.
+ */
 function buildManifest({ object, live, preservedPaths }: Document, manager: string): KubeObject {
   const omitted = [...preservedPaths, ...(manager === kubectlManager ? [lastAppliedPath] : [])]
   // Drop an up-to-date resourceVersion: the ownership patch would invalidate it, and it must not end up in

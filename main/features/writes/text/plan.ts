@@ -55,7 +55,8 @@ interface PlannedDocument {
 const concurrency = 8
 
 /**
- * Plans every document of a manifest.
+ * Plans every document of a manifest. Fields in `params.leave` keep their live values. Fields in
+ * `params.release` do too, and their ownership is released.
  * @throws AppError if the manifest cannot be parsed
  */
 export async function planText(services: Services, params: PlanParams, signal: AbortSignal): Promise<Plan> {
@@ -92,7 +93,7 @@ export async function planPatch(
 
 const originOf = ({ document, path }: LocatedObject): string => JSON.stringify([document, path])
 
-/** @param originFilter origins of the objects to include, or null for all */
+/** @param sourceIds IDs from `getSourceId` of the objects to include, or null for all */
 async function buildPlanInput(
   services: Services,
   params: PlanParams,

@@ -38,7 +38,7 @@ export function builtInResources(): readonly ResourceInfo[] {
 
 const documents = new Map<string, Fields>()
 
-/** The bundled OpenAPI schema of a kind from `builtInResources`. */
+/** Returns the bundled OpenAPI schema of a built-in kind. */
 export function builtInSchema(
   kind: GroupVersionKind,
 ): { readonly root: string; readonly schemas: Fields } | null {

@@ -125,7 +125,7 @@ function rollOut(
   else scale(cluster, deployment, current, target)
 }
 
-/** Removes unavailable replicas first, then up to `spare` available ones. */
+/** Removes unavailable replicas first, then up to `maxScaleDown` available ones. */
 function scaleDownOld(
   cluster: Cluster,
   deployment: KubeObject,

@@ -10,7 +10,8 @@ interface ObjectLocation {
 }
 
 /**
- * Simulates the garbage collector, with background, foreground and orphan propagation. Source:
+ * Simulates the garbage collector, with background, foreground and orphan propagation. As upstream, an owner
+ * is `solid` if it exists and is not waiting for its dependents to be deleted. Source:
  * kubernetes/pkg/controller/garbagecollector.
  */
 export class GarbageCollector {

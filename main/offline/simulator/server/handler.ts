@@ -177,7 +177,7 @@ async function sendResource(exchange: Exchange, route: ResourceRoute): Promise<v
 
 const connectSubresources = new Set(['attach', 'exec', 'portforward', 'proxy'])
 
-/** Handles all write methods, including reviews, which change nothing. */
+/** Handles POST, PUT, PATCH and DELETE, including requests like SubjectAccessReview that store nothing. */
 async function write(exchange: Exchange, resource: ServedResource, route: ResourceRoute): Promise<void> {
   const { context, request, response, query } = exchange
   const writes = await context.writes?.()

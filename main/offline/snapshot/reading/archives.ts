@@ -73,8 +73,8 @@ export async function* decompressGzip(
   } finally {
     input.destroy()
     gunzip.destroy()
-    // Node keeps this buffer until a full garbage collection, so many small archives cause many collections.
-    // Before the end, zlib may still be writing to it on another thread.
+    // Release zlib's output buffer, which Node would keep until a full GC. This is safe only after the stream
+    // has ended, because zlib writes to the buffer from another thread.
     if (gunzip.readableEnded && gunzip.writableFinished) Reflect.set(gunzip, '_outBuffer', null)
   }
 }
@@ -95,7 +95,8 @@ export async function* tarEntries(source: AsyncIterable<Uint8Array>): AsyncGener
   try {
     for await (const entry of extractor) {
       const { name, type, size = 0 } = entry.header
-      // The reader's iterator has no `return`, because destroying an entry would stall the whole archive.
+      // Expose an iterator without `return`, because destroying the entry's stream would stall the whole
+      // archive.
       const chunks = (entry as AsyncIterable<Uint8Array>)[Symbol.asyncIterator]()
       if (type === 'file' || type === 'contiguous-file')
         yield { name, size, bytes: { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) } }

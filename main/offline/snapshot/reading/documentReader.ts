@@ -167,7 +167,7 @@ export class DocumentReader implements SplitSink {
     if (++this.#sinceLastObject.documents > limit)
       throw noObjectError(`${limit.toLocaleString('en')} documents`)
     const values = this.#parseValues(bytes, line, gap)
-    // A YAML item is parsed as a list of one.
+    // An item of a YAML List is parsed as a one-element array.
     if (values.some(value => (Array.isArray(value) ? value.some(looksLikeObject) : looksLikeObject(value))))
       Object.assign(this.#sinceLastObject, { bytes: 0, documents: 0 })
     return values
@@ -183,7 +183,7 @@ export class DocumentReader implements SplitSink {
       try {
         return [parseExact(text)]
       } catch (error) {
-        // The manifest reader accepts flow-style YAML, or else locates the error.
+        // Fall through to the YAML parser, which accepts flow-style YAML and reports the error's line.
         if (!(error instanceof SyntaxError)) throw error
       }
     }

@@ -212,7 +212,7 @@ export class FileReader {
         splitter.push(chunk)
       }
     } catch (error) {
-      // After a limit, the last object is incomplete although the file is not truncated.
+      // If a limit stopped the read, skip `end()`, which would wrongly report the file as truncated.
       if (!(error instanceof LimitExceededError || error instanceof SnapshotTooLargeError)) splitter.end()
       throw error
     }

@@ -52,7 +52,7 @@ export async function listFiles(
     for (const entry of readSortedEntries(folder, problems)) {
       const { name } = entry
       if (entry.isFile()) {
-        // A link can lead to a hidden folder, which `countFiles` skips.
+        // Check the limit again, because a symlink can lead to a hidden folder that `countFiles` skipped.
         checkCount(++regularFiles)
         candidates.push({ path: folder + name, realPath: realPath + name, isExplicit: false })
       } else if (entry.isDirectory()) await addFolder(folder + name + path.sep, realPath + name + path.sep)
@@ -82,7 +82,7 @@ function countFiles(roots: readonly string[], limit: number): number {
         else if (entry.isDirectory()) folders.add(folder + entry.name + path.sep)
       }
     } catch {
-      // Not a folder, or unreadable, which the listing reports.
+      // The path is not a folder or is unreadable. `listFiles` reports any error later.
     }
     if (count > limit) break
   }

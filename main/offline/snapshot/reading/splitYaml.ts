@@ -30,7 +30,10 @@ export class YamlSplitter implements Splitter {
   #firstKey: string | null = null
   /** The document has `items` or `metadata`, so a repeated first key starts the next document. */
   #isComplete = false
-  /** The last key sorts before `apiVersion`, as `addressType` does, so it may belong to the next object. */
+  /**
+   * Whether the previous top-level key sorts before `apiVersion`, like `addressType`. kubectl sorts keys, so
+   * an `apiVersion` line after such a key is not the start of an object.
+   */
   #isAfterEarlyKey = false
   /** The item lines that were removed from the document's text. */
   #gap = { afterLine: 0, lines: 0 }

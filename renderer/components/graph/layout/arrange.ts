@@ -8,7 +8,7 @@ type Shape = Pick<GroupShape, 'nodes' | 'edges'>
 /** The distance from one node to the next. */
 const pitchOf = ({ width, height }: Size): Point => ({ x: width + gap.x, y: height + gap.y })
 
-/** Lays out each connected component from left to right. Returns the important ones first. */
+/** Lays out each connected component from left to right. Components with an `important` node come first. */
 export function arrangeComponents(
   { nodes, edges, important, hasHeader }: GroupShape,
   nodeSize: Size,
@@ -38,7 +38,7 @@ export function arrangeComponents(
     )
   }
   const rank = (component: Arrangement) => Number(important.some(id => component.nodes.has(id)))
-  // Framed groups are not sorted by size, because expanding a node would reorder them.
+  // In a group with a header, do not sort by size, because expanding a node would reorder the components.
   return components.sort((a, b) => rank(b) - rank(a) || (hasHeader ? 0 : b.nodes.size - a.nodes.size))
 }
 
@@ -86,7 +86,7 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
   return createArrangement(positions, lanes, nodeSize)
 }
 
-/** Packs components in order, each into the highest free run of columns. */
+/** Packs the components into columns like a masonry layout, placing each as high as it fits. */
 export function pack(components: readonly Arrangement[], width: number, nodeSize: Size): Arrangement {
   const pitch = pitchOf(nodeSize)
   const spanOf = (extent: number) => Math.max(1, Math.floor((extent - nodeSize.width) / pitch.x) + 1)
@@ -142,7 +142,7 @@ export function extend(previous: Arrangement, { nodes, edges }: Shape, width: nu
     new Map([...previous.lanes].filter(([key]) => keys.has(key))),
     previous.nodeSize,
   )
-  // A frame that shrinks would move the groups below it.
+  // Never shrink the group, because the groups below it would move.
   return {
     ...next,
     width: Math.max(next.width, previous.width),
@@ -164,7 +164,7 @@ function findGap(placed: ReadonlyMap<string, Point>, { width, height, nodeSize }
   return spots.findLast(({ y }) => y + nodeSize.height <= height) ?? newRow(placed, pitch)
 }
 
-/** The free spot in the column of `near` that is closest to it. */
+/** Returns the free position in the same column that is closest to `preferred`. */
 function freeSpot(occupied: readonly Point[], near: Point, pitch: Point): Point {
   const column = occupied.filter(({ x }) => x === near.x).map(({ y }) => y)
   const [y = near.y] = [near.y, ...column.flatMap(other => [other + pitch.y, other - pitch.y])]
@@ -192,8 +192,8 @@ const maxRows = 5
 const maxColumns = 3
 
 /**
- * Wraps the leaves of one parent into several columns, so that an Ingress with many backends is not a tall strip.
- * Returns the leaves to the left of each wrapped leaf.
+ * Spreads a node's leaf children over several columns, so that an Ingress with many backends is not too tall.
+ * Maps each moved leaf to the leaves on its left in the same row.
  */
 export function wrapLeaves(edges: GroupShape['edges']): ReadonlyMap<string, readonly string[]> {
   const endpoints = Map.groupBy(edges.flat(), id => id)

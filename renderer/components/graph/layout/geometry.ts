@@ -49,7 +49,7 @@ export interface Layout extends Size {
   readonly zoom: number
 }
 
-/** Nodes in a framed group are taller to fit a summary, and are widened to fill the viewport. */
+/** Nodes in a group with a header are taller to fit a summary, and are widened to fill the viewport. */
 export function nodeSizeOf({ hasHeader }: GroupShape, viewportWidth: number): Size {
   const compact = { width: 184, height: 62 }
   // Use narrower nodes so that four columns fit at the minimum window width.

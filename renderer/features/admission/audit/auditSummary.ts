@@ -23,7 +23,7 @@ export const changeLabels: Readonly<Record<AuditChange, string>> = {
 
 export const changes: readonly AuditChange[] = ['new', 'gone', 'same']
 
-/** Combines the totals of native and engine policies. */
+/** Adds the totals of Kyverno and Gatekeeper policies to those of Kubernetes admission policies. */
 export function allTotals({ totals, engines }: AuditView): AuditTotals {
   return engines === undefined ? totals : sumTotals(totals, engines.totals)
 }

@@ -5,9 +5,7 @@ import type { SourceNote } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { ComparedCluster } from './matrix.ts'
 
-/**
- * Returns the sources of a context's rows. Namespaces and parameters only add detail, so they are omitted.
- */
+/** Returns the load status of each compared kind. Namespaces and policy parameters are not compared. */
 export function getRowSources({ policies, webhooks, catalog }: ComparedCluster): readonly SourceNote[] {
   const all = [policies, webhooks, catalog].flatMap(item => item?.sources ?? [])
   return [

@@ -12,11 +12,13 @@ import { getFindingSubject, getSeverityTone, severityLabels } from './findingsMo
 
 export interface FindingDetailProps extends ContextProps {
   readonly row: FindingRow
-  /** The key of the member to show. */
+  /** The key of the finding to show, since a row can group several similar findings. */
   readonly selectedKey: string
 }
 
-/** Shows a finding's evidence, affected objects, impact and suggested fix. */
+/**
+ * Shows a finding's evidence, affected objects, impact and suggested fix (`fix.words` is its description).
+ */
 export function FindingDetail({ context, row, selectedKey }: FindingDetailProps) {
   const finding = row.members.find(({ key }) => key === selectedKey) ?? row
   const { id, severity, title, evidence, objects, why, fix } = finding

@@ -98,9 +98,9 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
   const table = useMemo(() => buildPolicyTable(rows, isNarrow), [rows, isNarrow])
   const selected = rows.find(({ key }) => key === selectedKey) ?? rows[0]
   const key = selected?.key ?? ''
-  // The table owns its cursor. Move it only when the selection comes from somewhere else.
+  // The table tracks its own active row, so move it only if the URL or a filter changed the selection.
   const forcedKey = selection !== undefined || key !== selectedKey ? key : null
-  // A linked row can move while the remaining kinds load.
+  // The row selected by the URL can change position while more policies load.
   const position = selection && rows.findIndex(row => row.key === key)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new filter or link scrolls to the row again
   const reveal = useMemo(() => ({ key: forcedKey ?? '' }), [forcedKey, filter, selection, position])

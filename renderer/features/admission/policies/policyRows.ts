@@ -95,7 +95,7 @@ function namespacesText(
   )
   if (bindings.length === 0) return policy.fallback?.state === 'unknown' ? 'Unknown' : '–'
   if (policy.resourceRules.length === 0) return 'Unknown'
-  // The engine's own exclusions may be unreadable.
+  // For Kyverno and Gatekeeper policies, the engine's own namespace exclusions may be unreadable.
   if (policy.digests && bindings.some(({ override }) => override?.state === 'unknown')) return 'Unknown'
   if (bindings.some(({ namespaces }) => namespaces?.length === 0)) return 'All'
   const lists = bindings.map(resolveNames)

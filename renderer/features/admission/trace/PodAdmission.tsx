@@ -33,8 +33,8 @@ export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
   const workloadPolicies = [...workloadSteps.policies, ...workloadSteps.rules]
   const { policies, rules, webhooks } = matchingSteps(steps)
   const podSecurity = steps.filter(step => step.kind === 'PodSecurity' && stepState(step) !== 'notMatched')
-  // Unreadable engine policies are not reported in `gaps`. They only make the engine's webhook outcome
-  // unknown.
+  // Unreadable Kyverno or Gatekeeper policies are not load errors. They only make the outcome of the engine's
+  // webhook unknown.
   const isComplete = gaps.length === 0 && !webhooks.some(step => step.children && step.outcome !== 'passed')
   const links = { context, discovery: null, namespace: objectRef.namespace }
   const renderList = (label: string, items: readonly TraceStep[]): ReactNode => (

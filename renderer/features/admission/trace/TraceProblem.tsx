@@ -26,7 +26,8 @@ export function invalidMessage(
   resolved: ResolvedRequest,
   { error, field, line, column }: Extract<TraceView, { readonly state: 'invalid' }>,
 ): string {
-  // Without a known kind the request used a placeholder, so a kind mismatch would name the wrong kind.
+  // If the manifest's kind is unknown, the request used Pod as a placeholder, so the original error would
+  // name the wrong kind.
   const kindError = resolved.type === 'question' ? resolved.kindError : undefined
   if (kindError !== undefined && (field === 'apiVersion' || field === 'kind')) return visibleText(kindError)
   if (line === undefined) return error.message

@@ -57,7 +57,10 @@ export function buildStages({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>): rea
   })
 }
 
-/** Returns the index of the first validation step. Schema steps before mutation only decode. */
+/**
+ * Returns the index of the first validation step. Schema steps that run before mutation only decode the
+ * object, so they do not count.
+ */
 function validationStart(steps: readonly TraceStep[]): number {
   const mutationIndex = steps.findIndex(({ phase }) => phase === 'builtIn' || phase.startsWith('mutating'))
   if (mutationIndex < 0) return 0

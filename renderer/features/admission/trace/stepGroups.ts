@@ -12,7 +12,7 @@ export interface StepGroup {
 
 type GroupId = StepState | 'differs' | 'builtInChange' | Exclude<Phase, 'authorization' | 'schema'>
 
-/** In display order. A function gives the title of a folded group from its size. */
+/** Group titles in display order. Collapsed groups use a function that formats their step count. */
 const titles: Readonly<Record<GroupId, string | ((count: number) => string)>> = {
   denied: 'Denied by',
   mayDeny: 'May be denied by',

@@ -97,7 +97,10 @@ export function denyingStep(steps: readonly TraceStep[]): TraceStep | undefined 
   return observed ?? denied[0] ?? steps.find(step => stepState(step) === 'mayDeny')
 }
 
-/** Like `denyingStep`, but for an engine's webhook it returns the rule that denies. */
+/**
+ * Like `findDenyingStep`, but for a Kyverno or Gatekeeper webhook, returns the policy rule that denies the
+ * request.
+ */
 export function denyingRule(steps: readonly TraceStep[]): TraceStep | undefined {
   const step = denyingStep(steps)
   return step && causeOfStep(step)

@@ -9,12 +9,12 @@ import { denyingRule } from './steps.ts'
 import type { RequestState } from './useRequest.ts'
 import { getKindVerdict, getVerdict } from './verdict.ts'
 
-/** What the user selected. An absent field has its default. */
+/** The user's selection. Omitted fields use their defaults. */
 interface Selection {
   readonly subject: string
   readonly isPod?: boolean
   readonly stage?: StageId | null
-  /** The selected step's key from `uniqueKeys`. An index would shift when the trace changes. */
+  /** The selected step's key from `getUniqueKeys`. An index would shift when the trace changes. */
   readonly step?: string | null
 }
 
@@ -92,7 +92,10 @@ function fieldMarks(steps: readonly ComparedStep[], selected?: ComparedStep): re
   )
 }
 
-/** The marks for the shown object and for the manifest. A workload also gets the marks of its denied Pod. */
+/**
+ * Maps the offending fields to paths in the mutated object and in the submitted manifest. For a workload,
+ * also includes the fields that caused its Pod to be denied.
+ */
 function mapMarks(activeMarks: readonly FieldMark[], activeTrace: Trace | null, trace: Trace | null) {
   if (activeTrace === null || trace === null) return { marks: activeMarks, manifestMarks: activeMarks }
   const map = (marks: readonly FieldMark[], source: Trace, object: unknown) =>

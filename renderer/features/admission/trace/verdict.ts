@@ -37,7 +37,8 @@ export function getVerdict(trace: Trace, subject: string): Verdict {
   const pod = getRequestVerdict(pods, 'Pod')
   if (pods.verdict === 'allowed')
     return { ...(base.tone === 'good' && pod.tone !== 'good' ? pod : base), headline }
-  // Replace the Pod's template step with the workload's mutating steps that it represents.
+  // The Pod's template step stands for any mutation of the workload, so list the workload's mutating steps
+  // instead.
   const dependencies = pod.dependencies.flatMap(step =>
     step.kind === templateStepKind ? base.dependencies.filter(isMutating) : [step],
   )
@@ -127,7 +128,10 @@ function isMutating({ phase, kind }: TraceStep): boolean {
   return phase.startsWith('mutating') || kind === templateStepKind
 }
 
-/** An engine's rule and the native policy that is generated from it have the same identity. */
+/**
+ * Returns a key for deduplication. A Kyverno or Gatekeeper rule has the same key as the admission policy
+ * generated from it.
+ */
 export function stepIdentity(step: TraceStep): string {
   return JSON.stringify([step.origin?.kind ?? step.phase, (step.origin ?? step).name, stepTitle(step)])
 }

@@ -115,7 +115,8 @@ function matchesRequest({ webhook }: WebhookEntry, { operation, resource }: Webh
   )
 }
 
-// Webhooks for only cluster-scoped kinds never match a namespace. An unknown namespace list matches any.
+// A webhook that matches only cluster-scoped kinds matches no namespace. If its namespaces are unknown, it
+// matches every namespace.
 function matchesNamespace({ reach }: WebhookEntry, namespace: string): boolean {
   if (namespace === '') return true
   return reach.namespacedKinds && (reach.namespaces === null || reach.namespaces.includes(namespace))

@@ -27,8 +27,9 @@ export interface ReceivedFrame {
 }
 
 /**
- * Distributes the frames of one log stream. Subscribers receive every frame. `onState` is called immediately
- * for significant changes and is throttled for counter updates.
+ * Distributes the frames of one log stream. A frame is a snapshot of the requested lines plus statistics.
+ * Subscribers receive every frame. `onState` is called immediately for significant changes and is throttled
+ * for counter updates.
  */
 export class LogFeed {
   /** Identifies this stream in calls to the main process. */

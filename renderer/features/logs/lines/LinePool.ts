@@ -3,8 +3,8 @@ import { PaintedLine } from './PaintedLine.ts'
 import type { IndexRange } from './range.ts'
 
 /**
- * The rendered lines, in order. Elements are recycled during scrolling, which is much cheaper than creating
- * them.
+ * A pool of the rendered lines, in display order. Elements are recycled during scrolling, which is much
+ * cheaper than creating them.
  */
 export class LinePool {
   readonly #container: HTMLElement

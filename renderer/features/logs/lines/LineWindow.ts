@@ -20,8 +20,9 @@ export interface FrameUpdate {
 }
 
 /**
- * Stores the rendered frame and keeps the visible lines anchored when old lines are evicted or the filter
- * changes. The lines stay visible even after the main process has evicted them.
+ * Stores the rendered frame (the slice of the log sent by the main process) and keeps the visible lines in
+ * position when old lines are evicted or the filter changes. The lines stay visible even after the main
+ * process has evicted them.
  */
 export class LineWindow {
   #feed: LogFeed
@@ -73,7 +74,6 @@ export class LineWindow {
     return lineNumber === undefined ? null : { lineNumber, index, bounds: initialBounds, dropped }
   }
 
-  /** Clears the anchor. */
   release(): void {
     this.#anchor = null
     const resolvers = this.#syncResolvers

@@ -31,12 +31,13 @@ const tickIntervalMs = 1000
 const scrollTolerancePx = 1.5
 /** Lines scrolled per wheel step when the delta is reported in lines. */
 const wheelLines = 3
-/** The protocol's limit for one copy request. */
+/** The maximum number of lines that the main process returns for one copy request. */
 const maxCopiedLines = 100_000
 
 /**
  * A virtualized log grid that renders at most once per frame. It follows the end of the log until the user
- * scrolls away. The main process then pauses the window, so that visible lines do not move.
+ * scrolls away. The main process then stops advancing the range of lines it sends, so that visible lines do
+ * not move.
  */
 export class LogGrid {
   readonly #elements: GridElements
@@ -184,7 +185,7 @@ export class LogGrid {
   }
 
   #getSearchStart(isBackward: boolean): number {
-    // Evicted lines precede every line in the buffer.
+    // The visible lines were evicted from the buffer, so every searchable line comes after them.
     if (this.#lines.isDetached) return isBackward ? -1 : 0
     const from = this.#hit?.index ?? this.#cursor?.active.index
     if (from !== undefined) return from + (isBackward ? -1 : 1)
@@ -228,7 +229,7 @@ export class LogGrid {
     if (feed.generation !== this.#generation) this.#reset()
     else if (latest === null) this.#paint()
     else if (this.#mode === 'following') {
-      // Skip frames for an earlier window, which would briefly render a blank end.
+      // Skip frames that answer an earlier request and lack the last lines, which would flash blank rows.
       const { start, entries, total } = latest.frame
       if (start + entries.length >= total) this.#applyUpdate(this.#lines.replace(latest.frame))
     } else if (!latest.isStale) {

@@ -21,7 +21,10 @@ export type LocateResult =
 
 export const initialBounds: Bounds = { low: 0, high: Number.MAX_SAFE_INTEGER, steps: 0 }
 
-/** After this many steps, switch to binary search, because uneven filtering defeats interpolation. */
+/**
+ * After this many steps, switch from interpolation to binary search. Interpolation converges slowly if the
+ * filtered lines are unevenly distributed.
+ */
 const maxInterpolationSteps = 4
 
 /**
@@ -58,7 +61,6 @@ export function locate(
   return { type: 'found', index: start + entries.findIndex(entry => entry.seq > lineNumber) }
 }
 
-/** @param half half of the window size */
 function requestWindow(guess: number, { low, high, steps }: Bounds, half = 0): LocateResult {
   const middle = Math.floor((low + high) / 2) - half
   const start = steps < maxInterpolationSteps ? guess : middle

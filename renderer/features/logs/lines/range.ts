@@ -12,7 +12,7 @@ export interface LogWindow {
 
 /** Extra lines rendered outside the viewport, to avoid blank areas while scrolling. */
 export const overscan = 8
-/** The protocol's limit. */
+/** The maximum number of lines that the main process sends at once. */
 const maxWindowSize = 500
 
 /** Returns the range to render when the given line is at the top edge. */

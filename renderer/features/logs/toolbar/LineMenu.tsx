@@ -53,7 +53,7 @@ const maxTermLength = 2000
 /** Longer values are truncated in menu labels. */
 const maxLabelLength = 40
 
-/** Returns the filter terms to offer for a field value. */
+/** Returns the filter terms to offer for a field value. A term's `how` is its comparison operator. */
 export function suggestTerms(
   key: string,
   value: string,

@@ -98,7 +98,7 @@ export function ListEmptyState({
   const [source] = snapshot.sources
   const isSnapshot =
     useContextEntry(source?.context ?? '')?.origin === 'snapshot' && query.merged.length === 0
-  // A merged list reports each context's status in its source strip.
+  // A multi-context list shows each context's status in `SourceStrip` instead.
   const [notice] = query.merged.length > 0 ? [] : getNotices(snapshot.sources, plural, isNamespaced)
   if (snapshot.error !== null) {
     return (

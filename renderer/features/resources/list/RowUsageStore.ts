@@ -7,7 +7,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 
 /** The minimum interval between requests while scrolling. */
 const throttleMs = 120
-/** The protocol's limit on rows per request. */
+/** The maximum number of rows that the main process accepts per request. */
 const maxRows = 400
 
 export type UsageKind = 'pods' | 'nodes'

@@ -6,7 +6,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 
 type Action = 'open' | 'retry' | null
 
-/** The display status of one context in a merged list. */
+/** The display status of one context in a list that combines several contexts. */
 export interface ContextListStatus {
   readonly context: ContextId
   readonly name: string

@@ -25,7 +25,7 @@ export function objectRefOf(row: Row, resource: Resource): ObjectRef {
   return { resource, namespace: row.namespace, name: row.name }
 }
 
-/** Returns the resource version that a context serves, which may differ from the list's version. */
+/** Returns the resource in the API version that a context serves, which may differ from the list's. */
 export function servedResource(
   sources: readonly SourceStatus[],
   context: ContextId,

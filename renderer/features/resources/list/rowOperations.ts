@@ -6,8 +6,8 @@ import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import { type OperationAction, operationActions } from '../operationActions.ts'
 
 /**
- * Returns the operations for the rows. There are none if the rows span contexts, because a plan targets one
- * context, or if some selected rows are not loaded, because they would be skipped.
+ * Returns the operations for the rows. Returns none if the rows span contexts, since an operation runs in one
+ * context. Also returns none if some selected rows are not loaded, since the operation would skip them.
  */
 export function getRowOperations(
   rows: readonly Row[],

@@ -11,7 +11,7 @@ export function rememberTypedFilters(url: string, change: Partial<ListQuery>): v
     typedFilters.set(getTabIdentity(route), filtersOf(route.query))
 }
 
-/** Removes a list's filter and selectors unless the user entered them. */
+/** Removes the filter and selectors from a list URL if they came from a link rather than from user input. */
 export function withoutLinkedFilters(url: string): string {
   const route = parseAddress(url)
   if (route?.view !== 'list') return url

@@ -13,7 +13,7 @@ interface CoverageBannersProps {
 
 /** Banners for data that is stale or missing from the map. */
 export function CoverageBanners({ map, error, hasFrames }: CoverageBannersProps): ReactNode {
-  // Framed groups show their own omitted count in their header.
+  // If groups have headers, each header shows its own omitted count.
   const omitted = hasFrames ? 0 : (map.groups[0]?.omitted ?? 0)
   return (
     <>

@@ -27,7 +27,7 @@ import { groupSource, itemId, type MapItem } from './toGraph.ts'
 interface MapDetailsProps extends ContextProps {
   readonly item: MapItem
   readonly coverage: Coverage
-  /** The actions of the group or the stack. */
+  /** The actions of the selected group or stack (a node that represents several similar objects). */
   readonly actions: readonly MenuEntry[]
   readonly onMenu: (position: Point) => void
   readonly onSelect: (id: string | null) => void
@@ -97,7 +97,10 @@ export function MapDetails({
   )
 }
 
-/** Delayed, so that traces do not slow down the first paint or keyboard navigation. */
+/**
+ * Renders after a delay, so that evaluating admission rules does not slow down the first paint or keyboard
+ * navigation.
+ */
 const Admission = memo(function Admission(props: ObjectProps): ReactNode {
   return useDelay(300) && <ObjectAdmission {...props} />
 }, isEqual)
@@ -138,7 +141,7 @@ function FoldedFacts({ context, card }: FoldedFactsProps): ReactNode {
   )
 }
 
-/** All edges of a node, including those that the outline's spanning tree leaves out. */
+/** Lists all nodes connected to a node, grouped by relation. */
 function Relations(
   props: { readonly group: MapGroup; readonly node: MapNode } & Pick<MapDetailsProps, 'onSelect'>,
 ) {

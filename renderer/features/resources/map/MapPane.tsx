@@ -29,7 +29,10 @@ interface MapPaneProps extends Pick<MapActionContext, 'context' | 'getGroupUrl'>
   readonly ref?: Ref<GraphViewHandle>
 }
 
-/** The live map of a scope, as a graph or an outline, with details and actions. */
+/**
+ * Shows the live resource map of a namespace, cluster or object, as a graph or a tree list, with details and
+ * actions.
+ */
 export function MapPane({
   context,
   scope,

@@ -15,7 +15,10 @@ export interface MapActionContext {
   readonly setExpanded: (item: MapItem, id: string, isExpanded: boolean) => void
 }
 
-/** Returns the expand, collapse and navigation actions for a group or node. */
+/**
+ * Returns the expand, collapse and navigation actions for a group or node. A stack node represents several
+ * similar objects, and a card node represents a workload and its related objects.
+ */
 export function itemActions(item: MapItem, actionContext: MapActionContext): readonly MenuEntry[] {
   const { group, node } = item
   const toggle = (id: string, shouldExpand: boolean, label = shouldExpand ? 'Expand' : 'Collapse') => [

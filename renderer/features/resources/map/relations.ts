@@ -13,7 +13,7 @@ const incomingLabels: Readonly<Record<EdgeType, string>> = {
   blockedBy: 'blocks',
 }
 
-/** The nodes that are one edge away, by relation. Incoming edges come first. */
+/** Returns a node's direct neighbors, grouped by edge label. Incoming edges come first. */
 export function relationsOf({ nodes, edges }: MapGroup, { id }: MapNode): [string, readonly MapNode[]][] {
   const byId = new Map(nodes.map(node => [node.id, node]))
   const related = [

@@ -17,7 +17,7 @@ export function stateStatus(state: HealthState | null, { complete, staleSince }:
   return { text: state === null ? '' : stateNames[state], tone }
 }
 
-/** The node's own health. */
+/** Returns the node's own status, ignoring the health of its descendants. */
 export function nodeStatus({ type, health }: MapNode, coverage: Coverage): GraphStatus {
   const { text, tone } = stateStatus(health.state, coverage)
   const fallback = type === 'missing' ? 'Not found' : text

@@ -52,7 +52,8 @@ export function toGraph(
         id: itemId(group),
         header: hasFrames ? toHeader(group, map, group.namespace !== namespace) : null,
         isExpanded: group.isExpanded,
-        // The group is laid out again when the user expands or collapses one of its cards or stacks.
+        // Changing this key triggers a new layout. It changes when the user expands or collapses a card (a
+        // workload node) or a stack (a node for several similar objects).
         layoutKey: [...new Set(toggledIds)].sort().join(),
         nodes: group.nodes.map(node => toNode(group, node, map)),
         edges: getVisibleEdges(group).map(({ from, to, type, label }) => ({
@@ -136,7 +137,10 @@ export function isExpandable({ isExpanded, folded }: WorkloadCard): boolean {
   return isExpanded || folded > 0
 }
 
-/** Omits a count of zero, because Pods or Services may be unreadable. */
+/**
+ * Formats a workload's Pods and Services. Zero counts are omitted, because they may only mean that the user
+ * cannot list those objects.
+ */
 function cardSummary({ pods, services }: WorkloadCard): string {
   const [first, second] = services
   const service = second === undefined ? `Service ${first?.name}` : pluralize(services.length, 'Service')

@@ -6,7 +6,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 
 export type MapFilter = Omit<MapOptions, 'expanded' | 'collapsed'>
 
-/** The limit of the `expanded` and `collapsed` options. */
+/** The maximum number of IDs in each of the `expanded` and `collapsed` options. */
 const maxIds = 500
 
 interface MapState {
@@ -21,7 +21,10 @@ interface MapState {
 
 const defaultExpansion: ReadonlyMap<string, boolean> = new Map()
 
-/** A live map, and the groups and stacks that are expanded in it. A new filter restores the defaults. */
+/**
+ * Streams a resource map and tracks which groups and nodes are expanded. Changing the filter resets the
+ * expansion.
+ */
 export function useMap(context: ContextId, scope: MapScope, filter: MapFilter): MapState {
   const keyOf = ({ groupBy, find, problemsOnly, group }: MapFilter) =>
     JSON.stringify([scope, groupBy, find, problemsOnly, group])

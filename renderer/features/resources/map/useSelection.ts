@@ -6,7 +6,10 @@ interface Selection {
   /** False if the node was selected automatically and has no problem to show. */
   readonly showsDetails: boolean
   readonly select: (id: string | null) => void
-  /** Moves the selection between a stack and its first member when the selected node disappears. */
+  /**
+   * Sets the node to select if the selected one disappears. A stack is one node that represents several
+   * objects: expanding it selects its first member, and collapsing it selects the stack.
+   */
   readonly followStack: (group: string, stack: string) => void
   /** Whether the map has been complete at least once for this key. */
   readonly isLoaded: boolean
@@ -19,7 +22,10 @@ interface State {
   readonly fallback?: { readonly group: string; readonly stack: string }
 }
 
-/** Tracks the selection. On load, selects the first search match, the subject or a failing node. */
+/**
+ * Tracks the selected map item. On load, selects the first search match, or else the object that the map is
+ * about, or else a failing node.
+ */
 export function useSelection(
   items: ReadonlyMap<string, MapItem>,
   key: string,

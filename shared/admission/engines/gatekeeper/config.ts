@@ -20,7 +20,7 @@ import { matchesGlob } from './match.ts'
 
 const configGroup = 'config.gatekeeper.sh'
 
-/** All objects of a kind. Null if they are not all known. */
+/** Lists all objects of a kind. Returns null if the list is loading or failed. */
 function readAll(
   source: EngineObjects,
   group: string,

@@ -236,7 +236,8 @@ const mutatorPolicy = cachedByObject((mutator: EngineResource): EnginePolicy => 
 const respond: PolicyEngine['respond'] = results => {
   const lines = (action: EngineAction): readonly string[] =>
     results
-      // A Rego error is reported as a violation. A CEL error has this outcome only if failurePolicy ignores it.
+      // Gatekeeper reports Rego errors as violations. CEL errors are skipped, because they have the outcome
+      // `error` only under failurePolicy Ignore.
       .filter(
         ({ outcome, check }) => outcome === 'fail' || (outcome === 'error' && check.rule.language === 'rego'),
       )

@@ -1,4 +1,6 @@
-/** The kinds in `policies.kyverno.io`. ValidatingPolicy and MutatingPolicy are evaluated. */
+/**
+ * Describes a policy kind in `policies.kyverno.io`. Only ValidatingPolicy and MutatingPolicy are evaluated.
+ */
 
 import { matchPolicy } from '#shared/admission/matching/policy.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'

@@ -34,7 +34,10 @@ export function kyvernoNamespace(source: EngineObjects): string {
   return namespaces.find(Boolean) ?? 'kyverno'
 }
 
-/** Whether an exception in a namespace takes effect. Null if the admission controller's Deployment is not found. */
+/**
+ * Returns a function that reports whether PolicyExceptions in a namespace are enabled. It returns null if the
+ * admission controller's Deployment is not found.
+ */
 export function readExceptionFlags(
   source: EngineObjects,
   namespace: string,

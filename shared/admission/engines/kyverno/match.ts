@@ -259,7 +259,10 @@ function toNamespaceConditions(
   ]
 }
 
-/** Whether a filter restricts only by namespace, so it covers all the rule's requests there. */
+/**
+ * Returns whether a filter selects only by namespace. As an exclusion, it then exempts those namespaces from
+ * the rule entirely.
+ */
 function isNamespaceWide(
   { resources, ...user }: Fields,
   matchedKinds: readonly string[],

@@ -1,4 +1,4 @@
-/** The problems of engine policies. The Policies view and the findings show the same list. */
+/** Finds problems in Kyverno and Gatekeeper policies, for both the Policies view and the findings list. */
 
 import { isServedBy, policyEngines } from '#shared/admission/engines/engine.ts'
 import { findTargets } from '#shared/admission/engines/kyverno/exceptions.ts'
@@ -26,10 +26,13 @@ export interface EngineCluster {
   readonly now: number
   /** The source is a snapshot that may lack objects and whole kinds. */
   readonly isPartial: boolean
-  /** The webhooks that run a check. Null if there are none and some webhook configurations are unknown. */
+  /**
+   * Returns the webhooks that send requests to a policy rule. Returns null if none were found but the webhook
+   * list may be incomplete.
+   */
   findWebhooks(policy: EnginePolicy, check: EngineCheck): readonly WebhookEntry[] | null
   getFailure(entry: WebhookEntry): string | undefined
-  /** Whether the native policy that the engine generates from this policy exists. */
+  /** Whether the cluster has a Kubernetes admission policy that was generated from this policy. */
   isGenerated(policy: EnginePolicy): boolean
 }
 

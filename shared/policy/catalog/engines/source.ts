@@ -16,7 +16,10 @@ import type { CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
 import { getRawRule, toCatalogBindings } from './bindings.ts'
 import { type EngineCluster, engineProblems, hasAllConstraints } from './problems.ts'
 
-/** Adds the engines' policies to the native ones. A generated native policy becomes part of its source's row. */
+/**
+ * Adds Kyverno and Gatekeeper policies to the catalog. A generated admission policy is merged into the entry
+ * of the policy that it came from.
+ */
 export function withEnginePolicies(
   native: CatalogSource,
   cluster: EngineCluster,

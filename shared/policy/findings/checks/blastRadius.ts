@@ -95,7 +95,8 @@ function checkWildcardRules(entry: WebhookEntry): readonly FindingDraft[] {
   ]
 }
 
-// Whether the webhook is opt-in or has match conditions. The probes cover those cases individually.
+// Whether the webhook is limited by opt-in labels or match conditions. Such webhooks are tested only with the
+// sample requests above.
 function isNarrowed({ webhook }: WebhookEntry): boolean {
   const isObjectOptIn = webhook.objectSelector.requirements.some(item =>
     ['=', 'In', 'Exists'].includes(item.operator),

@@ -24,7 +24,7 @@ export function checkEngines({ sources, webhooks, health }: CheckInput): readonl
   ]
 }
 
-/** Returns notes on the data that the engine checks could not read. */
+/** Returns a note for each kind of Kyverno or Gatekeeper data that could not be read. */
 export function engineGaps({ sources }: CheckInput): readonly string[] {
   const gaps = (sources.engines?.gaps ?? []).map(
     ({ kind, reason }) => `${kind} objects were not fully checked. ${reason}`,

@@ -25,12 +25,12 @@ export function toFindingDraft(
   return id === 'unchecked' ? null : { id, severity, title, objects, evidence: [detail] }
 }
 
-/** Adds the objects and the fix to each webhook's findings. */
+/** Converts each webhook's known problems to findings, adding the affected objects and a suggested fix. */
 export function webhookProblems(input: CheckInput): readonly FindingDraft[] {
   return mergeSlowChains(getWebhookDrafts(input))
 }
 
-/** Merges the identical findings of all webhooks in a slow chain. */
+/** Every webhook in a slow chain reports the same `slow-chain` finding, so merge them into one. */
 function mergeSlowChains(drafts: readonly FindingDraft[]): readonly FindingDraft[] {
   const chains = Map.groupBy(
     drafts.filter(({ id }) => id === 'slow-chain'),
@@ -121,7 +121,10 @@ function findSinglePort(input: CheckInput, entry: WebhookEntry): number | null {
   return ports.length === 1 ? (ports[0]?.port ?? null) : null
 }
 
-/** Adds the objects and the fix to the findings of each policy and binding. */
+/**
+ * Converts the known problems of each policy and binding to findings, adding the affected objects and a
+ * suggested fix.
+ */
 export function policyProblems(input: CheckInput): readonly FindingDraft[] {
   return [
     ...input.policies.policies.flatMap(entry => getPolicyDrafts(input, entry)),

@@ -109,7 +109,8 @@ function matchesNewNamespaces(policy: PolicyEntry, { binding }: BindingEntry): b
   )
 }
 
-// Custom resources are unaffected, because the API server keeps their informers running.
+// Reports a binding that is the only one whose parameters have a given built-in kind. Custom resources are
+// skipped, because the API server keeps their informers running.
 function checkSoleBinding(input: CheckInput): readonly FindingDraft[] {
   const isBuiltIn = createBuiltInPredicate(input.sources)
   const bindingsByKind = new Map<string, BindingEntry[]>()

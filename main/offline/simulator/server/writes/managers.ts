@@ -8,7 +8,7 @@ import { text } from '../../tables/index.ts'
 import { badRequest, invalidOptions, StatusError } from '../status.ts'
 
 /**
- * Returns the merge shape of a kind.
+ * Returns the `Shape` that describes how a kind's fields and lists are merged.
  * @param builtInSchema schema of any built-in kind, which supplies the shape of ObjectMeta
  */
 export function buildShape(schema: SchemaLookup, builtInSchema: SchemaLookup): Shape {

@@ -288,7 +288,7 @@ export class WriteHandler {
     return write.resource.isCustom ? object : withDefaults(kind, object).object
   }
 
-  /** Updates managedFields. The writer also owns the defaulted fields. */
+  /** Updates managedFields. The request's field manager also owns the fields set by defaulting. */
   #withManagedFields(context: WriteContext, live: JsonObject | null, submitted: JsonObject): JsonObject {
     const { resource, route } = context.write
     const { subresource } = route

@@ -128,7 +128,10 @@ function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly fil
   )
 }
 
-/** `2 managers`; a manager that both applies and updates has an entry for each. */
+/**
+ * Formats a count such as `2 managers`. Adds the entry count if a manager has several entries, e.g. one for
+ * Apply and one for Update.
+ */
 function managersText(entries: readonly ManagerEntry[]): string {
   const managerCount = new Set(entries.map(({ owner }) => owner.manager)).size
   const managers = pluralize(managerCount, 'manager')

@@ -9,10 +9,10 @@ import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { ObjectMapContext, useObjectMap } from '../tree/useObjectMap.ts'
 
-/** Per relation. The Map tab shows all objects. */
+/** The maximum number of objects listed per relation. The Map tab shows all of them. */
 const maxLines = 8
 
-/** The objects that are one edge away from this one. */
+/** Lists the objects that are directly related to this one, such as its owner or mounted Secrets. */
 export function RelatedList(): ReactNode {
   const { context, ref } = useSubject()
   const map = useObjectMap()

@@ -43,8 +43,8 @@ export function getContainerFailures(object: KubeObject): readonly ContainerFail
 }
 
 /**
- * Removes messages that the cause already includes. A failure is kept if it adds an exit code or a restart
- * count.
+ * Removes messages that the root cause notice already shows. A failure is kept if it adds an exit code or a
+ * restart count.
  */
 export function withoutRepeats(
   failures: readonly ContainerFailure[],

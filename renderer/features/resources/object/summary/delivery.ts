@@ -44,7 +44,8 @@ export function applicationFacts(application: KubeObject): Facts {
   const automated = at(spec, 'syncPolicy', 'automated')
   const isAutomated = isSet(automated) && at(automated, 'enabled') !== false
   const options = ['prune', 'selfHeal'].filter(option => at(automated, option) === true)
-  // Resources in another cluster have no references, and must not link to objects in this one.
+  // `referencesOf` returns nothing if the Application deploys to another cluster. Its resources must then not
+  // link to objects in this cluster.
   const isLocal = referencesOf(application).length > 0
   const resources = listAt(status, 'resources').map(resource => {
     const [group = '', kind = '', namespace = '', name = ''] = ['group', 'kind', 'namespace', 'name'].map(
@@ -160,7 +161,7 @@ export function fluxSourceFacts({ spec, status }: KubeObject): Facts {
   }
 }
 
-/** A Secret or a ConfigMap. Helm stores each revision of a release in one. */
+/** Adds a link to the Helm release if the object stores one of its revisions. */
 export function dataFacts(object: KubeObject): Facts {
   const generic = genericFacts(object)
   const { namespace = '', labels } = object.metadata

@@ -2,7 +2,7 @@ import type { Tone } from '#shared/ipc/index.ts'
 import type { KindName } from '#shared/kinds/index.ts'
 import { type ContextId, timeAt } from '#shared/kube/index.ts'
 
-/** A declarative piece of a summary value, independent of how it is rendered. */
+/** One piece of a fact's value. A fact is a labeled row in an object's summary, such as `Phase: Running`. */
 export type FactPart =
   | { readonly type: 'text'; readonly text: string }
   /** Monospace text, such as a name or an expression. */
@@ -52,7 +52,7 @@ export const viewLink = (value: string, getUrl: (context: ContextId) => string):
   getUrl,
 })
 
-/** The age of a timestamp, or null if the value is not one. */
+/** Returns a part that shows a timestamp's age, or null if the value is not a timestamp. */
 export function time(value: unknown): FactPart | null {
   const timestamp = timeAt(value)
   return timestamp === 0 ? null : { type: 'time', timestamp }

@@ -1,4 +1,4 @@
-/** The fallback summary, which shows short fields as facts and lists of objects as tables. */
+/** The fallback summary, which shows short fields as labeled rows (facts) and lists of objects as tables. */
 import { type Fields, isMapping, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { excerpt, pluralize } from '#shared/text/index.ts'
 import { code, type Fact, type FactPart, type Facts, type FactTable, link, modeText, text } from './fact.ts'

@@ -11,7 +11,7 @@ export interface ObjectList {
   readonly gap: string | null
 }
 
-/** The objects of one kind in a namespace, or in all namespaces if it is empty. */
+/** Lists the objects of one kind in a namespace. An empty `namespace` means all namespaces. */
 export function useObjectList(resource: Resource, namespace: string): ObjectList {
   const { context } = useSubject()
   const { snapshot } = useTable({
