@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { systemClock } from '#shared/async/index.ts'
-import { launcherEnvironment, trustExtraCas } from './cluster/session/index.ts'
+import { loadShellEnvironment, trustExtraCas } from './cluster/session/index.ts'
 import { createEngine } from './engine/engine.ts'
 import { runDesktop } from './hosts/electron/desktop.ts'
 import { settingsFolder } from './platform/settings/folder.ts'
@@ -12,9 +12,9 @@ runDesktop({
   createEngine: async version => {
     const env = await shellEnv
     trustExtraCas(env?.NODE_EXTRA_CA_CERTS)
-    return createEngine({ host: 'electron', version, shellEnv: env, opensWindow: true })
+    return createEngine({ host: 'electron', version, shellEnv: env, preloadSample: true })
   },
 })
 
 // The login shell runs while Electron initializes. A second instance has already exited by now.
-const shellEnv = launcherEnvironment(process.env, process.platform, systemClock)
+const shellEnv = loadShellEnvironment(process.env, process.platform, systemClock)

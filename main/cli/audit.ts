@@ -10,7 +10,7 @@ import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { AuditGroup, AuditTotals, AuditView } from '#shared/ipc/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
-import { engineGaps, toSarifLevel } from '#shared/policy/audit/export.ts'
+import { getEngineGaps, toSarifLevel } from '#shared/policy/audit/export.ts'
 import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
 import { groupByOwner } from '#shared/policy/audit/owners.ts'
 import { sumTotals } from '#shared/policy/audit/tally.ts'
@@ -75,21 +75,21 @@ async function audit(options: AuditOptions): Promise<void> {
   const { view, engines, text } = await withSource(options, source => run(source, options, draft))
   console.log(text.trimEnd())
   for (const { message } of view.gaps) console.error(`incomplete: ${oneLine(message)}`)
-  const gaps = engineGaps(engines?.report)
+  const gaps = getEngineGaps(engines?.report)
   for (const gap of gaps) console.error(`incomplete (engines): ${oneLine(gap)}`)
   const omitted = options.output === 'text' ? [] : describeOmittedFindings(view.totals)
   for (const message of omitted) console.error(message)
   // The other formats already include the assumptions.
   if (options.output === 'csv')
     for (const assumption of view.assumptions) console.error(`assumption: ${oneLine(assumption)}`)
-  const countsEngines = options.failOnEngines === true && engines !== null
-  const totals = countsEngines ? sumTotals(view.totals, engines.report.totals) : view.totals
+  const failOnEngines = options.failOnEngines === true && engines !== null
+  const totals = failOnEngines ? sumTotals(view.totals, engines.report.totals) : view.totals
   if (reachesSeverity(totals, options.failOn)) throw new ExitError(1)
-  if (view.gaps.length > 0 || omitted.length > 0 || (countsEngines && gaps.length > 0)) throw new ExitError(3)
+  if (view.gaps.length > 0 || omitted.length > 0 || (failOnEngines && gaps.length > 0)) throw new ExitError(3)
 }
 
 /** Serializes one object per line, so that an error's line number identifies the object. */
-function draftText(
+function serializeDraft(
   source: OpenedSource,
   draft: readonly InputObject[],
   namespaces: readonly string[],
@@ -128,7 +128,7 @@ async function run(
       context: entry.id,
       namespaces: [...options.namespace],
       ...(options.policy.length === 0 ? {} : { policies: [...options.policy] }),
-      ...(draft === undefined ? {} : { draft: draftText(source, draft, options.namespace) }),
+      ...(draft === undefined ? {} : { draft: serializeDraft(source, draft, options.namespace) }),
     },
   )
   // Stop the worker if the command is interrupted.
@@ -143,14 +143,14 @@ async function run(
       policies: [...options.policy],
       namespaces: [...options.namespace],
     })
-    const countsEngines = options.failOnEngines === true
+    const failOnEngines = options.failOnEngines === true
     if (options.output === 'text') {
       const allFindings = [...new Set([...(await session.findings()), ...(engines?.report.findings ?? [])])]
       await owners.load(allFindings.map(({ object }) => object))
       const rowCount = groupByOwner(allFindings, owners.ownerOf).length
-      return { view, engines, text: formatAudit(view, engines, countsEngines, rowCount) }
+      return { view, engines, text: formatAudit(view, engines, failOnEngines, rowCount) }
     }
-    const engineOptions = engines === null ? {} : { engines: engines.report, countsEngines }
+    const engineOptions = engines === null ? {} : { engines: engines.report, countEngines: failOnEngines }
     return { view, engines, text: (await session.exportFile(options.output, signal, engineOptions)).text }
   } finally {
     clearInterval(progressTimer)
@@ -203,22 +203,22 @@ const changePrefixes = { new: 'new: ', gone: 'resolved: ', same: '' } as const
 function formatAudit(
   view: AuditView,
   engines: EngineResults | null,
-  countsEngines: boolean,
+  failOnEngines: boolean,
   rowCount: number,
 ): string {
   const { groups, durationMs, gaps, assumptions } = view
   const objects = engines === null ? view.totals.objects : view.done
   const policies = view.policies + (engines?.report.policies ?? 0)
   const { findings, omitted } = engines ? sumTotals(view.totals, engines.report.totals) : view.totals
-  const isIncomplete = gaps.length + engineGaps(engines?.report).length > 0
+  const isIncomplete = gaps.length + getEngineGaps(engines?.report).length > 0
   const byOwner =
     rowCount < findings && omitted === 0 ? ` (${rowCount.toLocaleString('en-US')} by top-level owner)` : ''
   const seconds = (durationMs / 1000).toFixed(1)
   return [
     `${pluralize(objects, 'object')}, ${pluralize(policies, 'policy', 'policies')}, ${pluralize(findings, 'finding')}${byOwner} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,
-    ...groups.flatMap(groupLines),
-    ...omissionLines(view),
-    ...(engines === null ? [] : engineLines(engines, countsEngines)),
+    ...groups.flatMap(formatGroup),
+    ...formatOmissions(view),
+    ...(engines === null ? [] : formatEngineResults(engines, failOnEngines)),
     '',
     ...assumptions,
   ]
@@ -226,9 +226,9 @@ function formatAudit(
     .join('\n')
 }
 
-function engineLines(
+function formatEngineResults(
   { report, groups, otherGroups }: EngineResults,
-  countsEngines: boolean,
+  failOnEngines: boolean,
 ): readonly string[] {
   const { policies, totals, notEvaluated } = report
   const counts = [
@@ -239,13 +239,13 @@ function engineLines(
   return [
     '',
     `Policy engines and reports: ${counts.join(', ')}`,
-    ...(countsEngines ? [] : ['These do not affect the exit code. Use --fail-on-engines to count them.']),
-    ...groups.flatMap(groupLines),
-    ...omissionLines({ totals, otherGroups }),
+    ...(failOnEngines ? [] : ['These do not affect the exit code. Use --fail-on-engines to count them.']),
+    ...groups.flatMap(formatGroup),
+    ...formatOmissions({ totals, otherGroups }),
   ]
 }
 
-function omissionLines({
+function formatOmissions({
   totals,
   otherGroups,
 }: Pick<AuditView, 'totals' | 'otherGroups'>): readonly string[] {
@@ -262,7 +262,7 @@ function omissionLines({
   return lines.length === 0 ? [] : ['', ...lines]
 }
 
-function groupLines(group: AuditGroup): readonly string[] {
+function formatGroup(group: AuditGroup): readonly string[] {
   const { policy, binding, webhook, effect, message, change, namespaces, otherNamespaces, examples } = group
   const ruleName = webhook ?? binding ?? group.rule
   const source =

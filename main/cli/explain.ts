@@ -2,7 +2,7 @@ import type { Command } from 'commander'
 import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { type GroupVersionKind, parseApiVersion, visibleText } from '#shared/kube/index.ts'
 import { UsageError } from './exit.ts'
-import { explainText } from './explainText.ts'
+import { formatSchema } from './explainText.ts'
 import { sourceCommand } from './flags.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -33,7 +33,7 @@ async function explain(source: OpenedSource, target: string, options: ExplainOpt
   )
   const gvk = { group, version, kind }
   const nestedFields = options.recursive ? await collectFields(source, gvk, node) : null
-  console.log(visibleText(explainText(gvk, node, nestedFields)).trimEnd())
+  console.log(visibleText(formatSchema(gvk, node, nestedFields)).trimEnd())
 }
 
 /** Group names also contain dots, so the longest prefix that names a kind wins. */

@@ -7,7 +7,7 @@ const maxLineWidth = 96
  * Formats a kind or field with its type, constraints, documentation and child fields.
  * @param nestedFields if set, all descendants are listed instead of the direct children
  */
-export function explainText(
+export function formatSchema(
   kind: GroupVersionKind,
   { field, fields }: SchemaFieldDetails,
   nestedFields: readonly { readonly depth: number; readonly field: SchemaField }[] | null,

@@ -46,7 +46,7 @@ export function addFindings(program: Command): void {
  */
 async function printFindings(options: FindingsOptions): Promise<void> {
   const view = await withSource(options, source => loadFindings(source, options))
-  const formatters = { text: findingsText, json: formatFindingsJson, sarif: formatFindingsSarif }
+  const formatters = { text: formatFindingsText, json: formatFindingsJson, sarif: formatFindingsSarif }
   console.log(formatters[options.output](view, version).trimEnd())
   const engineGaps = options.failOnEngines ? (view.engineGaps ?? []) : []
   const gaps = [...getFindingsGaps(view).map(({ message }) => message), ...engineGaps]
@@ -82,8 +82,8 @@ function waitForFindings(
 ): Promise<FindingsView> {
   const params = {
     context: entry.id,
-    readsSecrets: readSecrets,
-    probesServers: handshake,
+    readSecrets,
+    probeServers: handshake,
   } as const
   return waitForSettled(notify => engine.handlers['admission.findings'](params, notify), isSettled, signal)
 }
@@ -92,7 +92,7 @@ function isSettled({ loading, trials }: FindingsView): boolean {
   return loading === 0 && trials.done === trials.total
 }
 
-function findingsText(view: FindingsView): string {
+function formatFindingsText(view: FindingsView): string {
   const { findings, omitted, notes, engines } = view
   const suffix = getFindingsGaps(view).length > 0 ? ' (incomplete)' : ''
   const emptyMessage =

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { builtInResources } from '#main/offline/simulator/catalog/builtIn.ts'
+import { getBuiltInResources } from '#main/offline/simulator/catalog/builtIn.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
 import { canHaveHealth, healthOf } from '#shared/kinds/index.ts'
@@ -7,12 +7,12 @@ import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#share
 import { ExitError, UsageError } from './exit.ts'
 import { collect, outputOption, sourceCommand } from './flags.ts'
 import {
+  formatHealthJson,
+  formatHealthText,
+  formatScopeNotes,
+  formatSkipped,
   type HealthItem,
   type HealthReport,
-  healthJson,
-  healthText,
-  scopeNotes,
-  skippedLines,
 } from './healthReport.ts'
 import { hasInput, type InputOptions, inputError, readInputObjects, withInputOptions } from './input.ts'
 import { findKinds, requireKind } from './kinds.ts'
@@ -60,8 +60,11 @@ async function printHealth(selections: readonly Selection[], options: HealthOpti
     ? await checkInput(selections, options)
     : await withSource(options, source => checkCluster(source, selections, options))
   const showAll = usesFiles || selections.length > 0
-  console.log(options.output === 'json' ? healthJson(report) : healthText(report, showAll))
-  for (const line of [...skippedLines(report), ...(options.output === 'json' ? [] : scopeNotes(report))])
+  console.log(options.output === 'json' ? formatHealthJson(report) : formatHealthText(report, showAll))
+  for (const line of [
+    ...formatSkipped(report),
+    ...(options.output === 'json' ? [] : formatScopeNotes(report)),
+  ])
     console.error(line)
   const states = new Set(report.items.map(({ health }) => health.state))
   if (states.has('degraded') || report.skipped.some(({ isMissing }) => isMissing)) throw new ExitError(1)
@@ -78,7 +81,7 @@ function toHealthItem(object: KubeObject): HealthItem {
 async function checkInput(selections: readonly Selection[], options: HealthOptions): Promise<HealthReport> {
   if (selections.length > 0 || options.snapshot.length > 0 || options.selector)
     throw new UsageError('-f and -k cannot be combined with a resource type, -l or --snapshot.')
-  const builtIn = builtInResources()
+  const builtIn = getBuiltInResources()
   const items = (await readInputObjects(options)).map(input => {
     const error = validateObjectType(
       textAt(input.object, 'apiVersion'),
@@ -98,7 +101,7 @@ async function checkCluster(
 ): Promise<HealthReport> {
   const targets =
     selections.length === 0
-      ? kindsWithHealth(source, options).flatMap(resource => resolveTargets(source, resource, [], options))
+      ? getKindsWithHealth(source, options).flatMap(resource => resolveTargets(source, resource, [], options))
       : selections.flatMap(({ type, names }) =>
           requireKind(source, type, findKinds).flatMap(resource =>
             resolveTargets(source, resource, names, options),
@@ -124,7 +127,10 @@ async function checkCluster(
  * Includes cluster-scoped kinds only with -A. Skips kinds that cannot be watched, such as metrics, because
  * they are not stored objects.
  */
-function kindsWithHealth({ api }: OpenedSource, { allNamespaces }: HealthOptions): readonly ResourceInfo[] {
+function getKindsWithHealth(
+  { api }: OpenedSource,
+  { allNamespaces }: HealthOptions,
+): readonly ResourceInfo[] {
   const { resources } = api.discovery.get()
   return resources.filter(
     info =>
@@ -154,7 +160,7 @@ async function checkTarget(target: GetTarget, signal: AbortSignal): Promise<Heal
   const items: HealthItem[] = []
   try {
     const format = canHaveHealth(resource) ? 'objects' : 'table'
-    for await (const page of readPages(target, { format, showsWarnings: false }, signal))
+    for await (const page of readPages(target, { format, showWarnings: false }, signal))
       for (const row of page)
         items.push(
           toHealthItem({ metadata: { namespace: row.namespace, name: row.name }, ...row.object, ...type }),

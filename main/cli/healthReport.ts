@@ -32,7 +32,7 @@ const maxMessageLength = 120
 
 const stateOf = ({ health }: HealthItem): (typeof worstFirst)[number] => health.state ?? 'none'
 
-export function healthJson({ items, skipped }: HealthReport): string {
+export function formatHealthJson({ items, skipped }: HealthReport): string {
   const json = {
     version: 1,
     items: items.map(item => {
@@ -56,7 +56,7 @@ export function healthJson({ items, skipped }: HealthReport): string {
 }
 
 /** @param showAll whether healthy objects are listed too, or only counted */
-export function healthText({ items, skipped }: HealthReport, showAll: boolean): string {
+export function formatHealthText({ items, skipped }: HealthReport, showAll: boolean): string {
   if (items.length === 0) return skipped.length === 0 ? 'No objects found.' : 'No objects were checked.'
   const groups = Map.groupBy(items, stateOf)
   const counts = worstFirst.flatMap(state => {
@@ -83,7 +83,7 @@ export function healthText({ items, skipped }: HealthReport, showAll: boolean): 
 }
 
 /** One line for all forbidden kinds, one for all kinds that a snapshot lacks, and one for each other failure. */
-export function skippedLines({ skipped }: HealthReport): readonly string[] {
+export function formatSkipped({ skipped }: HealthReport): readonly string[] {
   const groups = Map.groupBy(skipped, ({ error, isMissing }) => {
     if (isMissing) return 'missing'
     return isNotInSnapshot(error) ? 'absent' : error.status === 403 ? 'forbidden' : 'failed'
@@ -106,7 +106,7 @@ export function skippedLines({ skipped }: HealthReport): readonly string[] {
 }
 
 /** Returns a note about what was not checked, unless an object is degraded. */
-export function scopeNotes({ items, namespaces }: HealthReport): readonly string[] {
+export function formatScopeNotes({ items, namespaces }: HealthReport): readonly string[] {
   if (namespaces === undefined || items.some(item => stateOf(item) === 'degraded')) return []
   const scope = namespaces.includes('') ? '' : ` in namespace ${namespaces.join(', ')}`
   return [

@@ -23,7 +23,7 @@ export async function printImpact({ engine, signal }: OpenedSource, plan: Plan):
   )
   try {
     const open = (notify: () => void) => engine.handlers['impact.ofPlan']({ plan: plan.id, steps }, notify)
-    for (const line of impactLines(await waitForSettled(open, isSettled, signal, timeoutMs)))
+    for (const line of formatImpact(await waitForSettled(open, isSettled, signal, timeoutMs)))
       console.error(line)
   } catch (error) {
     if (signal.aborted) throw error
@@ -33,8 +33,8 @@ export async function printImpact({ engine, signal }: OpenedSource, plan: Plan):
   }
 }
 
-function impactLines(impact: Impact): readonly string[] {
-  const lines = impact.effects.flatMap(effectLines)
+function formatImpact(impact: Impact): readonly string[] {
+  const lines = impact.effects.flatMap(formatEffect)
   const [gap, ...otherGaps] = impact.gaps
   if (gap !== undefined) {
     const more = otherGaps.length > 0 ? ` (and ${pluralize(otherGaps.length, 'more reason')})` : ''
@@ -45,7 +45,7 @@ function impactLines(impact: Impact): readonly string[] {
   return lines.map(oneLine)
 }
 
-function effectLines({ severity, headline, causes, omittedCauses }: ImpactEffect): readonly string[] {
+function formatEffect({ severity, headline, causes, omittedCauses }: ImpactEffect): readonly string[] {
   const causeLines = causes.slice(0, maxCauses).map(({ source, message }) => `  ${source}: ${message}`)
   const more = causes.length + omittedCauses - causeLines.length
   return [`${levels[severity]}: ${headline}`, ...causeLines, ...(more > 0 ? [`  and ${more} more`] : [])]

@@ -14,7 +14,7 @@ export interface IncludedFindings {
   readonly sources: readonly SourceNote[]
 }
 
-export const includedChecks = { access: accessFindings, network: networkFindings }
+export const includedChecks = { access: loadAccessFindings, network: loadNetworkFindings }
 
 function createFinding(
   { api }: OpenedSource,
@@ -40,11 +40,11 @@ function createFinding(
 }
 
 /** Creates a note that marks the result as incomplete. */
-function incompleteNote(kind: string, message: string): SourceNote {
+function createIncompleteNote(kind: string, message: string): SourceNote {
   return { kind, state: 'unreadable', error: { kind: 'invalid', message } }
 }
 
-async function networkFindings(source: OpenedSource): Promise<IncludedFindings> {
+async function loadNetworkFindings(source: OpenedSource): Promise<IncludedFindings> {
   const { engine, entry, signal } = source
   const { sources, result } = await waitForSettled(
     notify => engine.handlers['network.view']({ context: entry.id, query: {} }, notify),
@@ -65,16 +65,16 @@ async function networkFindings(source: OpenedSource): Promise<IncludedFindings> 
     sources: [
       ...sources,
       ...(result?.incomplete ?? ['Timed out checking network policies.']).map(message =>
-        incompleteNote('NetworkPolicy', message),
+        createIncompleteNote('NetworkPolicy', message),
       ),
     ],
   }
 }
 
-const subjectText = ({ kind, namespace, name }: RbacSubject): string =>
+const formatSubject = ({ kind, namespace, name }: RbacSubject): string =>
   `${kind} ${namespace}${namespace && '/'}${name}`
 
-async function accessFindings(source: OpenedSource): Promise<IncludedFindings> {
+async function loadAccessFindings(source: OpenedSource): Promise<IncludedFindings> {
   const { engine, entry, signal } = source
   const query = { type: 'risks', verb: '', resource: '', name: '', namespace: '', subject: '' } as const
   const { sources, malformed, result } = await waitForSettled(
@@ -87,7 +87,7 @@ async function accessFindings(source: OpenedSource): Promise<IncludedFindings> {
       findings: [],
       sources: [
         ...sources,
-        incompleteNote(
+        createIncompleteNote(
           'Role',
           typeof result === 'string' ? result : 'Timed out checking roles and bindings.',
         ),
@@ -100,7 +100,7 @@ async function accessFindings(source: OpenedSource): Promise<IncludedFindings> {
     const binding = (permissions.find(({ grant }) => !grant.isDefault) ?? permissions[0])?.grant.binding
     const evidence = steps.map(
       ({ from, summary, to }) =>
-        `${subjectText(from)} can ${summary}${to === null ? '' : ` ${subjectText(to)}`}.`,
+        `${formatSubject(from)} can ${summary}${to === null ? '' : ` ${formatSubject(to)}`}.`,
     )
     return isDefault || binding === undefined
       ? []
@@ -115,6 +115,6 @@ async function accessFindings(source: OpenedSource): Promise<IncludedFindings> {
   )
   return {
     findings: [...escalations, ...problems],
-    sources: [...sources, ...malformed.map(message => incompleteNote('Role', message))],
+    sources: [...sources, ...malformed.map(message => createIncompleteNote('Role', message))],
   }
 }

@@ -72,7 +72,7 @@ async function loadFiles(options: InputOptions): Promise<readonly ManifestFile[]
     throw isAppError(error) ? new UsageError(error.body.message) : error
   })
   for (const file of files) {
-    const problem = file.readError ?? renderHint(file)
+    const problem = file.readError ?? getBuildHint(file)
     if (problem !== undefined) throw new UsageError(`${file.file}: ${problem}`)
   }
   return files
@@ -92,7 +92,7 @@ function expandPath(path: string): readonly string[] {
  * Returns a hint if the file is a Kustomize or Helm source that must be built first. Checks the content too,
  * because ordinary Flux manifests are often named kustomization.yaml.
  */
-function renderHint({ file, text }: ManifestFile): string | undefined {
+function getBuildHint({ file, text }: ManifestFile): string | undefined {
   const isChart = basename(file) === 'Chart.yaml'
   if (!isChart && !/^kustomization(?:\.ya?ml)?$/i.test(basename(file))) return undefined
   const parsed = readObjects(text)

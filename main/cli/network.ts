@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
-import { kindNames, sourceGaps } from '#shared/kube/index.ts'
+import { getSourceWarnings, kindNames } from '#shared/kube/index.ts'
 import type { Connection, PeerRef } from '#shared/network/connections.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import { describeDecision, type ReachabilityResult } from '#shared/network/reachability.ts'
@@ -44,7 +44,7 @@ async function printNetwork(
   options: NetworkOptions,
 ): Promise<0 | 1 | 2 | 3> {
   const { port = '' } = options
-  const [from = '', to = ''] = [options.from, options.to].map(peer => withFullKind(peer ?? '', api))
+  const [from = '', to = ''] = [options.from, options.to].map(peer => expandKind(peer ?? '', api))
   const namespace = options.allNamespaces ? '' : (options.namespace ?? '')
   await visitNamespaces(
     api,
@@ -60,7 +60,7 @@ async function printNetwork(
     state => state.result !== null,
     signal,
   )
-  const gaps = sourceGaps(sources)
+  const gaps = getSourceWarnings(sources)
   const incomplete = [...gaps, ...(result?.incomplete ?? ['Timed out before the connections were computed.'])]
   const {
     list = [],
@@ -93,15 +93,15 @@ async function printNetwork(
           : 'No connections are allowed.'
     console.log(
       (reachability === undefined
-        ? listLines(list, emptyText)
-        : verdictLines(reachability, incomplete.length > 0)
+        ? formatConnections(list, emptyText)
+        : formatVerdict(reachability, incomplete.length > 0)
       )
         .map(oneLine)
         .join('\n'),
     )
     for (const { check, policy, message } of reachability === undefined ? problems : [])
       if (check !== 'malformed' && (namespace === '' || policy.namespace === namespace))
-        console.error(oneLine(`warning: ${peerText(policy)}: ${message}`))
+        console.error(oneLine(`warning: ${formatPeer(policy)}: ${message}`))
     console.error('note: Policies take effect only if the network plugin enforces them.')
   }
   if (incomplete.length > 0 || verdict === 'unknown') return 3
@@ -125,7 +125,7 @@ async function visitNamespaces(
 }
 
 /** Expands the kind in `NAMESPACE/KIND/NAME` from a short or plural name. */
-function withFullKind(peer: string, api: OpenedSource['api']): string {
+function expandKind(peer: string, api: OpenedSource['api']): string {
   const [namespace, type = '', name] = peer.split('/')
   if (name === undefined) return peer
   const info = api.discovery
@@ -134,13 +134,13 @@ function withFullKind(peer: string, api: OpenedSource['api']): string {
   return info === undefined ? peer : `${namespace}/${info.kind}/${name}`
 }
 
-const peerText = (peer: PeerRef): string => ('cidr' in peer ? peer.cidr : refId(peer).replace(/^\//, ''))
+const formatPeer = (peer: PeerRef): string => ('cidr' in peer ? peer.cidr : refId(peer).replace(/^\//, ''))
 
-function listLines(list: readonly Connection[], emptyText: string): readonly string[] {
+function formatConnections(list: readonly Connection[], emptyText: string): readonly string[] {
   if (list.length === 0) return [emptyText]
   return list.map(
     ({ from, to, ports, uncertain }) =>
-      `${peerText(from)} -> ${peerText(to)}  ${formatPorts(ports)}${uncertain.length === 0 ? '' : `  (uncertain: ${formatPorts(uncertain)})`}`,
+      `${formatPeer(from)} -> ${formatPeer(to)}  ${formatPorts(ports)}${uncertain.length === 0 ? '' : `  (uncertain: ${formatPorts(uncertain)})`}`,
   )
 }
 
@@ -151,16 +151,16 @@ const verdictLabels = {
   unknown: 'Unknown',
 } as const
 
-function verdictLines({ verdict, paths }: ReachabilityResult, isIncomplete: boolean): readonly string[] {
+function formatVerdict({ verdict, paths }: ReachabilityResult, isIncomplete: boolean): readonly string[] {
   return [
     isIncomplete
       ? 'Incomplete. Policies that were not evaluated may change the results below.'
       : `${verdictLabels[verdict]}.`,
     ...paths.flatMap(path => [
-      `${peerText(path.from)} -> ${peerText(path.to)}  ${path.verdict === 'partial' && path.ports.length > 0 ? formatPorts(path.ports) : verdictLabels[path.verdict]}`,
+      `${formatPeer(path.from)} -> ${formatPeer(path.to)}  ${path.verdict === 'partial' && path.ports.length > 0 ? formatPorts(path.ports) : verdictLabels[path.verdict]}`,
       ...(['egress', 'ingress'] as const).flatMap(direction =>
         path[direction].map(decision => {
-          const policies = [...decision.policies.map(peerText), decision.field].filter(Boolean).join(' ')
+          const policies = [...decision.policies.map(formatPeer), decision.field].filter(Boolean).join(' ')
           return `  ${direction.padEnd(7)}  ${formatPorts(decision.ports)}: ${[describeDecision(decision, isIncomplete), policies, decision.doubt && `(${decision.doubt})`].filter(Boolean).join(' ')}`
         }),
       ),

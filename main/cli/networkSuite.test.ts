@@ -8,9 +8,9 @@ import { kindInfo, kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { readObjects } from '#shared/manifest/objects.ts'
 import { parseBlock } from '#shared/network/addresses.ts'
-import { connections, type PeerRef } from '#shared/network/connections.ts'
+import { listConnections, type PeerRef } from '#shared/network/connections.ts'
 import { NetworkModel } from '#shared/network/model.ts'
-import { workloadFacts } from '#shared/network/workloads.ts'
+import { toWorkloadInfo } from '#shared/network/workloads.ts'
 import { sharedFolder } from '#test/support/sharedFolder.ts'
 
 const archive = join(sharedFolder, 'suites/netpol-analyzer.tar.gz')
@@ -33,7 +33,7 @@ function load(folder: string) {
     )
   const workloads = objects
     .filter(object => kindInfo(kindOf(object)).podTemplate !== undefined)
-    .map(workloadFacts)
+    .map(toWorkloadInfo)
   return new NetworkModel({ objects, workloads })
 }
 
@@ -85,7 +85,7 @@ function computeActual(model: NetworkModel) {
   const peer = (ref: PeerRef): Endpoint =>
     'cidr' in ref ? (parseBlock(ref.cidr) ?? []) : `${ref.namespace}/${ref.name}[${ref.kind}]`
   return normalize(
-    [...connections(model)]
+    [...listConnections(model)]
       .filter(
         ({ from, to, ports }) =>
           ports.length > 0 && ![from, to].some(ref => 'cidr' in ref && ref.cidr.includes(':')),

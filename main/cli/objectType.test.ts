@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { builtInResources } from '#main/offline/simulator/catalog/builtIn.ts'
+import { getBuiltInResources } from '#main/offline/simulator/catalog/builtIn.ts'
 import { validateObjectType } from './objectType.ts'
 
-const builtIn = builtInResources()
+const builtIn = getBuiltInResources()
 
 it.each([
   ['v1', 'pod', 'Kinds are case-sensitive. Change pod to Pod.'],

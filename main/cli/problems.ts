@@ -33,13 +33,13 @@ export function addProblems(program: Command): void {
 export function readProblems({ engine, entry, signal }: OpenedSource): Promise<ClusterProblems> {
   return waitForSettled(
     notify =>
-      engine.handlers['graph.problems']({ context: entry.id, isBackground: false, listsAll: true }, notify),
+      engine.handlers['graph.problems']({ context: entry.id, isBackground: false, listAll: true }, notify),
     ({ complete }) => complete,
     signal,
   )
 }
 
-async function testAndRead(source: OpenedSource): Promise<ClusterProblems> {
+async function readAfterWebhookTests(source: OpenedSource): Promise<ClusterProblems> {
   const { engine, entry, signal } = source
   const context = entry.id
   if (entry.origin === 'snapshot') throw new UsageError('--test-webhooks needs a cluster, not a snapshot.')
@@ -66,45 +66,45 @@ async function printProblems(
   source: OpenedSource,
   { namespace, output, testWebhooks }: ProblemsOptions,
 ): Promise<0 | 1 | 3> {
-  const result = await (testWebhooks ? testAndRead(source) : readProblems(source))
+  const result = await (testWebhooks ? readAfterWebhookTests(source) : readProblems(source))
   const problems = result.problems.filter(problem => !namespace || affectsNamespace(problem, namespace))
   const incomplete = [
     ...result.unreadable.map(({ kind, error }) => `${kind}: ${error.message}`),
     ...(result.complete ? [] : ['Timed out before all checks finished.']),
     ...(result.staleSince === null ? [] : ['A watch was interrupted, so some objects may be out of date.']),
   ]
-  const items = problems.map(problem => problemJson(source.api, problem))
+  const items = problems.map(problem => problemToJson(source.api, problem))
   const summary = `${problems.length === 0 ? 'No problems found' : pluralize(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
   console.log(
     output === 'json'
       ? JSON.stringify({ version: 1, problems: items, incomplete }, null, 2)
-      : [summary, ...problems.flatMap(problemLines)].map(oneLine).join('\n'),
+      : [summary, ...problems.flatMap(formatClusterProblem)].map(oneLine).join('\n'),
   )
   for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
   return problems.length > 0 ? 1 : incomplete.length > 0 ? 3 : 0
 }
 
-export function problemJson(api: OpenedSource['api'], problem: ClusterProblem): object {
+export function problemToJson(api: OpenedSource['api'], problem: ClusterProblem): object {
   const { id, code, state, title, detail, remedy, blocksRequests } = problem
-  const reference = (object: LinkedObject): object => objectReference(api, object)
+  const toReference = (object: LinkedObject): object => objectReference(api, object)
   return {
     ...{ id, code, state, title, detail, remedy, blocksRequests },
-    cause: reference(problem.responsible),
-    chain: problem.chain.map(reference),
-    affects: problem.affected.map(reference),
-    since: timestamp(problem.since),
+    cause: toReference(problem.responsible),
+    chain: problem.chain.map(toReference),
+    affects: problem.affected.map(toReference),
+    since: toTimestamp(problem.since),
     evidence: [{ text: detail || title, observedAt: 0 }, ...problem.evidence].map(({ text, observedAt }) => ({
       text,
-      at: timestamp(observedAt),
+      at: toTimestamp(observedAt),
     })),
   }
 }
 
-function timestamp(ms: number): string | null {
+function toTimestamp(ms: number): string | null {
   return ms === 0 ? null : new Date(ms).toISOString()
 }
 
-export function problemLines({
+export function formatClusterProblem({
   title,
   code,
   detail,

@@ -15,16 +15,16 @@ type Cell = readonly [string, string]
 /** Formats the output of `get`. Remembers header and column widths, so that a watch can append rows. */
 export class RowPrinter {
   readonly #options: GetOptions
-  readonly #showsKind: boolean
-  readonly #showsContext: boolean
+  readonly #showKind: boolean
+  readonly #showContext: boolean
   #tableKey = ''
   #widths: number[] = []
   #hasPrinted = false
 
   constructor(targets: readonly GetTarget[], options: GetOptions) {
     this.#options = options
-    this.#showsKind = options.showKind === true || new Set(targets.map(typeName)).size > 1
-    this.#showsContext = new Set(targets.map(({ entry }) => entry.id)).size > 1
+    this.#showKind = options.showKind === true || new Set(targets.map(typeName)).size > 1
+    this.#showContext = new Set(targets.map(({ entry }) => entry.id)).size > 1
   }
 
   /** @param asList wraps the objects in a List, for formats that print documents */
@@ -40,17 +40,17 @@ export class RowPrinter {
         return this.#formatTable(
           'custom',
           output.columns.map(({ header }) => header),
-          rows.map(row => output.columns.map(column => customCell(column, row))),
+          rows.map(row => output.columns.map(column => formatCustomCell(column, row))),
         )
       default: {
-        const items = rows.map(row => this.#objectOf(row))
+        const items = rows.map(row => this.#toPrintable(row))
         const list = { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } }
         return (asList ? [list] : items).map(document => this.#formatDocument(document)).join('')
       }
     }
   }
 
-  #objectOf({ object }: Row): unknown {
+  #toPrintable({ object }: Row): unknown {
     if (object === null || this.#options.showManagedFields || 'template' in this.#options.output)
       return object
     const { managedFields: _, ...metadata } = object.metadata
@@ -60,10 +60,10 @@ export class RowPrinter {
   #formatDocument(document: unknown): string {
     const { output } = this.#options
     if ('template' in output) {
-      const format = output.format === 'jsonpath' ? templateText : jsonText
+      const format = output.format === 'jsonpath' ? formatTemplateValues : formatJson
       return evaluateTemplate(output.template, document).map(format).join('')
     }
-    if (output.format === 'json') return jsonText(document)
+    if (output.format === 'json') return formatJson(document)
     const separator = this.#hasPrinted ? '---\n' : ''
     this.#hasPrinted = true
     return separator + printYaml(document)
@@ -103,15 +103,16 @@ export class RowPrinter {
     const { output, allNamespaces, namespace, labelColumns = [], showLabels } = this.#options
     const labels = row.object?.metadata.labels ?? {}
     const cells: Cell[] = []
-    if (this.#showsContext) cells.push(['Context', row.target.entry.name])
+    if (this.#showContext) cells.push(['Context', row.target.entry.name])
     if (row.target.resource.namespaced && (allNamespaces || new Set(namespace).size > 1))
       cells.push(['Namespace', row.namespace])
     for (const [index, { name, priority }] of row.columns.entries()) {
-      const prefix = this.#showsKind && name === 'Name' ? `${typeName(row.target)}/` : ''
-      if (priority === 0 || output.format === 'wide') cells.push([name, prefix + serverCell(row, index)])
+      const prefix = this.#showKind && name === 'Name' ? `${typeName(row.target)}/` : ''
+      if (priority === 0 || output.format === 'wide')
+        cells.push([name, prefix + formatServerCell(row, index)])
     }
     for (const key of labelColumns) cells.push([key.replace(/^.*\//, ''), ownValue(labels, key) ?? ''])
-    if (showLabels) cells.push(['Labels', labelsText(labels)])
+    if (showLabels) cells.push(['Labels', formatLabels(labels)])
     return cells
   }
 }
@@ -121,7 +122,7 @@ function typeName({ resource: { kind, group } }: GetTarget): string {
   return group === '' ? kind.toLowerCase() : `${kind.toLowerCase()}.${group}`
 }
 
-function labelsText(labels: Readonly<Record<string, string>>): string {
+function formatLabels(labels: Readonly<Record<string, string>>): string {
   return (
     Object.keys(labels)
       .sort()
@@ -130,7 +131,7 @@ function labelsText(labels: Readonly<Record<string, string>>): string {
   )
 }
 
-function serverCell({ cells, columns, created }: Row, index: number): string {
+function formatServerCell({ cells, columns, created }: Row, index: number): string {
   const value = cells[index] ?? ''
   // If the server did not return a Table, the Age column contains a raw timestamp.
   if (
@@ -143,15 +144,15 @@ function serverCell({ cells, columns, created }: Row, index: number): string {
   return formatGoValue(value).replace(/[\f\n\r].*/s, '...')
 }
 
-function customCell({ path }: CustomColumn, { object }: Row): string {
+function formatCustomCell({ path }: CustomColumn, { object }: Row): string {
   const values = findAll(path, object)
   return values.length === 0 ? '<none>' : values.map(value => formatGoValue(value)).join(',')
 }
 
-function templateText(values: readonly unknown[]): string {
+function formatTemplateValues(values: readonly unknown[]): string {
   return values.map(value => (typeof value === 'object' ? goJson(value) : formatGoValue(value))).join(' ')
 }
 
-function jsonText(value: unknown): string {
+function formatJson(value: unknown): string {
   return `${JSON.stringify(value, null, 4)}\n`
 }

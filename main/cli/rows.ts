@@ -34,20 +34,20 @@ export async function readRows(
   const readOptions = {
     format: getResponseFormat(options.output),
     needsObjects: options.sortBy !== undefined,
-    showsWarnings: true,
+    showWarnings: true,
   }
-  const keepsObjects = readOptions.format === 'objects' || readOptions.needsObjects
-  const keepsLabels = options.showLabels === true || options.labelColumns !== undefined
+  const keepObjects = readOptions.format === 'objects' || readOptions.needsObjects
+  const keepLabels = options.showLabels === true || options.labelColumns !== undefined
   const rows: Row[] = []
   for await (const page of readPages(target, readOptions, signal))
-    for (const row of page) rows.push(keepsObjects ? row : trimRow(row, keepsLabels))
+    for (const row of page) rows.push(keepObjects ? row : trimRow(row, keepLabels))
   return rows
 }
 
 /** Annotations and managed fields are most of a row's size, and a table prints neither. */
-function trimRow(row: Row, keepsLabels: boolean): Row {
+function trimRow(row: Row, keepLabels: boolean): Row {
   const { target, columns, namespace, name, created, deleting, cells } = row
-  const labels = keepsLabels ? row.object?.metadata.labels : undefined
+  const labels = keepLabels ? row.object?.metadata.labels : undefined
   const object = row.object && labels ? { ...row.object, metadata: { name, labels } } : null
   return { target, columns, namespace, name, created, deleting, cells, object, uid: '', version: '' }
 }
@@ -56,20 +56,20 @@ interface ReadOptions {
   readonly format: 'table' | 'objects'
   /** Whether Table rows come with full objects instead of metadata. */
   readonly needsObjects?: boolean
-  readonly showsWarnings: boolean
+  readonly showWarnings: boolean
 }
 
 /** Yields a collection page by page, or one object. @throws AppError */
 export async function* readPages(
   target: GetTarget,
-  { format, needsObjects, showsWarnings }: ReadOptions,
+  { format, needsObjects, showWarnings }: ReadOptions,
   signal: AbortSignal,
 ): AsyncGenerator<readonly Row[]> {
   const { api, resource, namespace, name } = target
   const decoder = new Decoder(format, target, resource.kind, {
     isExact: true,
-    keepsRowObjects: true,
-    allowsBareRows: true,
+    keepRowObjects: true,
+    allowBareRows: true,
   })
   const fullObjects = format === 'table' && needsObjects ? { includeObject: 'Object' } : {}
   let columns: readonly ReceivedColumn[] = []
@@ -91,7 +91,7 @@ export async function* readPages(
   try {
     do {
       const response = await reader.read(token, name === undefined)
-      if (token === '' && showsWarnings)
+      if (token === '' && showWarnings)
         for (const warning of response.warnings) console.error(`Warning: ${hangingIndent(warning)}`)
       const body = parseJson(response.text, decoder.parseJson)
       const isList = name === undefined || (isMapping(body) && isTable(body))

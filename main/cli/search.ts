@@ -111,12 +111,12 @@ function toJson({ hits, skipped }: SearchResults, nameOf: (context: ContextId) =
 function printText(
   { hits, skipped }: SearchResults,
   nameOf: (context: ContextId) => string,
-  showsContext: boolean,
+  showContext: boolean,
 ): void {
-  const columns = (...cells: readonly string[]): readonly string[] => cells.slice(showsContext ? 0 : 1)
-  const rows = hits.map(hit => columns(nameOf(hit.context), hit.namespace, hit.kind, hit.name))
+  const selectColumns = (...cells: readonly string[]): readonly string[] => cells.slice(showContext ? 0 : 1)
+  const rows = hits.map(hit => selectColumns(nameOf(hit.context), hit.namespace, hit.kind, hit.name))
   if (rows.length > 0)
-    console.log(alignColumns(columns('CONTEXT', 'NAMESPACE', 'KIND', 'NAME'), rows).join('\n'))
+    console.log(alignColumns(selectColumns('CONTEXT', 'NAMESPACE', 'KIND', 'NAME'), rows).join('\n'))
   else
     console.error(skipped.length > 0 ? 'No matches in the kinds that were searched.' : 'No resources found.')
   const groups = Map.groupBy(skipped, ({ context, code, reason }) =>

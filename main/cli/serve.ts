@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
-import { browserHostHandlers } from '#main/hosts/serve/hostHandlers.ts'
+import { createBrowserHostHandlers } from '#main/hosts/serve/hostHandlers.ts'
 import { type ServeHost, serve } from '#main/hosts/serve/serve.ts'
 import { reportUncaught } from '#main/hosts/serve/uncaught.ts'
 import { throttle, wakeThrottleMs } from '#main/hosts/throttle.ts'
@@ -23,7 +23,7 @@ export interface ServeCommandOptions extends GlobalOptions {
 /** Runs the serve host until it is interrupted. */
 export async function serveCommand(options: ServeCommandOptions): Promise<void> {
   const engine = await startEngine({
-    opensWindow: options.snapshot === undefined,
+    preloadSample: options.snapshot === undefined,
     kubeconfig: options.kubeconfig,
     impersonate: options.impersonate,
   })
@@ -45,7 +45,7 @@ export async function serveCommand(options: ServeCommandOptions): Promise<void> 
   try {
     // Relative to dist/main/cli.js.
     const rendererDir = join(import.meta.dirname, '..', 'renderer')
-    const handlers = { ...engine.handlers, ...browserHostHandlers(wake) }
+    const handlers = { ...engine.handlers, ...createBrowserHostHandlers(wake) }
     host = await serve({ handlers, rendererDir, port: options.port, log: engine.log })
   } catch (error) {
     await engine.close()

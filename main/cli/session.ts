@@ -53,7 +53,7 @@ export async function withEngine<T>(
   signal: AbortSignal,
   run: (engine: Engine) => Promise<T>,
 ): Promise<T> {
-  const engine = await startEngine({ usesTerminal: true, kubeconfig, impersonate })
+  const engine = await startEngine({ useTerminal: true, kubeconfig, impersonate })
   try {
     return await Promise.race([run(engine), rejectOnAbort(signal)])
   } finally {

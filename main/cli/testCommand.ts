@@ -8,7 +8,7 @@ import { warnAboutSettings } from './engine.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
 import { outputOption } from './flags.ts'
 import { oneLine } from './terminal.ts'
-import { countOutcomes, testJson, testJunit, testText } from './testReport.ts'
+import { countOutcomes, formatTestJson, formatTestJunit, formatTestText } from './testReport.ts'
 import { findSuites, runSuites } from './testSuites.ts'
 
 interface TestOptions {
@@ -40,7 +40,7 @@ async function runTests(paths: readonly string[], { output, all }: TestOptions):
     throw new UsageError('The suites contain no tests.')
   for (const { file, line, message } of report.errors)
     console.error(oneLine(`error: ${file}:${line}: ${message}`))
-  console.log({ text: testText, json: testJson, junit: testJunit }[output](report, all))
+  console.log({ text: formatTestText, json: formatTestJson, junit: formatTestJunit }[output](report, all))
   const { failed, undetermined } = countOutcomes(report.results)
   if (report.errors.length > 0) throw new ExitError(2)
   if (failed > 0) throw new ExitError(1)

@@ -10,16 +10,16 @@ export function countOutcomes(results: readonly TestResult[]): Totals {
   return totals
 }
 
-export function testJson({ results, errors, untested }: TestReport): string {
+export function formatTestJson({ results, errors, untested }: TestReport): string {
   return JSON.stringify({ version: 1, summary: countOutcomes(results), results, errors, untested }, null, 2)
 }
 
 const labels = { passed: 'PASS', failed: 'FAIL', undetermined: 'UNDETERMINED' } as const
 
 /** Passed cases are listed only with `showAll`, or if they have a message. */
-export function testText({ results, errors, untested }: TestReport, showsAll: boolean): string {
+export function formatTestText({ results, errors, untested }: TestReport, showAll: boolean): string {
   const cases = results
-    .filter(({ outcome, message }) => showsAll || outcome !== 'passed' || message !== '')
+    .filter(({ outcome, message }) => showAll || outcome !== 'passed' || message !== '')
     .flatMap(({ outcome, file, line, name, message }) => [
       `${labels[outcome]} ${file}:${line} ${name}`,
       ...(message ? [`  ${message}`] : []),
@@ -39,34 +39,34 @@ export function testText({ results, errors, untested }: TestReport, showsAll: bo
     .join('\n\n')
 }
 
-const attribute = (text: string): string =>
+const quoteAttribute = (text: string): string =>
   `"${oneLine(text)
     .replace(/[<>&"]/g, character => `&#${character.charCodeAt(0)};`)
     .replace(/[\p{Cs}\uFFFE\uFFFF]/gu, '\uFFFD')}"`
 
 /** Reports undetermined cases as errors, because CI systems do not fail on skipped cases. */
-export function testJunit({ results, errors }: TestReport): string {
+export function formatTestJunit({ results, errors }: TestReport): string {
   const all = [
     ...results,
     ...errors.map(error => ({ ...error, name: 'Read the suite', outcome: 'undetermined' as const })),
   ]
-  const counts = (cases: readonly TestResult[]): string => {
+  const formatCounts = (cases: readonly TestResult[]): string => {
     const { failed, undetermined } = countOutcomes(cases)
     return `tests="${cases.length}" failures="${failed}" errors="${undetermined}"`
   }
-  const caseXml = ({ file, line, name, outcome, message }: TestResult): string => {
-    const start = `    <testcase name=${attribute(name)} classname=${attribute(file)} file=${attribute(file)} line="${line}"`
+  const formatCase = ({ file, line, name, outcome, message }: TestResult): string => {
+    const start = `    <testcase name=${quoteAttribute(name)} classname=${quoteAttribute(file)} file=${quoteAttribute(file)} line="${line}"`
     if (outcome === 'passed') return `${start}/>`
-    return `${start}><${outcome === 'failed' ? 'failure' : 'error'} message=${attribute(message)}/></testcase>`
+    return `${start}><${outcome === 'failed' ? 'failure' : 'error'} message=${quoteAttribute(message)}/></testcase>`
   }
   const suites = [...Map.groupBy(all, ({ file }) => file)].flatMap(([file, cases]) => [
-    `  <testsuite name=${attribute(file)} ${counts(cases)}>`,
-    ...cases.map(caseXml),
+    `  <testsuite name=${quoteAttribute(file)} ${formatCounts(cases)}>`,
+    ...cases.map(formatCase),
     '  </testsuite>',
   ])
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites ${counts(all)}>`,
+    `<testsuites ${formatCounts(all)}>`,
     ...suites,
     '</testsuites>',
   ].join('\n')

@@ -1,7 +1,7 @@
 /** Finds, reads and runs policy test suites. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { builtInResources, builtInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
+import { getBuiltInResources, getBuiltInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import type { RegoResult } from '#shared/admission/engines/model.ts'
 import { errorMessage } from '#shared/errors/index.ts'
@@ -177,7 +177,7 @@ export async function runSuites(
   opa: Opa,
   signal?: AbortSignal,
 ): Promise<TestReport> {
-  const builtIns = { resources: builtInResources(), schema: builtInSchema }
+  const builtIns = { resources: getBuiltInResources(), schema: getBuiltInSchema }
   const errors: Diagnostic[] = []
   const suites = files.flatMap(file => loadSuites(file, builtIns, errors))
   const regoResults = new Map<string, RegoResult>()

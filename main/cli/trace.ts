@@ -21,7 +21,7 @@ import { findKind, requireKind } from './kinds.ts'
 import { declaredNamespace, defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
 import { startProgress } from './progress.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { type TracedRequest, traceJson, traceText } from './traceOutput.ts'
+import { formatTrace, type TracedRequest, tracesToJson } from './traceOutput.ts'
 import { buildTraceQuery, notServedError, type TraceQueryOptions, toUsageError } from './traceQuery.ts'
 
 export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOptions {
@@ -112,8 +112,8 @@ async function trace(options: TraceOptions): Promise<void> {
     const batch = engine.traces.batch(api, { signal })
     return traceAll(batch).finally(() => batch.close())
   })
-  if (options.output === 'json') console.log(JSON.stringify(traceJson(results), null, 2))
-  else console.log(results.map(result => traceText(result, options.all)).join('\n\n'))
+  if (options.output === 'json') console.log(JSON.stringify(tracesToJson(results), null, 2))
+  else console.log(results.map(result => formatTrace(result, options.all)).join('\n\n'))
   if (results.some(({ check }) => check?.reason === 'AlreadyExists'))
     console.error('note: To trace a change to an existing object, add --operation update.')
   if (
@@ -125,7 +125,7 @@ async function trace(options: TraceOptions): Promise<void> {
   const traces = results.flatMap(({ trace }) =>
     options.failOnPods && trace.pods ? [trace, trace.pods] : [trace],
   )
-  throw new ExitError(worstCode(traces))
+  throw new ExitError(getWorstExitCode(traces))
 }
 
 async function readOldObject(path: string): Promise<string> {
@@ -135,7 +135,7 @@ async function readOldObject(path: string): Promise<string> {
 }
 
 /** @throws UsageError if the object's namespace contradicts -n */
-function requestNamespace(source: OpenedSource, input: InputObject | null, flag: string): string {
+function resolveNamespace(source: OpenedSource, input: InputObject | null, flag: string): string {
   if (input === null) return defaultNamespace(source, flag)
   const declared = declaredNamespace(input.object)
   const mismatch = namespaceMismatch(declared, flag)
@@ -156,7 +156,7 @@ async function traceObject(
 ): Promise<TracedRequest> {
   const info = resolveResource(source, input, options)
   if (info === null) throw notServedError(input, options, source.entry.origin === 'snapshot')
-  const namespace = info.namespaced ? requestNamespace(source, input, options.namespace) : ''
+  const namespace = info.namespaced ? resolveNamespace(source, input, options.namespace) : ''
   const query = buildTraceQuery(input, info, old, { ...options, namespace })
   try {
     const { request, trace } = await source.batch.trace(query, input?.object)
@@ -204,7 +204,7 @@ function resolveResource(
   return input && findResourceForObject(resources, input.object, options.subresource)
 }
 
-function worstCode(traces: readonly { readonly verdict: keyof typeof exitCodes }[]): number {
+function getWorstExitCode(traces: readonly { readonly verdict: keyof typeof exitCodes }[]): number {
   const codes = traces.map(({ verdict }) => exitCodes[verdict])
   return (
     codes.find(code => code === exitCodes.denied) ??

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
-import { type TracedRequest, traceJson, traceText } from './traceOutput.ts'
+import { formatTrace, type TracedRequest, tracesToJson } from './traceOutput.ts'
 
 const request: TraceRequest = {
   operation: 'CREATE',
@@ -48,7 +48,7 @@ const tracedRequest = (steps: readonly TraceStep[]): TracedRequest => ({
 
 it('prints the documented JSON fields, and a list for several requests', () => {
   const result = tracedRequest([step({ field: 'spec.validations[0]', status })])
-  expect(traceJson([result])).toEqual({
+  expect(tracesToJson([result])).toEqual({
     version: 1,
     request: {
       operation: 'CREATE',
@@ -81,11 +81,14 @@ it('prints the documented JSON fields, and a list for several requests', () => {
     assumptions: ['granted'],
     gaps: ['may not read'],
   })
-  expect(traceJson([result, result])).toMatchObject({ version: 1, traces: [{ version: 1 }, { version: 1 }] })
+  expect(tracesToJson([result, result])).toMatchObject({
+    version: 1,
+    traces: [{ version: 1 }, { version: 1 }],
+  })
 })
 
 it('prints the verdict first, and counts unmatched and unreached steps', () => {
-  const text = traceText(
+  const text = formatTrace(
     tracedRequest([
       step({}),
       step({ name: 'other', outcome: 'notMatched' }),
@@ -106,7 +109,7 @@ it('prints the verdict first, and counts unmatched and unreached steps', () => {
 })
 
 it('lists unmatched steps with --all', () => {
-  expect(traceText(tracedRequest([step({ name: 'other', outcome: 'notMatched' })]), true)).toContain(
+  expect(formatTrace(tracedRequest([step({ name: 'other', outcome: 'notMatched' })]), true)).toContain(
     '·  does not match      other',
   )
 })
@@ -128,7 +131,7 @@ it('reports the mutating webhook that could prevent a denial', () => {
       ],
     }),
   ])
-  const text = traceText(
+  const text = formatTrace(
     { ...undecided, trace: { ...undecided.trace, verdict: 'unknown', status: null } },
     false,
   )
@@ -139,8 +142,8 @@ it('reports the mutating webhook that could prevent a denial', () => {
 it('prints the authorization reason unchanged in text and JSON', () => {
   const reason = 'me can create deployments.apps in namespace shop. Allowed by an access review.'
   const allowed = step({ phase: 'authorization', outcome: 'passed', access: { user: 'me' }, reason })
-  expect(traceText(tracedRequest([allowed]), false)).toContain(reason)
-  expect(traceJson([tracedRequest([allowed])])).toMatchObject({ steps: [{ reason }] })
+  expect(formatTrace(tracedRequest([allowed]), false)).toContain(reason)
+  expect(tracesToJson([tracedRequest([allowed])])).toMatchObject({ steps: [{ reason }] })
 })
 
 it.each([
@@ -155,7 +158,7 @@ it.each([
 ] as const)('reports a dry run that %s', (_name, predicted, differences, expected) => {
   const result = tracedRequest([step({})])
   const check = { allowed: false, code: 422, reason: 'Invalid', message: 'no', warnings: [], durationMs: 1 }
-  const text = traceText(
+  const text = formatTrace(
     { ...result, predicted, check: { ...check, differences, trace: result.trace } },
     false,
   )

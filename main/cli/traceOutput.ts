@@ -1,5 +1,5 @@
-import { causeOfStep, originTitle, originType } from '#shared/admission/trace/children.ts'
-import { podCause, podHeadline, unmodeledKind } from '#shared/admission/trace/headline.ts'
+import { formatOriginTitle, formatOriginType, getStepCause } from '#shared/admission/trace/children.ts'
+import { describePodCause, findUnmodeledKind, formatPodHeadline } from '#shared/admission/trace/headline.ts'
 import { findPossibleDenial } from '#shared/admission/trace/possibleDenial.ts'
 import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { PolicyOrigin, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
@@ -23,10 +23,10 @@ export interface TracedRequest {
 }
 
 /** Returns one trace for a single request, or a list for several. See docs/trace.md. */
-export function traceJson(results: readonly TracedRequest[]): unknown {
+export function tracesToJson(results: readonly TracedRequest[]): unknown {
   const [first, ...others] = results
-  if (first !== undefined && others.length === 0) return requestJson(first)
-  return { version: traceJsonVersion, traces: results.map(requestJson) }
+  if (first !== undefined && others.length === 0) return requestToJson(first)
+  return { version: traceJsonVersion, traces: results.map(requestToJson) }
 }
 
 /** The Pod of a traced workload, or null. */
@@ -36,7 +36,7 @@ function getPodTrace({ request, trace }: TracedRequest): TracedRequest | null {
   return pod === null ? null : { request: pod, trace: trace.pods, check: null }
 }
 
-function requestJson(result: TracedRequest): object {
+function requestToJson(result: TracedRequest): object {
   const { request, trace, check } = result
   const pod = getPodTrace(result)
   const { operation, resource, kind, subresource, namespace, name, user } = request
@@ -53,14 +53,14 @@ function requestJson(result: TracedRequest): object {
     },
     verdict: trace.verdict,
     status: trace.status,
-    steps: trace.steps.map(stepJson),
+    steps: trace.steps.map(stepToJson),
     warnings: trace.warnings,
     auditAnnotations: trace.auditAnnotations,
     object: trace.objects.at(-1) ?? null,
     assumptions: trace.assumptions,
     gaps: trace.gaps.map(({ message }) => message),
     ...(result.isDryRunSkipped ? { isDryRunSkipped: true } : {}),
-    ...(pod === null ? {} : { pods: requestJson(pod) }),
+    ...(pod === null ? {} : { pods: requestToJson(pod) }),
     ...(check === null
       ? {}
       : {
@@ -76,7 +76,7 @@ function requestJson(result: TracedRequest): object {
   }
 }
 
-function stepJson(step: TraceStep): object {
+function stepToJson(step: TraceStep): object {
   const { phase, kind, name, webhook, binding, param, round, outcome, certainty, field } = step
   return {
     phase,
@@ -95,7 +95,7 @@ function stepJson(step: TraceStep): object {
       ? {}
       : { expressions: step.expressions }),
     ...omitUndefined({ branches: step.branches, origin: step.origin }),
-    ...(step.children === undefined ? {} : { children: step.children.map(stepJson) }),
+    ...(step.children === undefined ? {} : { children: step.children.map(stepToJson) }),
   }
 }
 
@@ -123,62 +123,70 @@ const outcomeLabels: Readonly<Record<TraceStep['outcome'], string>> = {
 }
 
 /** Formats the verdict, followed by the matching steps. */
-export function traceText(result: TracedRequest, showsAll: boolean): string {
-  const mainText = requestText(result, showsAll)
+export function formatTrace(result: TracedRequest, showAll: boolean): string {
+  const mainText = formatRequest(result, showAll)
   const pod = getPodTrace(result)
-  if (pod === null || (pod.trace.verdict === 'allowed' && !showsAll)) return mainText
+  if (pod === null || (pod.trace.verdict === 'allowed' && !showAll)) return mainText
   const assumptions = pod.trace.assumptions.filter(
     assumption => !result.trace.assumptions.includes(assumption),
   )
-  const text = requestText({ ...pod, trace: { ...pod.trace, assumptions } }, showsAll)
+  const text = formatRequest({ ...pod, trace: { ...pod.trace, assumptions } }, showAll)
   return `${mainText}\n\n${text.replaceAll(/^(?=.)/gm, '  ')}`
 }
 
-function podLines({ request, trace: { verdict, pods } }: TracedRequest): readonly string[] {
+function formatPodSummary({ request, trace: { verdict, pods } }: TracedRequest): readonly string[] {
   if (pods === undefined) return []
-  const lines = [`${podHeadline(request.kind.kind, verdict, pods)}.`, podCause(pods)]
+  const lines = [`${formatPodHeadline(request.kind.kind, verdict, pods)}.`, describePodCause(pods)]
   return lines.filter(line => line !== '').flatMap(line => indentLines(line))
 }
 
-function requestText(result: TracedRequest, showsAll: boolean): string {
+function formatRequest(result: TracedRequest, showAll: boolean): string {
   const { request, trace, check } = result
   return [
-    headline(request),
-    `  ${verdictLine(trace, check)}`,
+    formatHeadline(request),
+    `  ${formatVerdict(trace, check)}`,
     ...(trace.status === null ? [] : indentLines(trace.status.message)),
-    ...deniedByLine(trace),
-    ...agreementLine(result),
-    ...podLines(result),
-    ...section('Differences from the prediction', check?.differences ?? []),
+    ...formatDeniedBy(trace),
+    ...formatDryRunNote(result),
+    ...formatPodSummary(result),
+    ...formatSection('Differences from the prediction', check?.differences ?? []),
     '',
-    ...stepLines(trace.steps, showsAll),
-    ...section('Warnings', trace.warnings),
-    ...section(
+    ...formatSteps(trace.steps, showAll),
+    ...formatSection('Warnings', trace.warnings),
+    ...formatSection(
       'Audit annotations',
       Object.entries(trace.auditAnnotations).map(([key, value]) => `${key}: ${value}`),
     ),
-    ...section(
+    ...formatSection(
       'Could not be loaded',
       trace.gaps.map(({ message }) => message),
     ),
-    ...section('Assumptions', trace.assumptions),
+    ...formatSection('Assumptions', trace.assumptions),
   ]
     .map(oneLine)
     .join('\n')
 }
 
-function headline({ operation, resource, kind, subresource, namespace, name, user }: TraceRequest): string {
+function formatHeadline({
+  operation,
+  resource,
+  kind,
+  subresource,
+  namespace,
+  name,
+  user,
+}: TraceRequest): string {
   const target = `${kind.kind} (${apiVersionOf(resource)} ${resource.resource}${subresource === '' ? '' : `/${subresource}`})`
   const scope = namespace === '' || kind.kind === 'Namespace' ? '' : ` in namespace ${namespace}`
   return `${operation} ${target}${name === '' ? '' : ` ${name}`}${scope} as ${user.username}`
 }
 
-function verdictLine(trace: Trace, check: DryRunCheckResult | null): string {
+function formatVerdict(trace: Trace, check: DryRunCheckResult | null): string {
   const { verdict, status } = trace
   const suffix = check === null ? '' : ' (server dry run)'
   switch (verdict) {
     case 'allowed': {
-      const kind = check === null ? unmodeledKind(trace) : null
+      const kind = check === null ? findUnmodeledKind(trace) : null
       return kind === null
         ? `Allowed${suffix}.`
         : `Allowed. Validation rules for ${kind} were not checked; a dry run checks them.`
@@ -186,24 +194,24 @@ function verdictLine(trace: Trace, check: DryRunCheckResult | null): string {
     case 'denied':
       return `Denied${status === null ? '' : status.code === 0 ? ' without a response' : ` with ${status.code} ${status.reason}`.trimEnd()}${suffix}.`
     case 'unknown':
-      return unknownVerdictLine(trace)
+      return formatUnknownVerdict(trace)
     case 'incomplete':
       return 'Incomplete: some required data could not be loaded.'
   }
 }
 
-function unknownVerdictLine(trace: Trace): string {
+function formatUnknownVerdict(trace: Trace): string {
   const denial = findPossibleDenial(trace)
   if (denial === null) return 'Unknown: the result depends on admission steps that cannot be predicted.'
   const { step, values, mutators } = denial
-  const { origin } = causeOfStep(step)
+  const { origin } = getStepCause(step)
   const stepName = step.webhook ?? (step.name === '' || step.phase === 'builtIn' ? step.kind : step.name)
-  const source = origin === undefined ? stepName : originText(origin)
+  const source = origin === undefined ? stepName : formatOrigin(origin)
   return `Unknown: ${source} will deny the request${values === null ? '' : ` (${values})`} unless ${mutators.join(' or ')} mutates the object first.`
 }
 
 /** States whether the dry run was skipped or matched the prediction. */
-function agreementLine({ trace, check, predicted, isDryRunSkipped }: TracedRequest): readonly string[] {
+function formatDryRunNote({ trace, check, predicted, isDryRunSkipped }: TracedRequest): readonly string[] {
   if (isDryRunSkipped) return ['  No dry run was sent, because the result depends on earlier documents.']
   if (check === null || predicted === undefined || check.differences.length > 0) return []
   return predicted === trace.verdict
@@ -213,7 +221,7 @@ function agreementLine({ trace, check, predicted, isDryRunSkipped }: TracedReque
       ]
 }
 
-function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly string[] {
+function formatSteps(steps: readonly TraceStep[], showAll: boolean): readonly string[] {
   const lines: string[] = []
   let phase: TraceStep['phase'] | null = null
   let unmatched = 0
@@ -230,31 +238,32 @@ function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly str
       phase = step.phase
       lines.push(`  ${phaseLabels[phase]}`)
     }
-    if (!showsAll && step.outcome === 'notMatched') unmatched++
-    else if (!showsAll && step.isNotReached === true) unreached++
-    else lines.push(...formatStep(step), ...ruleLines(step.children ?? [], showsAll))
+    if (!showAll && step.outcome === 'notMatched') unmatched++
+    else if (!showAll && step.isNotReached === true) unreached++
+    else lines.push(...formatStep(step), ...formatRules(step.children ?? [], showAll))
   }
   flush()
   return lines
 }
 
 /** Formats the policy engine rules that a webhook evaluates. */
-function ruleLines(rules: readonly TraceStep[], showsAll: boolean): readonly string[] {
-  const visible = rules.filter(({ outcome }) => showsAll || outcome !== 'notMatched')
+function formatRules(rules: readonly TraceStep[], showAll: boolean): readonly string[] {
+  const visible = rules.filter(({ outcome }) => showAll || outcome !== 'notMatched')
   const hidden = rules.length - visible.length
   const rest = hidden === 0 ? [] : [`    ·  ${hidden} ${hidden === 1 ? 'does' : 'do'} not match`]
   return [...visible.flatMap(formatStep), ...rest].map(line => `   ${line}`)
 }
 
 /** For example `Kyverno ClusterPolicy labels/team`. */
-const originText = (origin: PolicyOrigin): string => `${originType(origin)} ${originTitle(origin)}`
+const formatOrigin = (origin: PolicyOrigin): string =>
+  `${formatOriginType(origin)} ${formatOriginTitle(origin)}`
 
 /** Names the engine's rule that denies the request. */
-function deniedByLine({ verdict, steps }: Trace): readonly string[] {
+function formatDeniedBy({ verdict, steps }: Trace): readonly string[] {
   const denials = steps.filter(({ outcome, isNotReached }) => outcome === 'denied' && !isNotReached)
   const step = denials.find(({ certainty }) => certainty === 'observed') ?? denials[0]
-  const origin = verdict === 'denied' && step !== undefined ? causeOfStep(step).origin : undefined
-  return origin === undefined ? [] : [`  Denied by ${originText(origin)}.`]
+  const origin = verdict === 'denied' && step !== undefined ? getStepCause(step).origin : undefined
+  return origin === undefined ? [] : [`  Denied by ${formatOrigin(origin)}.`]
 }
 
 function formatStep(step: TraceStep): readonly string[] {
@@ -266,31 +275,31 @@ function formatStep(step: TraceStep): readonly string[] {
     binding === undefined ? '' : `binding ${binding}`,
     param === undefined || param === '' ? '' : `parameter ${param}`,
     round === 0 ? '' : 'reinvoked',
-    origin === undefined ? '' : `generated from ${originText(origin)}`,
+    origin === undefined ? '' : `generated from ${formatOrigin(origin)}`,
   ].filter(part => part !== '')
-  const labels = origin?.kind === kind ? [originText(origin)] : stepLabels
+  const labels = origin?.kind === kind ? [formatOrigin(origin)] : stepLabels
   const observedSuffix = certainty === 'observed' ? ' (observed)' : ''
   // An earlier mutation may still change the outcome.
   const outcomeLabel =
     outcome === 'denied' && certainty === 'unknown' ? '?  may deny' : outcomeLabels[outcome]
   const [head = ''] = alignColumns([outcomeLabel.padEnd(20), labels.join(', ')], [])
   const explained = expressions.filter(({ explanation }) => explanation !== undefined)
-  const showsDetails =
+  const showDetails =
     outcome === 'denied' || outcome === 'warned' || outcome === 'audited' || outcome === 'error'
   return [
     `    ${head}${observedSuffix}`,
     ...indentLines(step.reason, '       '),
-    ...(showsDetails ? explained.map(({ explanation = '' }) => `       ${explanation}`) : []),
-    ...(showsDetails && origin !== undefined ? fieldLines(step) : []),
+    ...(showDetails ? explained.map(({ explanation = '' }) => `       ${explanation}`) : []),
+    ...(showDetails && origin !== undefined ? formatFields(step) : []),
     ...(step.branches ?? []).map(({ when, then }) => `       if ${when}: ${then}`),
   ]
 }
 
-function fieldLines({ evidence = [] }: TraceStep): readonly string[] {
+function formatFields({ evidence = [] }: TraceStep): readonly string[] {
   const fields = new Set(evidence.flatMap(({ paths }) => paths.map(path => formatPath(path))))
   return fields.size === 0 ? [] : [`       at ${[...fields].join(', ')}`]
 }
 
-function section(title: string, lines: readonly string[]): readonly string[] {
+function formatSection(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : ['', `  ${title}`, ...lines.flatMap(line => indentLines(line, '    '))]
 }

@@ -66,7 +66,11 @@ async function printTree(
   const subject = tree?.nodes.find(node => node.isSubject)
   const gaps = collectGaps(map)
   if (tree !== undefined && subject?.type === 'object')
-    console.log(options.output === 'json' ? treeJson(tree, api, map.notices, gaps) : treeText(tree, subject))
+    console.log(
+      options.output === 'json'
+        ? formatTreeJson(tree, api, map.notices, gaps)
+        : formatTreeText(tree, subject),
+    )
   else if (subject?.type === 'missing')
     console.error(oneLine(`error: ${kind} ${name} not found${namespace && ` in namespace ${namespace}`}.`))
   else console.error(oneLine(`error: Could not read ${kind} ${name}.`))
@@ -84,7 +88,7 @@ function collectGaps({ unreadable, complete, groups }: ResourceMap): readonly st
   ]
 }
 
-function treeJson(
+function formatTreeJson(
   { nodes, edges }: MapGroup,
   api: ApiClient,
   warnings: readonly string[],
@@ -103,7 +107,7 @@ function treeJson(
 }
 
 /** Formats the root cause, then the tree. Each object is expanded only at its first occurrence. */
-function treeText({ nodes, edges }: MapGroup, subject: MapNode): string {
+function formatTreeText({ nodes, edges }: MapGroup, subject: MapNode): string {
   const byId = new Map(nodes.map(node => [node.id, node]))
   const outgoing = Map.groupBy(edges, edge => edge.from)
   const targets = new Set(edges.map(edge => edge.to))
@@ -115,7 +119,7 @@ function treeText({ nodes, edges }: MapGroup, subject: MapNode): string {
   const print = (node: MapNode, head: string, indent: string): void => {
     const isRepeated = printed.has(node.id)
     printed.add(node.id)
-    lines.push(`${head}${nodeText(node, subject)}${isRepeated ? '  (see above)' : statusText(node)}`)
+    lines.push(`${head}${formatNode(node, subject)}${isRepeated ? '  (see above)' : formatStatus(node)}`)
     const childEdges = isRepeated ? [] : (outgoing.get(node.id) ?? [])
     for (const [index, { to, label }] of childEdges.entries()) {
       const [child, isLast] = [byId.get(to), index === childEdges.length - 1]
@@ -137,12 +141,12 @@ function treeText({ nodes, edges }: MapGroup, subject: MapNode): string {
   return lines.map(oneLine).join('\n')
 }
 
-function nodeText({ kind, title, object }: MapNode, subject: MapNode): string {
+function formatNode({ kind, title, object }: MapNode, subject: MapNode): string {
   const namespace = object?.namespace ?? ''
   return `${kind}/${title}${namespace === '' || namespace === subject.object?.namespace ? '' : ` -n ${namespace}`}`
 }
 
-function statusText({ health }: MapNode): string {
+function formatStatus({ health }: MapNode): string {
   const label = healthLabel(health)
   if (health.state === null) return label && `  ${label}`
   return `  ${health.state}${label && ` (${label})`}`

@@ -36,43 +36,47 @@ export async function watchRows(
       failure.reject(error)
     }
   }
-  const shares = targets.map(target => {
+  const sharedWatches = targets.map(target => {
     const store = new ChangeStore(target, rows => {
       if (options.watchOnly && loading.has(target)) return
       if (loading.size === 0) print(rows)
       else for (const row of rows) initial.push(row)
     })
-    const share = watches.share(
+    const sharedWatch = watches.share(
       target.api,
       target.name === undefined ? target : { ...target, fieldSelector: nameSelector(target.name) },
       {
         format: getResponseFormat(options.output),
         isExact: true,
-        keepsRowObjects: true,
+        keepRowObjects: true,
         create: () => store,
       },
     )
-    const reportStatus = statusReporter(targets.length > 1 ? `${target.entry.name}: ` : '')
-    share.phase.subscribe(phase => {
+    const reportStatus = createStatusReporter(targets.length > 1 ? `${target.entry.name}: ` : '')
+    sharedWatch.phase.subscribe(phase => {
       if (phase.phase === 'waiting' || phase.phase === 'loading') return
-      if ('error' in phase && !share.isSynced && ['denied', 'invalid', 'gone'].includes(phase.error.kind)) {
+      if (
+        'error' in phase &&
+        !sharedWatch.isSynced &&
+        ['denied', 'invalid', 'gone'].includes(phase.error.kind)
+      ) {
         usable.delete(target)
         if (usable.size === 0) return failure.reject(new AppError(phase.error))
       }
       reportStatus(phase)
       if (loading.delete(target) && loading.size === 0) print(initial.splice(0), options.sortBy)
     })
-    return share
+    return sharedWatch
   })
   await Promise.race([failure.promise, rejectOnAbort(signal)]).finally(() => {
-    for (const share of shares) share.release()
+    for (const sharedWatch of sharedWatches) sharedWatch.release()
   })
 }
 
 const resumedMessage = 'Watch resumed.'
 
 /** Writes the status to standard error when it changes. A normal start prints nothing. */
-function statusReporter(prefix: string): (phase: SourcePhase) => void {
+function createStatusReporter(prefix: string): (phase: SourcePhase) => void {
   let last = resumedMessage
   return phase => {
     const status = formatStatus(phase) ?? last

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalGrant } from '#shared/rbac/permissions.ts'
 import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 
@@ -18,7 +18,7 @@ const objects = Object.entries({
   eve: { ...accessRequest('get', ''), path: '/metrics' },
   flo: accessRequest('get', 'nodes', 'shop'),
   gil: accessRequest('delete', 'namespaces', 'shop'),
-}).flatMap(([name, request]) => minimalGrant(userSubject(name), request))
+}).flatMap(([name, request]) => createMinimalGrant(userSubject(name), request))
 
 function whoCan(args: string, extra: readonly object[] = []) {
   const file = join(mkdtempSync(join(home, 'case-')), 'cluster.yaml')

@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
 import type { AccessQuery, AllowedSubject } from '#shared/ipc/index.ts'
-import { type ResourceInfo, sourceGaps } from '#shared/kube/index.ts'
+import { getSourceWarnings, type ResourceInfo } from '#shared/kube/index.ts'
 import { virtualResources } from '#shared/rbac/scope.ts'
 import { accessRequest, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -111,7 +111,7 @@ async function printWhoCan(
   }
   const { request, subjects, warnings, disagreements } = result
   const notes = [...result.notes, ...(nodeResources.test(request.resource) ? [nodeNote] : [])]
-  const incomplete = [...sourceGaps(sources), ...malformed, ...disagreements]
+  const incomplete = [...getSourceWarnings(sources), ...malformed, ...disagreements]
   for (const reason of incomplete) console.error(oneLine(`incomplete: ${reason}`))
   for (const warning of warnings) console.error(oneLine(`warning: ${warning}`))
   if (options.output === 'json')

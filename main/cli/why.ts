@@ -5,7 +5,7 @@ import { type CauseTarget, findProblemsForObject } from '#shared/ipc/index.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { outputOption, sourceCommand } from './flags.ts'
 import { objectReference } from './objectReference.ts'
-import { problemJson, problemLines, readProblems } from './problems.ts'
+import { formatClusterProblem, problemToJson, readProblems } from './problems.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
 import { indentLines, oneLine } from './terminal.ts'
@@ -70,13 +70,13 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
       const rootCauses = malfunctions[index] ? findProblemsForObject(problems, target.object) : []
       if (malfunctions[index] && (!problems?.complete || problems.unreadable.length > 0))
         notes.add('The search for a root cause was incomplete. Run gatehouse problems for details.')
-      const lines = [target.title, ...indentLines(target.detail), ...rootCauses.flatMap(problemLines)]
+      const lines = [target.title, ...indentLines(target.detail), ...rootCauses.flatMap(formatClusterProblem)]
       causes.set(lines.map(oneLine).join('\n'), {
         object: objectReference(api, target.object),
         rule: ruleOf(target),
         reason: target.detail,
         isWarning: denials[index]?.isWarning,
-        problems: rootCauses.map(problem => problemJson(api, problem)),
+        problems: rootCauses.map(problem => problemToJson(api, problem)),
       })
     }
   }

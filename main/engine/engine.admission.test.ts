@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { AuditView, OpenState, TraceQuery, TraceView } from '#shared/ipc/index.ts'
-import { engineGaps } from '#shared/policy/audit/export.ts'
+import { getEngineGaps } from '#shared/policy/audit/export.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 let folder: string
@@ -234,7 +234,7 @@ test('audits the cluster, exports the findings and releases its resources', asyn
   expect(view.groups.length).toBeGreaterThan(0)
   const { text } = await engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, signal)
   expect(text.split('\r\n').length - 2).toBe(
-    view.totals.findings + (view.engines?.totals.findings ?? 0) + engineGaps(view.engines).length,
+    view.totals.findings + (view.engines?.totals.findings ?? 0) + getEngineGaps(view.engines).length,
   )
   close()
   expect(engine.watches.openCount).toBe(before)

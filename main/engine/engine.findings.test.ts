@@ -31,7 +31,7 @@ afterAll(async () => {
 async function waitForFindings(context: string): Promise<FindingsView> {
   await engine.contexts.open(context)
   let onChange: () => void = () => undefined
-  const state = engine.handlers['admission.findings']({ context, readsSecrets: true }, () => onChange())
+  const state = engine.handlers['admission.findings']({ context, readSecrets: true }, () => onChange())
   try {
     for (let view = state.take(); ; view = state.take()) {
       if (view !== undefined && view.loading === 0 && view.trials.done === view.trials.total) return view
@@ -253,18 +253,18 @@ describe('requests made for findings', () => {
     expect((await requestedPaths(context)).filter(path => /secrets|\/pods/.test(path))).toEqual([])
     const serving = () => state.take()?.webhooks.map(item => item.serving.state)
     expect(serving()).toEqual(['notChecked'])
-    state.update({ readsSecrets: true })
+    state.update({ readSecrets: true })
     await expect.poll(serving).toEqual(['known'])
     expect((await requestedPaths(context)).filter(path => path.includes('/secrets'))).toHaveLength(1)
     state.close()
     // The opt-in lasts until the context is closed.
     const secondView = openState()
-    await expect.poll(() => secondView.take()?.readsSecrets).toBe(true)
+    await expect.poll(() => secondView.take()?.readSecrets).toBe(true)
     secondView.close()
     await engine.contexts.close(context)
     await engine.contexts.open(context)
     const reopenedView = openState()
-    await expect.poll(() => reopenedView.take()?.readsSecrets).toBe(false)
+    await expect.poll(() => reopenedView.take()?.readSecrets).toBe(false)
     reopenedView.close()
   }, 60_000)
 })

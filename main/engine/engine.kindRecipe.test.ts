@@ -5,7 +5,7 @@ import { LiveView } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import { NetworkReader } from '#main/features/network/inputs.ts'
 import { planOperation } from '#main/features/operations/operation.ts'
-import { inventoryView } from '#main/features/overview/view.ts'
+import { watchInventory } from '#main/features/overview/view.ts'
 import { readRolloutRevisions } from '#main/features/resources/object/rolloutHistory.ts'
 import { systemClock as clock, Observable } from '#shared/async/index.ts'
 import { kindInfo, kinds, longRunningWorkloads } from '#shared/kinds/index.ts'
@@ -52,7 +52,7 @@ const watches = {
 } as unknown as Watches
 
 it('counts the kind in Overview', async () => {
-  const view = inventoryView({ watches, clock }, api, () => undefined)
+  const view = watchInventory({ watches, clock }, api, () => undefined)
   const { workloads } = await vi.waitUntil(view.take)
   view.close()
   expect(workloads.map(({ source }) => source.kind).join()).toBe(

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { traceJson, traceText } from '#main/cli/traceOutput.ts'
+import { formatTrace, tracesToJson } from '#main/cli/traceOutput.ts'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import type { AuditView, OpenState, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
@@ -119,8 +119,8 @@ test('does not leak Secret values in CLI text or JSON output', async () => {
   const check = await engine.traces.check(api, traceQuery(), signal)
   const { trace, request } = await engine.traces.trace(api, traceQuery(), signal)
   const results = [{ trace, request, check, predicted: trace.verdict }]
-  expect(findLeaks(traceJson(results))).toEqual([])
-  expect(findLeaks(results.map(result => traceText(result, true)).join('\n'))).toEqual([])
+  expect(findLeaks(tracesToJson(results))).toEqual([])
+  expect(findLeaks(results.map(result => formatTrace(result, true)).join('\n'))).toEqual([])
 })
 
 const draft = `apiVersion: admissionregistration.k8s.io/v1

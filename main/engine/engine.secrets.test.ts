@@ -408,7 +408,7 @@ async function collectOutputs(): Promise<ReadonlyMap<string, string>> {
   const { handlers } = engine
   const outputs = new Map<string, string>()
   for (const hidesNames of [false, true]) {
-    const preview = await handlers['diagnostics.prepareBundle']({ hidesNames }, signal)
+    const preview = await handlers['diagnostics.prepareBundle']({ hideNames: hidesNames }, signal)
     const { path } = await handlers['diagnostics.writeBundle'](
       { id: preview.id, folder: join(folder, 'out') },
       signal,
@@ -465,13 +465,13 @@ test('does not leak credentials into the log, timings or support bundles in any 
 test('omits context, cluster, user, server and folder names from an anonymized bundle', async () => {
   const { handlers } = engine
   await handlers['settings.change']({ contextAliases: { sample: 'Acme billing' } }, signal)
-  const preview = await handlers['diagnostics.prepareBundle']({ hidesNames: true }, signal)
+  const preview = await handlers['diagnostics.prepareBundle']({ hideNames: true }, signal)
   for (const { name } of preview.files) {
     const text = await handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal)
     for (const hidden of [folder, 'Acme', 'execBabbles', 'oidcWorks', 'byTokenFile', '/db"', '/shop/'])
       expect(text, `${hidden} in ${name}`).not.toContain(hidden)
   }
-  const fullBundle = await handlers['diagnostics.prepareBundle']({ hidesNames: false }, signal)
+  const fullBundle = await handlers['diagnostics.prepareBundle']({ hideNames: false }, signal)
   expect(
     await handlers['diagnostics.bundleFile']({ id: fullBundle.id, name: 'contexts.json' }, signal),
   ).toContain('execBabbles')

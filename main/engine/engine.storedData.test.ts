@@ -81,7 +81,7 @@ const getHistory = () =>
 
 async function readBundleText(hidesNames: boolean): Promise<string> {
   const { handlers } = engine
-  const preview = await handlers['diagnostics.prepareBundle']({ hidesNames }, signal)
+  const preview = await handlers['diagnostics.prepareBundle']({ hideNames: hidesNames }, signal)
   const previews = await Promise.all(
     preview.files.map(({ name }) => handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal)),
   )

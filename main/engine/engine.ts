@@ -14,7 +14,7 @@ import {
   tokenUpdatesSettled,
 } from '#main/cluster/kubeconfig/index.ts'
 import {
-  createPluginPath,
+  createPluginPathLoader,
   type OpenedSession,
   openSession,
   type SessionTarget,
@@ -26,11 +26,11 @@ import {
   type Watches,
   watchApiExtensions,
 } from '#main/cluster/watch/index.ts'
-import { accessImpact, createAccess } from '#main/features/access/index.ts'
+import { createAccessHandlers, watchAccessImpact } from '#main/features/access/index.ts'
 import {
-  admissionImpact,
   assertDryRunSupported,
   createAdmission,
+  createAdmissionImpact,
   createBundleDecoder,
   createTraces,
   findAdmissionChanges,
@@ -38,25 +38,25 @@ import {
   snapshotChecks,
   type Traces,
 } from '#main/features/admission/index.ts'
-import { createCompare, expandHome } from '#main/features/compare/index.ts'
-import { createEvents } from '#main/features/events/index.ts'
-import { createExplorer } from '#main/features/explorer/handlers.ts'
+import { createCompareHandlers, expandHome } from '#main/features/compare/index.ts'
+import { createEventHandlers } from '#main/features/events/index.ts'
+import { createExplorerHandlers } from '#main/features/explorer/handlers.ts'
 import { createForwards, type Forwards } from '#main/features/forwards/index.ts'
 import { createHelm } from '#main/features/helm/index.ts'
 import { createLogs } from '#main/features/logs/handlers.ts'
-import { createNetwork, networkImpact } from '#main/features/network/index.ts'
-import { createOperations } from '#main/features/operations/handlers.ts'
+import { createNetworkHandlers, watchNetworkImpact } from '#main/features/network/index.ts'
+import { createOperationHandlers } from '#main/features/operations/handlers.ts'
 import { createOverview } from '#main/features/overview/index.ts'
-import { createTables } from '#main/features/resources/list/handlers.ts'
-import { createGraph } from '#main/features/resources/map/index.ts'
-import { createObjects } from '#main/features/resources/object/handlers.ts'
+import { createTableHandlers } from '#main/features/resources/list/handlers.ts'
+import { createGraphHandlers } from '#main/features/resources/map/index.ts'
+import { createObjectService } from '#main/features/resources/object/handlers.ts'
 import { isSecret, maskSecret } from '#main/features/resources/object/secrets.ts'
 import { createSearch } from '#main/features/search/index.ts'
 import { createTerminals } from '#main/features/terminals/index.ts'
 import { createTransfers } from '#main/features/transfers/index.ts'
 import { createUsage } from '#main/features/usage/index.ts'
 import { createWrites } from '#main/features/writes/create.ts'
-import { impactHandlers } from '#main/features/writes/impact.ts'
+import { createImpactHandlers as impactHandlers } from '#main/features/writes/impact.ts'
 import { withPlanNamespaces } from '#main/features/writes/planSources.ts'
 import { readManifests } from '#main/features/writes/text/folders.ts'
 import type { Writes } from '#main/features/writes/types.ts'
@@ -86,9 +86,9 @@ export interface EngineOptions {
   /** `--as`, `--as-group` and `--as-uid`. Applies to kubeconfig contexts only. */
   readonly impersonate?: ImpersonationOverride | undefined
   /** Exec plugins use this process's terminal instead of the window. */
-  readonly usesTerminal?: boolean
+  readonly useTerminal?: boolean
   /** If the sample cluster is the only context, start it early, while the window loads. */
-  readonly opensWindow?: boolean
+  readonly preloadSample?: boolean
   /**
    * Login shell variables. They override `env`, except for locating the settings folder. Null if the shell
    * failed.
@@ -128,7 +128,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const { log, settings, settingsFile, logFile, folder, home } = services
   const { kubeconfig, contexts, watches, snapshots, sample, signIns, opa } = services
   const traces = createTraces(services)
-  const objects = createObjects({ ...services, onUnexpectedError: reportBug(log, 'objects') })
+  const objects = createObjectService({ ...services, onUnexpectedError: createErrorLogger(log, 'objects') })
   const streams = createStreams(services)
   const writeServices = createWriteServices(services, objects, traces)
   const unwatchSettings = settings.watch()
@@ -222,11 +222,11 @@ async function createServices(options: EngineOptions) {
     log: (level, message, error) => log[level](message, error === undefined ? {} : { error: String(error) }),
   })
   const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
-  if (options.opensWindow && kubeconfig.list.get().contexts.length === 1) sample.preload()
-  const signIns = new SignIns(options.usesTerminal)
+  if (options.preloadSample && kubeconfig.list.get().contexts.length === 1) sample.preload()
+  const signIns = new SignIns(options.useTerminal)
   const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
   const base = { settings, kubeconfig, snapshots, env, diagnostics, watches, sample, signIns }
-  const sources = createContextSources(base)
+  const sources = createContextDeps(base)
   const contexts: Contexts = new Contexts(sources)
   const paths = { folder, home, settingsFile, logFile }
   return {
@@ -245,7 +245,8 @@ async function createServices(options: EngineOptions) {
   }
 }
 
-const reportBug = (log: Log, part: string) => (error: unknown) => log.error(part, { error: String(error) })
+const createErrorLogger = (log: Log, component: string) => (error: unknown) =>
+  log.error(component, { error: String(error) })
 
 interface ContextServices {
   readonly settings: SettingsStore
@@ -259,10 +260,10 @@ interface ContextServices {
 }
 
 /** Dependencies for resolving a context's target and opening its session. */
-function createContextSources(services: ContextServices) {
+function createContextDeps(services: ContextServices) {
   const { settings, env, kubeconfig, diagnostics, snapshots, watches, sample, signIns } = services
   const { log, recorder, secrets } = diagnostics
-  const pluginPath = createPluginPath(env, clock)
+  const pluginPath = createPluginPathLoader(env, clock)
   const sessionOptions = { settings, clock, env, log, random: Math.random, pluginPath, recorder, signIns }
   const resolveTarget = async (context: ContextId): Promise<SessionTarget> => {
     if (snapshots.has(context)) return { type: 'socket', ...(await snapshots.target(context)) }
@@ -286,7 +287,7 @@ function createContextSources(services: ContextServices) {
     openSession: (entry: ContextEntry, target: SessionTarget) =>
       bindSnapshotToSession(open(entry, target), snapshots),
     watchDiscovery: (api: ApiClient) => watchApiExtensions(api, watches, clock),
-    onBug: reportBug(log, 'contexts'),
+    onBug: createErrorLogger(log, 'contexts'),
     ...createContextUsage(settings, clock),
   }
 }
@@ -305,21 +306,21 @@ function createViewHandlers(deps: Services, traces: Traces, openPort: Forwards['
   return {
     ...resourceHandlers(contexts),
     ...namespaceHandlers(contexts, watches, clock),
-    ...createTables({
+    ...createTableHandlers({
       ...deps,
       contextName: context => kubeconfig.find(context)?.name ?? context,
       contextLabel: context => kubeconfig.find(context)?.label ?? context,
       redact: (ref, object) => (isSecret(ref) ? maskSecret(object) : object),
-      onBug: reportBug(log, 'tables'),
+      onBug: createErrorLogger(log, 'tables'),
       watchMetric: usage.watchMetric,
     }),
-    ...createGraph({ ...deps, evidence: { reports, trace: admission.traceStalled } }),
+    ...createGraphHandlers({ ...deps, evidence: { reports, trace: admission.traceStalled } }),
     ...helm.handlers,
-    ...createAccess(deps, context => getDefaultNamespace(kubeconfig, context)),
-    ...createNetwork(deps),
+    ...createAccessHandlers(deps, context => getDefaultNamespace(kubeconfig, context)),
+    ...createNetworkHandlers(deps),
     ...createSearch(deps),
     ...usage.handlers,
-    ...createEvents(deps),
+    ...createEventHandlers(deps),
     ...admission.handlers,
     ...overview.handlers,
   }
@@ -332,16 +333,16 @@ function createImpactHandlers(deps: Services, writes: Writes) {
     sourcesFor: (context, sources) => deps.sourcesFor(context, withPlanNamespaces(sources, planned)),
   })
   return impactHandlers(writes, [
-    admissionImpact(deps),
-    (planned, notify) => accessImpact(getPlanDeps(planned), planned, notify),
-    (planned, notify) => networkImpact(getPlanDeps(planned), planned, notify),
+    createAdmissionImpact(deps),
+    (planned, notify) => watchAccessImpact(getPlanDeps(planned), planned, notify),
+    (planned, notify) => watchNetworkImpact(getPlanDeps(planned), planned, notify),
   ])
 }
 
 /** Logs, terminals, port forwards and file transfers. */
 function createStreams(services: Services) {
   const { log, home, folder, kubeconfig } = services
-  const deps = { ...services, onBug: reportBug(log, 'streams') }
+  const deps = { ...services, onBug: createErrorLogger(log, 'streams') }
   const logs = createLogs(deps)
   const terminals = createTerminals(deps)
   const forwards = createForwards(deps)
@@ -368,7 +369,11 @@ function createStreams(services: Services) {
 }
 
 /** Creates the write service and the features that depend on it. */
-function createWriteServices(deps: Services, objects: ReturnType<typeof createObjects>, traces: Traces) {
+function createWriteServices(
+  deps: Services,
+  objects: ReturnType<typeof createObjectService>,
+  traces: Traces,
+) {
   const { log, contexts, settings, kubeconfig, folder, home } = deps
   const contextName = (context: ContextId): string => kubeconfig.nameOf(context)
   const writes: Writes = createWrites({
@@ -393,10 +398,15 @@ function createWriteServices(deps: Services, objects: ReturnType<typeof createOb
       } as const
       return operations['operations.plan']({ context, targets: [...refs], operation }, signal)
     },
-    onBug: reportBug(log, 'writes'),
+    onBug: createErrorLogger(log, 'writes'),
   })
-  const operations = createOperations({ ...deps, writes })
-  const explorer = createExplorer({ ...deps, writes, contextName, onBug: reportBug(log, 'explorer') })
+  const operations = createOperationHandlers({ ...deps, writes })
+  const explorer = createExplorerHandlers({
+    ...deps,
+    writes,
+    contextName,
+    onBug: createErrorLogger(log, 'explorer'),
+  })
   const { paths, clear } = writes
   return {
     writes,
@@ -405,7 +415,7 @@ function createWriteServices(deps: Services, objects: ReturnType<typeof createOb
       ...writes.handlers,
       ...operations,
       ...explorer,
-      ...createCompare({ ...deps, writes, onBug: reportBug(log, 'compare') }),
+      ...createCompareHandlers({ ...deps, writes, onBug: createErrorLogger(log, 'compare') }),
     },
   }
 }

@@ -19,7 +19,7 @@ export type Address = NonNullable<ReturnType<(typeof routes)[keyof typeof routes
 
 const routesByView = new Map<string, Route<{ readonly view: string }>>(Object.entries(routes))
 
-function withoutParams(view: Address['view']): (context: ContextId) => string {
+function createUrlBuilder(view: Address['view']): (context: ContextId) => string {
   return context => contextPath(context, routes[view].path)
 }
 
@@ -35,8 +35,8 @@ export const addressOf = {
   settings: (section?: string): string => formatAddress({ view: 'settings', section }),
   diagnostics: (tab = defaultDiagnosticsTab): string => formatAddress({ view: 'diagnostics', tab }),
   /** The context's active tab, or Overview if it has none. */
-  context: withoutParams('start'),
-  overview: withoutParams('overview'),
+  context: createUrlBuilder('start'),
+  overview: createUrlBuilder('overview'),
   map: (context: ContextId, namespace: string | null = null, group = ''): string =>
     formatAddress({ view: 'map', context, namespace, group }),
   helm: (context: ContextId, namespace = '', name = '', tab = ''): string =>
@@ -45,11 +45,11 @@ export const addressOf = {
     formatAddress({ view: 'policies', context, selection }),
   webhooks: (context: ContextId, selection?: WebhookSelection): string =>
     formatAddress({ view: 'webhooks', context, selection }),
-  events: withoutParams('events'),
-  usage: withoutParams('usage'),
-  drafts: withoutParams('drafts'),
-  history: withoutParams('journal'),
-  clusters: withoutParams('fleet'),
+  events: createUrlBuilder('events'),
+  usage: createUrlBuilder('usage'),
+  drafts: createUrlBuilder('drafts'),
+  history: createUrlBuilder('journal'),
+  clusters: createUrlBuilder('fleet'),
   explorer: (context: ContextId, params: Partial<ExplorerParams> = {}): string =>
     formatAddress({ view: 'explorer', context, place: { ...defaultExplorerParams, ...params } }),
   edit: (context: ContextId, draft: string): string => formatAddress({ view: 'edit', context, draft }),
@@ -88,21 +88,21 @@ export const addressOf = {
     formatAddress({ view: 'list', context, resource, query: { ...defaultListQuery, ...query } }),
   object: (context: ContextId, ref: ObjectRef, tab = defaultObjectTab): string =>
     formatAddress({ view: 'object', context, ref, tab }),
-  cause: causeAddress,
-  access: accessAddress,
+  cause: getCauseUrl,
+  access: getAccessUrl,
   /** Shows who can read an object. `list` and `watch` also return its contents. */
-  whoCan: (context: ContextId, ref: ObjectRef): string => accessAddress(context, accessTarget(ref)),
+  whoCan: (context: ContextId, ref: ObjectRef): string => getAccessUrl(context, toAccessParams(ref)),
   /** Shows why the current user cannot make a request. */
   forbidden: (context: ContextId, verb: string, ref: ObjectRef): string =>
-    accessAddress(context, { ...accessTarget(ref), verb, tab: 'check' }),
+    getAccessUrl(context, { ...toAccessParams(ref), verb, tab: 'check' }),
 }
 
-function accessAddress(context: ContextId, params: Partial<AccessParams>): string {
+function getAccessUrl(context: ContextId, params: Partial<AccessParams>): string {
   const defaults = Object.fromEntries(accessFields.map(field => [field, ''])) as AccessParams
   return formatAddress({ view: 'access', context, place: { ...defaults, ...params } })
 }
 
-function accessTarget({ resource, namespace, name }: ObjectRef): Partial<AccessParams> {
+function toAccessParams({ resource, namespace, name }: ObjectRef): Partial<AccessParams> {
   return {
     resource: [resource.resource, resource.group].filter(Boolean).join('.'),
     namespace: namespace || '*',
@@ -111,7 +111,7 @@ function accessTarget({ resource, namespace, name }: ObjectRef): Partial<AccessP
 }
 
 /** The address that shows the cause of a denial. */
-function causeAddress(context: ContextId, target: CauseTarget): string {
+function getCauseUrl(context: ContextId, target: CauseTarget): string {
   switch (target.type) {
     case 'release':
       return addressOf.helm(context, target.object.namespace, target.object.name)
@@ -124,7 +124,7 @@ function causeAddress(context: ContextId, target: CauseTarget): string {
       return formatAddress({ view: 'object', context, ref, tab: defaultObjectTab, violation })
     }
     case 'access':
-      return accessAddress(context, { ...target.request, tab: 'check' })
+      return getAccessUrl(context, { ...target.request, tab: 'check' })
   }
 }
 

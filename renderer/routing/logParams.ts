@@ -67,11 +67,11 @@ export const defaultLogDisplay: LogDisplayOptions = {
 
 /** Returns a key that identifies the target regardless of options. */
 export function logTargetKey(target: LogTarget): string {
-  return new URLSearchParams(targetParams(target)).toString()
+  return new URLSearchParams(toTargetParams(target)).toString()
 }
 
-export function formatLogParams({ target, options, filter, looks }: LogParams): string {
-  const { search } = looks
+export function formatLogParams({ target, options, filter, looks: display }: LogParams): string {
+  const { search } = display
   const query = toQueryString({
     container: options.containers,
     all: options.isAll,
@@ -84,11 +84,13 @@ export function formatLogParams({ target, options, filter, looks }: LogParams): 
     case: filter.isCaseSensitive,
     invert: filter.isInverted,
     level: filter.levels,
-    field: filter.fields.map(({ key, how, value }) => [how, encodePart(key), encodePart(value)].join(':')),
+    field: filter.fields.map(({ key, how: operator, value }) =>
+      [operator, encodePart(key), encodePart(value)].join(':'),
+    ),
     around: filter.around > 0 && String(filter.around),
-    time: looks.time !== defaultLogDisplay.time && looks.time,
-    wrap: looks.isWrapped,
-    column: looks.columns,
+    time: display.time !== defaultLogDisplay.time && display.time,
+    wrap: display.isWrapped,
+    column: display.columns,
     ...(search.text && {
       find: search.text,
       findPattern: search.isPattern,
@@ -142,7 +144,7 @@ export function parseLogParams(params: URLSearchParams): LogParams | null {
   }
 }
 
-function targetParams(target: LogTarget): Record<string, string> {
+function toTargetParams(target: LogTarget): Record<string, string> {
   if (target.type === 'selector') return { selector: target.labelSelector, ns: target.namespace }
   const { resource, namespace, name } = target.ref
   return { kind: `${resource.group}/${resource.version}/${resource.resource}`, ns: namespace, name }

@@ -14,12 +14,12 @@ import { memo, type ReactNode, useState } from 'react'
 import { FilterField, Icon, IconButton, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import {
+  getPreferredKinds,
   groupKinds,
   type KindGroup,
   kindKey,
   kindMatches,
   listKey,
-  preferredKinds,
   useListStats,
 } from '#renderer/features/resources/index.ts'
 import {
@@ -39,8 +39,8 @@ import styles from './ClusterNav.module.css'
 import { countActiveForwards } from './dock/dockTitles.ts'
 import { showInDock } from './dock/useDockSync.ts'
 import { Count, NavItem } from './NavItem.tsx'
-import { ambiguousGroup, joinParts } from './tabTitles.ts'
-import { defaultAddress, type NavEntry, navViews, viewOf } from './viewRegistry.ts'
+import { getGroupIfAmbiguous, joinParts } from './tabTitles.ts'
+import { getDefaultUrl, getNavViews, type NavEntry, viewOf } from './viewRegistry.ts'
 
 export interface ClusterNavProps extends ContextProps {
   readonly address: Address
@@ -86,15 +86,15 @@ const Entries = memo(function Entries({
   context,
   address,
 }: ClusterNavProps & Pick<NavEntry, 'group'>) {
-  return navViews().map(view => {
+  return getNavViews().map(view => {
     const { nav } = view
-    if (nav?.group !== group || navViews(nav)[0] !== view) return null
+    if (nav?.group !== group || getNavViews(nav)[0] !== view) return null
     const isCurrent = viewOf(address)?.nav === nav
     return (
       <NavItem
         key={nav.title}
         context={context}
-        href={defaultAddress(view, context)}
+        href={getDefaultUrl(view, context)}
         title={nav.title}
         icon={nav.icon}
         isCurrent={isCurrent}
@@ -113,7 +113,7 @@ function Resources(props: ResourcesProps) {
   const [filter, setFilter] = useState('')
   const isFiltered = filter.trim() !== ''
   const matchesHelm = 'helm releases'.includes(filter.trim().toLowerCase())
-  const kinds = preferredKinds(discovery.resources)
+  const kinds = getPreferredKinds(discovery.resources)
   const pinned = (useSettings()?.pinned ?? []).flatMap(key => kinds.find(kind => kindKey(kind) === key) ?? [])
   const groups = groupKinds(kinds.filter(kind => kindMatches(kind, filter)))
   const customGroups = groups.filter(({ title }) => !navGroups.some(builtIn => builtIn === title))
@@ -203,7 +203,7 @@ function KindItem({ kind, icon, context, address, discovery }: KindItemProps) {
   const isPinned = useSettings()?.pinned.includes(key) ?? false
   const isCurrent = isCurrentKind(kind, address)
   const status = useSnapshot(context)?.status
-  const title = joinParts(pluralOf(kind), ambiguousGroup(discovery.resources, kind))
+  const title = joinParts(pluralOf(kind), getGroupIfAmbiguous(discovery.resources, kind))
   const hasCount = stats !== null && stats.contexts <= 1 && stats.liveness.state !== 'absent'
   return (
     <NavItem

@@ -121,7 +121,7 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
       >
         <button
           type="button"
-          className={tileClass(session !== null, isCurrent, isDropTarget)}
+          className={getTileClass(session !== null, isCurrent, isDropTarget)}
           data-context-color={entry?.color ?? 0}
           aria-label={session?.phase === 'ready' && badge === null ? name : `${name}, ${state}`}
           aria-description={problems?.text}
@@ -150,7 +150,7 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
         <PopupMenu
           label={`Actions for context ${name}`}
           position={menuPosition}
-          entries={menuEntries(item, index, items.length, move, close)}
+          entries={getMenuEntries(item, index, items.length, move, close)}
           onClose={() => setMenuPosition(null)}
         />
       )}
@@ -182,7 +182,7 @@ function TileBadge({ connection, problems }: TileBadgeProps) {
 const getContextIds = (items: readonly RailItem[]): readonly ContextId[] =>
   items.map(({ context }) => context)
 
-function tileClass(isOpen: boolean, isCurrent: boolean, isDropTarget: boolean): string {
+function getTileClass(isOpen: boolean, isCurrent: boolean, isDropTarget: boolean): string {
   const parts = [styles.tile, styles.context]
   if (!isOpen) parts.push(styles.closed)
   if (isCurrent) parts.push(styles.current)
@@ -196,7 +196,7 @@ function getMenuPosition(tile: HTMLElement): { readonly x: number; readonly y: n
   return { x: right + 4, y: top }
 }
 
-function menuEntries(
+function getMenuEntries(
   { context, session }: RailItem,
   index: number,
   count: number,

@@ -2,7 +2,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { Address } from '#renderer/routing/index.ts'
 import { ViewLink } from './NavItem.tsx'
 import styles from './TabBar.module.css'
-import { defaultAddress, navViews, viewOf } from './viewRegistry.ts'
+import { getDefaultUrl, getNavViews, viewOf } from './viewRegistry.ts'
 
 interface SectionTabsProps extends ContextProps {
   readonly address: Address
@@ -11,7 +11,7 @@ interface SectionTabsProps extends ContextProps {
 /** Links between the views that share a sidebar entry, such as Overview, Events and Usage. */
 export function SectionTabs({ context, address }: SectionTabsProps) {
   const current = viewOf(address)
-  const views = current?.nav === undefined ? [] : navViews(current.nav)
+  const views = current?.nav === undefined ? [] : getNavViews(current.nav)
   if (views.length < 2) return null
   return (
     <nav className={styles.section} aria-label="Section">
@@ -19,7 +19,7 @@ export function SectionTabs({ context, address }: SectionTabsProps) {
         <ViewLink
           key={view.id}
           context={context}
-          href={defaultAddress(view, context)}
+          href={getDefaultUrl(view, context)}
           isCurrent={view === current}
         >
           {view.title}

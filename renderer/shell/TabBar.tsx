@@ -132,7 +132,7 @@ function Tab({ context, address, index, count, isActive, isPreview, title: { tit
         <PopupMenu
           label={`Actions for tab ${title}`}
           position={menuPosition}
-          entries={tabEntries({ context, index, count, isPreview }, move)}
+          entries={getTabMenuEntries({ context, index, count, isPreview }, move)}
           onClose={() => setMenuPosition(null)}
         />
       )}
@@ -148,7 +148,7 @@ function onMiddleClick(run: () => void): (event: MouseEvent) => void {
   }
 }
 
-function tabEntries(
+function getTabMenuEntries(
   { context, index, count, isPreview }: Pick<TabProps, 'context' | 'index' | 'count' | 'isPreview'>,
   move: (to: number) => void,
 ): readonly MenuEntry[] {

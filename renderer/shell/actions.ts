@@ -5,7 +5,7 @@ import { openEditor } from '#renderer/components/panels/review.ts'
 import { announce, announceError } from '#renderer/components/ui/index.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { showAddDialog } from '#renderer/features/contexts/index.ts'
-import { kindKey, listActions } from '#renderer/features/resources/index.ts'
+import { getListActions, kindKey } from '#renderer/features/resources/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { currentSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, currentAddress, formatAddress, navigate } from '#renderer/routing/index.ts'
@@ -23,10 +23,10 @@ import {
   moveActiveTab,
   reopenClosedTab,
 } from './tabStore.ts'
-import { defaultAddress, navViews, type View } from './viewRegistry.ts'
+import { getDefaultUrl, getNavViews, type View } from './viewRegistry.ts'
 
 /** Returns the global palette actions and those for the active context. */
-export function actionItems(context: ContextId | null, showShortcuts: () => void): readonly PaletteItem[] {
+export function getActionItems(context: ContextId | null, showShortcuts: () => void): readonly PaletteItem[] {
   const globalActions = [
     action('All contexts', ['home', 'ctx'], () => navigate(addressOf.contexts())),
     action('Open snapshot or YAML…', ['dump', 'snapshot', 'must-gather', 'file', 'zip'], () =>
@@ -55,7 +55,7 @@ export function actionItems(context: ContextId | null, showShortcuts: () => void
   ]
   if (context === null) return globalActions
   return [
-    ...navViews().map(view => viewItem(view, context)),
+    ...getNavViews().map(view => toViewItem(view, context)),
     action('Apply YAML…', ['apply', 'kubectl apply', 'manifest'], () =>
       openBlankEditor(context, 'Apply YAML'),
     ),
@@ -68,7 +68,7 @@ export function actionItems(context: ContextId | null, showShortcuts: () => void
       navigate(addressOf.explorer(context, { tab: 'schema' })),
     ),
     action('Pin or unpin this kind', ['pin'], toggleCurrentKindPin),
-    ...rowActions(),
+    ...getRowActions(),
     action('Keep tab open', ['pin tab', 'preview'], () => keepTabOpen(context)),
     action('Close tab', [], () => closeActiveTab(context)),
     action('Close other tabs', [], () => closeOtherTabs(context)),
@@ -84,10 +84,10 @@ export function actionItems(context: ContextId | null, showShortcuts: () => void
   ]
 }
 
-export function viewItem(view: View, context: ContextId): PaletteItem {
+export function toViewItem(view: View, context: ContextId): PaletteItem {
   const { id, title, nav, keywords = [] } = view
   const getUrl = () =>
-    (id === 'compare' ? getCompareUrl(context) : null) ?? getLastUrl(context, defaultAddress(view, context))
+    (id === 'compare' ? getCompareUrl(context) : null) ?? getLastUrl(context, getDefaultUrl(view, context))
   return {
     ...action(title, keywords, () => navigate(getUrl())),
     group: 'Views',
@@ -118,8 +118,8 @@ export function closeContext(context: ContextId): void {
 }
 
 /** Returns the row actions of the active list. */
-function rowActions(): readonly PaletteItem[] {
-  return listActions().map(({ title, aliases, run }) => action(title, aliases, run))
+function getRowActions(): readonly PaletteItem[] {
+  return getListActions().map(({ title, aliases, run }) => action(title, aliases, run))
 }
 
 /** Errors are shown in the status bar. */

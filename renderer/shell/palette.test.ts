@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { reportBudget } from '#test/support/budget.ts'
-import { findBestMatches, keepOrder, type PaletteItem, rank } from './palette.ts'
+import { findBestMatches, type PaletteItem, rank, stabilizeOrder } from './palette.ts'
 
 const item = (title: string, aliases: string[] = [], group: PaletteItem['group'] = 'Kinds'): PaletteItem => ({
   id: title,
@@ -99,9 +99,9 @@ describe('palette ranking', () => {
 
   it('adds late rows after those that the user has seen', () => {
     const [a, b, c] = [item('a'), item('b'), item('c')]
-    expect(keepOrder([c, b, a], [a, b], false)).toEqual([a, b, c])
-    expect(keepOrder([c, b], [a, b], false)).toEqual([b, c])
-    expect(keepOrder([c, b], [a, b], true)).toEqual([a, b, c])
+    expect(stabilizeOrder([c, b, a], [a, b], false)).toEqual([a, b, c])
+    expect(stabilizeOrder([c, b], [a, b], false)).toEqual([b, c])
+    expect(stabilizeOrder([c, b], [a, b], true)).toEqual([a, b, c])
   })
 
   it('requires every word to match', () => {

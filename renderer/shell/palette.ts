@@ -1,4 +1,4 @@
-import { matchScore } from '#renderer/components/ui/index.ts'
+import { scoreMatch } from '#renderer/components/ui/index.ts'
 import type { SearchHit } from '#shared/ipc/index.ts'
 
 /** A command or navigation target in the palette. */
@@ -31,7 +31,7 @@ const objectScores: Readonly<Record<SearchHit['match'], number>> = {
 export function rank(item: Omit<PaletteItem, 'id' | 'run'>, text: string): number {
   if (item.object !== undefined) return objectScores[item.object.match]
   const detail = item.isDetailSearchable ? item.detail : ''
-  return matchScore({ ...item, detail, isAbbreviable: item.group === 'Kinds' }, text)
+  return scoreMatch({ ...item, detail, isAbbreviable: item.group === 'Kinds' }, text)
 }
 
 const groupOrder: readonly PaletteItem['group'][] = ['Kinds', 'Objects', 'Contexts', 'Views', 'Actions']
@@ -64,7 +64,7 @@ export function isExactMatch(item: PaletteItem | undefined, text: string): boole
  * Returns how long to delay Enter while the search may still find a better match than `best`, measured from
  * the last keystroke.
  */
-export function enterDelayMs(best: PaletteItem | undefined, text: string): number {
+export function getEnterDelayMs(best: PaletteItem | undefined, text: string): number {
   if (best === undefined) return Number.POSITIVE_INFINITY
   if (best.object !== undefined) return 3000
   // Object names contain no spaces, so multi-word text does not need to wait for the search.
@@ -75,7 +75,7 @@ export function enterDelayMs(best: PaletteItem | undefined, text: string): numbe
  * Keeps the rows that the user has seen in their order, and puts new rows after them.
  * @param isTruncated whether `items` was cut off at a limit; if so, all seen rows are kept
  */
-export function keepOrder(
+export function stabilizeOrder(
   items: readonly PaletteItem[],
   seen: readonly PaletteItem[],
   isTruncated: boolean,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { ambiguousGroup, listDetail, tracedName } from './tabTitles.ts'
+import { getGroupIfAmbiguous, getListDetail, getTraceDetail } from './tabTitles.ts'
 
 it.each([
   [[], [], ''],
@@ -10,7 +10,7 @@ it.each([
   [[], ['prod', 'stage'], '3 contexts'],
   [['shop'], ['prod'], 'shop, 2 contexts'],
 ])('describes namespaces %j and merged contexts %j as “%s”', (namespaces, merged, detail) => {
-  expect(listDetail({ namespaces, merged })).toBe(detail)
+  expect(getListDetail({ namespaces, merged })).toBe(detail)
 })
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
@@ -21,7 +21,7 @@ it.each([
   [{ resource: pods, subresource: 'exec' }, 'pods/exec'],
   [{ resource: pods, name: 'web-0' }, 'web-0'],
 ])('describes the admission query %j as “%s”', (overrides, detail) => {
-  expect(tracedName({ ...defaultAdmissionQuery, ...overrides })).toBe(detail)
+  expect(getTraceDetail({ ...defaultAdmissionQuery, ...overrides })).toBe(detail)
 })
 
 it('shows the API group only for kinds that share a name', () => {
@@ -31,7 +31,7 @@ it('shows the API group only for kinds that share a name', () => {
     { kind: 'Job', group: 'batch', version: 'v1' },
     { kind: 'Job', group: 'batch', version: 'v2' },
   ] as ResourceInfo[]
-  expect(kinds.map(kind => ambiguousGroup(kinds, kind))).toEqual([
+  expect(kinds.map(kind => getGroupIfAmbiguous(kinds, kind))).toEqual([
     'cluster.x-k8s.io',
     'postgresql.cnpg.io',
     '',

@@ -7,7 +7,7 @@ export function findKind(kinds: readonly ResourceInfo[], resource: Resource): Re
 }
 
 /** The kind's API group if another group has a kind with the same name. Otherwise empty. */
-export function ambiguousGroup(
+export function getGroupIfAmbiguous(
   kinds: readonly ResourceInfo[],
   kind: Pick<ResourceInfo, 'group' | 'kind'> | undefined,
 ): string {
@@ -19,35 +19,35 @@ export function joinParts(...parts: readonly string[]): string {
 }
 
 /** The name of the traced object, or else its resource. */
-export function tracedName({ resource, subresource, name }: AdmissionQuery): string {
+export function getTraceDetail({ resource, subresource, name }: AdmissionQuery): string {
   if (name !== '') return name
   return resource === null ? '' : [resource.resource, subresource].filter(part => part !== '').join('/')
 }
 
-export function comparedName({ tab, before, kind, path }: CompareParams): string {
+export function getCompareDetail({ tab, before, kind, path }: CompareParams): string {
   if (tab === 'objects') return before.ref?.name ?? ''
   return (tab === 'kind' ? kind : path).split('/').at(-1) ?? ''
 }
 
 /** Returns the selected kind or operation. */
-export function explorerDetail({ tab, kind, operation }: ExplorerParams): string {
+export function getExplorerDetail({ tab, kind, operation }: ExplorerParams): string {
   return tab === 'schema'
     ? (kind.split('/').at(-1) ?? '')
     : operation.replace(/ .*\/(?=[^{])/, ' ').slice(0, 40)
 }
 
 /** Returns the object's name or the label selector. */
-export function logTitle(target: LogTarget): string {
+export function getLogTitle(target: LogTarget): string {
   return target.type === 'object' ? target.ref.name : target.labelSelector || 'All Pods'
 }
 
 /** Used until discovery has loaded: `pods` becomes `Pods`. */
-export function fallbackTitle(resource: string): string {
+export function getFallbackTitle(resource: string): string {
   return resource.slice(0, 1).toUpperCase() + resource.slice(1)
 }
 
 /** Summarizes a list's namespaces and contexts. */
-export function listDetail({
+export function getListDetail({
   namespaces,
   merged,
 }: {

@@ -42,7 +42,7 @@ export function mergeDuplicates(tabs: ContextTabs): ContextTabs {
     identity === identities[tabs.active] ? tabs.active : identities.indexOf(identity)
   const addresses = tabs.addresses.filter((_, index) => getPreferredIndex(identities[index]) === index)
   if (addresses.length === identities.length) return tabs
-  return rearrange(tabs, addresses, newIndex(tabs, addresses, tabs.active) ?? -1)
+  return rearrange(tabs, addresses, remapIndex(tabs, addresses, tabs.active) ?? -1)
 }
 
 /** Puts the saved tabs that are not open before the open ones. The active tab stays active. */
@@ -74,20 +74,20 @@ export function closeTab(tabs: ContextTabs, index: number): ContextTabs {
 export function moveTab(tabs: ContextTabs, from: number, to: number): ContextTabs {
   const addresses = moveItem(tabs.addresses, from, to)
   if (addresses === tabs.addresses) return tabs
-  return rearrange(keepTab(tabs, from), addresses, newIndex(tabs, addresses, tabs.active) ?? tabs.active)
+  return rearrange(keepTab(tabs, from), addresses, remapIndex(tabs, addresses, tabs.active) ?? tabs.active)
 }
 
 /** Closes all other tabs, or those on the right. */
 export function closeOthers(tabs: ContextTabs, index: number, scope: 'others' | 'right'): ContextTabs {
   const addresses = tabs.addresses.filter((_, i) => i === index || (scope === 'right' && i < index))
-  return rearrange(tabs, addresses, newIndex(tabs, addresses, tabs.active) ?? addresses.length - 1)
+  return rearrange(tabs, addresses, remapIndex(tabs, addresses, tabs.active) ?? addresses.length - 1)
 }
 
 function rearrange(tabs: ContextTabs, addresses: readonly string[], active: number): ContextTabs {
-  return { addresses, active, preview: newIndex(tabs, addresses, tabs.preview ?? -1) }
+  return { addresses, active, preview: remapIndex(tabs, addresses, tabs.preview ?? -1) }
 }
 
-function newIndex(tabs: ContextTabs, addresses: readonly string[], index: number): number | undefined {
+function remapIndex(tabs: ContextTabs, addresses: readonly string[], index: number): number | undefined {
   const position = addresses.indexOf(tabs.addresses[index] ?? '')
   return position < 0 ? undefined : position
 }

@@ -33,12 +33,12 @@ export function useObjectSearch(context: ContextId | null, input: string, delayM
   return useMemo(() => {
     const hits = text === '' ? [] : (value?.hits ?? [])
     const results = value?.text === text ? value : null
-    const items = hits.map(hit => objectItem(hit, hits, contextName(hit.context)))
+    const items = hits.map(hit => toObjectItem(hit, hits, contextName(hit.context)))
     return { items, results, error: error?.message ?? results?.error ?? '', contextName }
   }, [value, error, text, contextName])
 }
 
-function objectItem(hit: SearchHit, hits: readonly SearchHit[], contextName: string): PaletteItem {
+function toObjectItem(hit: SearchHit, hits: readonly SearchHit[], contextName: string): PaletteItem {
   const { context, resource, kind, namespace, name, match } = hit
   const group = resource?.group ?? ''
   const isAmbiguous = hits.some(other => other.kind === kind && (other.resource?.group ?? '') !== group)

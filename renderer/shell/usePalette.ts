@@ -1,5 +1,11 @@
 import { useEffect, useMemo, useState } from 'react'
-import { enterDelayMs, findBestMatches, isExactMatch, keepOrder, type PaletteItem } from './palette.ts'
+import {
+  findBestMatches,
+  getEnterDelayMs,
+  isExactMatch,
+  type PaletteItem,
+  stabilizeOrder,
+} from './palette.ts'
 import { type ObjectSearch, useObjectSearch } from './useObjectSearch.ts'
 import { type PaletteSource, usePaletteItems } from './usePaletteItems.ts'
 import { usePastedError } from './usePastedError.ts'
@@ -51,7 +57,7 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
     [commandMatches, search.items, text],
   )
   const isTruncated = ranked.length === maxItems || (search.results?.total ?? 0) > search.items.length
-  const items = keepOrder([...(pasted?.items ?? []), ...ranked], selection?.seen ?? [], isTruncated)
+  const items = stabilizeOrder([...(pasted?.items ?? []), ...ranked], selection?.seen ?? [], isTruncated)
   const selectionIndex = items.findIndex(({ id }) => id === selection?.id)
   const selected = selectionIndex >= 0 || items.length === 0 ? selectionIndex : 0
   // Objects that matched the previous text stay visible for a moment, but Enter must not open them.
@@ -65,7 +71,7 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
     selectionIndex >= 0 || isExact || text.trim() === '' || search.error !== '' || search.results?.isBestFinal
   const remainingMs = (): number => {
     if (pasted !== null) return pasted.hasLocalCause ? 0 : Number.POSITIVE_INFINITY
-    return isFinal ? 0 : typedAt + enterDelayMs(target, text) - performance.now()
+    return isFinal ? 0 : typedAt + getEnterDelayMs(target, text) - performance.now()
   }
   const finish = (): void => {
     setIsWaiting(false)

@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
 import { createObject } from '#renderer/components/panels/create.ts'
-import { kindKey, preferredKinds } from '#renderer/features/resources/index.ts'
+import { getPreferredKinds, kindKey } from '#renderer/features/resources/index.ts'
 import { useContextList, useDiscovery, useNamespaces, useSessions } from '#renderer/platform/live/index.ts'
 import { addressOf, getDefaultListUrl, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { type ContextId, kindNames, pluralOf, type ResourceInfo } from '#shared/kube/index.ts'
-import { actionItems, viewItem } from './actions.ts'
+import { getActionItems, toViewItem } from './actions.ts'
 import type { PaletteItem } from './palette.ts'
 import { getContextUrl, getLastUrl } from './tabStore.ts'
-import { ambiguousGroup, joinParts } from './tabTitles.ts'
+import { getGroupIfAmbiguous, joinParts } from './tabTitles.ts'
 import { viewOf } from './viewRegistry.ts'
 
 export interface PaletteSource {
@@ -29,16 +29,18 @@ export function usePaletteItems(
     const isOpen = (id: ContextId) =>
       sessions?.some(session => session.context === id && session.phase !== 'closed')
     const contexts = (list?.contexts ?? []).map(entry =>
-      contextItem(entry, () => (isOpen(entry.id) ? navigate(getContextUrl(entry.id)) : open(entry))),
+      toContextItem(entry, () => (isOpen(entry.id) ? navigate(getContextUrl(entry.id)) : open(entry))),
     )
     const kinds =
-      context === null ? [] : preferredKinds(discovery?.resources ?? []).map(kind => kindItem(context, kind))
+      context === null
+        ? []
+        : getPreferredKinds(discovery?.resources ?? []).map(kind => toKindItem(context, kind))
     const readySession = sessions?.find(({ phase }) => phase === 'ready')
     // The Clusters view (route ID `fleet`) spans contexts, so it is offered even if no context is active.
     const clustersView = viewOf({ view: 'fleet' })
     const clustersItems =
-      context === null && readySession && clustersView ? [viewItem(clustersView, readySession.context)] : []
-    return [...kinds, ...contexts, ...clustersItems, ...actionItems(context, showShortcuts)]
+      context === null && readySession && clustersView ? [toViewItem(clustersView, readySession.context)] : []
+    return [...kinds, ...contexts, ...clustersItems, ...getActionItems(context, showShortcuts)]
   }, [list, sessions, discovery, context, open, showShortcuts])
   const { names, incomplete } = useNamespaces(context === null ? [] : [context])
   const namespaces = incomplete.length === 0 && names.length > 0 ? names : null
@@ -47,14 +49,14 @@ export function usePaletteItems(
     if (context === null) return staticItems
     const resources = discovery?.resources ?? []
     return [
-      ...namespacedKindItems(context, resources, namespaces, text),
-      ...(isSnapshot ? [] : createItems(context, resources, text)),
+      ...getNamespacedKindItems(context, resources, namespaces, text),
+      ...(isSnapshot ? [] : getCreateCommands(context, resources, text)),
       ...staticItems,
     ]
   }, [staticItems, context, discovery, namespaces, isSnapshot, text])
 }
 
-function contextItem(entry: ContextEntry, run: () => void): PaletteItem {
+function toContextItem(entry: ContextEntry, run: () => void): PaletteItem {
   return {
     id: `context ${entry.id}`,
     group: 'Contexts',
@@ -67,7 +69,7 @@ function contextItem(entry: ContextEntry, run: () => void): PaletteItem {
   }
 }
 
-function kindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
+function toKindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
   return {
     id: `kind ${kindKey(kind)}`,
     group: 'Kinds',
@@ -83,7 +85,7 @@ function kindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
  * Handles k9s-style input such as `po shop`: an exact kind name followed by a namespace.
  * @param namespaces null if they are loading or cannot be listed, in which case any name is accepted
  */
-function namespacedKindItems(
+function getNamespacedKindItems(
   context: ContextId,
   resources: readonly ResourceInfo[],
   namespaces: readonly string[] | null,
@@ -91,14 +93,14 @@ function namespacedKindItems(
 ): readonly PaletteItem[] {
   const [word, namespace, ...extra] = text.trim().toLowerCase().split(/\s+/)
   if (word === undefined || namespace === undefined || extra.length > 0) return []
-  const kind = preferredKinds(resources).find(info => info.namespaced && kindNames(info).includes(word))
+  const kind = getPreferredKinds(resources).find(info => info.namespaced && kindNames(info).includes(word))
   if (kind === undefined || namespaces?.includes(namespace) === false) return []
   return [
     {
       id: `scoped ${kindKey(kind)} ${namespace}`,
       group: 'Kinds',
       title: `${pluralOf(kind)} in namespace ${namespace}`,
-      detail: ambiguousGroup(resources, kind),
+      detail: getGroupIfAmbiguous(resources, kind),
       aliases: [text.trim().toLowerCase()],
       run: () => navigate(addressOf.list(context, kind, { namespaces: [namespace] })),
     },
@@ -109,7 +111,7 @@ function namespacedKindItems(
  * Handles input such as `create netpol`. Items appear only once the text names a kind, because there are
  * hundreds of kinds.
  */
-function createItems(
+function getCreateCommands(
   context: ContextId,
   resources: readonly ResourceInfo[],
   text: string,
@@ -118,13 +120,13 @@ function createItems(
   const name = words.join('')
   // `create policy` lists the policy templates.
   if ((verb !== 'create' && verb !== 'new') || name === '' || name === 'policy') return []
-  return preferredKinds(resources)
+  return getPreferredKinds(resources)
     .filter(kind => kind.verbs.includes('create') && kindNames(kind).some(alias => alias.startsWith(name)))
     .map(kind => ({
       id: `create ${kindKey(kind)}`,
       group: 'Actions',
       title: `Create ${kind.kind}…`,
-      detail: ambiguousGroup(resources, kind),
+      detail: getGroupIfAmbiguous(resources, kind),
       // Use the input itself as an alias, so that a full kind name ranks as an exact match and a partial one
       // as a prefix match.
       aliases: [`${text.trim().toLowerCase()}${kindNames(kind).includes(name) ? '' : '…'}`],

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import { formatAddress, getTabIdentity, parseAddress, routes } from '#renderer/routing/index.ts'
-import { actionItems } from './actions.ts'
+import { getActionItems } from './actions.ts'
 import { lazyView } from './lazyView.tsx'
-import { defaultAddress, navViews, viewOf } from './viewRegistry.ts'
+import { getDefaultUrl, getNavViews, viewOf } from './viewRegistry.ts'
 import './views.tsx'
 
 it('has a view for every route except the redirect', () => {
@@ -10,7 +10,7 @@ it('has a view for every route except the redirect', () => {
 })
 
 it('links every sidebar entry to its own view', () => {
-  for (const view of navViews()) expect(parseAddress(defaultAddress(view, 'dev'))?.view).toBe(view.id)
+  for (const view of getNavViews()) expect(parseAddress(getDefaultUrl(view, 'dev'))?.view).toBe(view.id)
 })
 
 it('derives the tab, sidebar entry and palette entry from one registration', () => {
@@ -20,8 +20,8 @@ it('derives the tab, sidebar entry and palette entry from one registration', () 
   expect(formatAddress(address)).toBe(link)
   expect(getTabIdentity(address)).toBe('dev map')
   expect(viewOf(address)?.tabTitle?.(address, { kinds: [], drafts: [] })).toEqual({ detail: 'shop' })
-  expect(navViews()).toContain(viewOf(address))
-  expect(actionItems('dev', () => undefined)).toContainEqual(
+  expect(getNavViews()).toContain(viewOf(address))
+  expect(getActionItems('dev', () => undefined)).toContainEqual(
     expect.objectContaining({ group: 'Views', title: 'Map' }),
   )
 })

@@ -64,13 +64,13 @@ export function viewOf(address: AnyAddress): View | undefined {
 }
 
 /** The views of one sidebar entry, or of all entries. */
-export function navViews(entry?: NavEntry): readonly View[] {
+export function getNavViews(entry?: NavEntry): readonly View[] {
   return [...views.values()].filter(
     ({ nav, isAlias }) => nav !== undefined && !isAlias && (entry === undefined || nav === entry),
   )
 }
 
 /** The address of a view without parameters. */
-export function defaultAddress({ id }: View, context: ContextId): string {
+export function getDefaultUrl({ id }: View, context: ContextId): string {
   return addressOf.view(context, id)
 }

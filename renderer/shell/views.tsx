@@ -22,15 +22,15 @@ import { DraftsBadge, FindingsBadge, ProblemsBadge } from './NavItem.tsx'
 import { ListPage, ObjectPage } from './resourceViews.tsx'
 import { closeTabAndReturn } from './tabStore.ts'
 import {
-  ambiguousGroup,
-  comparedName,
-  explorerDetail,
-  fallbackTitle,
   findKind,
+  getCompareDetail,
+  getExplorerDetail,
+  getFallbackTitle,
+  getGroupIfAmbiguous,
+  getListDetail,
+  getLogTitle,
+  getTraceDetail,
   joinParts,
-  listDetail,
-  logTitle,
-  tracedName,
 } from './tabTitles.ts'
 import { type NavEntry, registerView } from './viewRegistry.ts'
 
@@ -117,7 +117,7 @@ const trace = {
   title: 'Trace',
   nav: { group: 'Policy', title: 'Trace', icon: Route } satisfies NavEntry,
   keywords: ['admission', 'dry run', 'pipeline', 'whatif', 'what happens if'],
-  tabTitle: ({ question }: { readonly question: AdmissionQuery }) => ({ detail: tracedName(question) }),
+  tabTitle: ({ question }: { readonly question: AdmissionQuery }) => ({ detail: getTraceDetail(question) }),
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).TraceView),
 }
 registerView('whatif', trace)
@@ -147,7 +147,7 @@ registerView('explorer', {
   title: 'API explorer',
   nav: { group: 'Tools', title: 'API explorer', icon: Braces },
   keywords: ['operations', 'openapi', 'curl', 'request'],
-  tabTitle: ({ place }) => ({ detail: explorerDetail(place) }),
+  tabTitle: ({ place }) => ({ detail: getExplorerDetail(place) }),
   component: lazyView(
     async () => (await import('#renderer/features/explorer/ExplorerView.tsx')).ExplorerView,
   ),
@@ -160,7 +160,7 @@ registerView('compare', {
   title: 'Compare',
   nav: { group: 'Tools', title: 'Compare', icon: GitCompare },
   keywords: ['diff', 'drift'],
-  tabTitle: ({ compare }) => ({ detail: comparedName(compare) }),
+  tabTitle: ({ compare }) => ({ detail: getCompareDetail(compare) }),
   component: ({ context, compare }) => <CompareView context={context} params={compare} />,
 })
 
@@ -183,8 +183,8 @@ registerView('list', {
   tabTitle: ({ resource, query }, { kinds }) => {
     const kind = findKind(kinds, resource)
     return {
-      title: kind === undefined ? fallbackTitle(resource.resource) : pluralOf(kind),
-      detail: joinParts(ambiguousGroup(kinds, kind), listDetail(query)),
+      title: kind === undefined ? getFallbackTitle(resource.resource) : pluralOf(kind),
+      detail: joinParts(getGroupIfAmbiguous(kinds, kind), getListDetail(query)),
     }
   },
   component: ListPage,
@@ -195,14 +195,14 @@ registerView('object', {
     const kind = findKind(kinds, ref.resource)
     return {
       title: ref.name,
-      detail: joinParts(kind?.kind ?? ref.resource.resource, ambiguousGroup(kinds, kind)),
+      detail: joinParts(kind?.kind ?? ref.resource.resource, getGroupIfAmbiguous(kinds, kind)),
     }
   },
   component: ObjectPage,
 })
 registerView('logs', {
   title: 'Logs',
-  tabTitle: ({ place }) => ({ title: logTitle(place.target), detail: 'logs' }),
+  tabTitle: ({ place }) => ({ title: getLogTitle(place.target), detail: 'logs' }),
   component: lazyView(async () => (await import('#renderer/features/logs/index.ts')).LogsView),
 })
 const EditView = lazyView(async () => (await import('#renderer/features/writes/index.ts')).EditView)

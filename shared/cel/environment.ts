@@ -137,7 +137,7 @@ export class Environment {
   readonly #declarations: Declarations
   readonly #macros: ReadonlySet<MacroFamily>
   readonly #validators: readonly Validator[]
-  readonly #checksLiterals: boolean
+  readonly #validateLiterals: boolean
 
   constructor(options: EnvironmentOptions) {
     this.#options = options
@@ -145,7 +145,7 @@ export class Environment {
     this.#functions = functions
     this.#validators = validators
     this.#macros = macros
-    this.#checksLiterals =
+    this.#validateLiterals =
       options.minor >= 29 && !options.libraries.some(library => library.allowsMixedLiterals)
     this.#declarations = {
       variable: name => options.variables.get(name),
@@ -162,7 +162,7 @@ export class Environment {
       const checked = check(expr, this.#declarations, { homogeneousLiterals: false })
       if (checked.issues.length > 0) return compileFailure(source, checked.issues, expr)
       const validationIssues = [
-        ...validate(expr, checked.types, { literals: this.#checksLiterals }),
+        ...validate(expr, checked.types, { literals: this.#validateLiterals }),
         ...this.#validators.flatMap(validator => validator(expr, checked.types)),
       ]
       if (validationIssues.length > 0) return compileFailure(source, validationIssues, expr)
@@ -181,11 +181,11 @@ export class Environment {
     const construct =
       this.#options.construct ??
       (() => new CelError('object construction is not supported in this expression'))
-    const { references, types: typeOf } = checked
-    const context = { references, types: typeOf, functions: this.#functions, construct }
+    const { references, types: nodeTypes } = checked
+    const context = { references, types: nodeTypes, functions: this.#functions, construct }
     try {
       const step = plan(expr, { ...context, traced: false })
-      let traced: Step | null = null
+      let tracedStep: Step | null = null
       return {
         source,
         issues: [],
@@ -195,8 +195,8 @@ export class Environment {
         checked,
         evaluate: options => {
           if (options.trace !== true) return run(step, options)
-          traced ??= plan(expr, { ...context, traced: true })
-          return run(traced, options)
+          tracedStep ??= plan(expr, { ...context, traced: true })
+          return run(tracedStep, options)
         },
       }
     } catch (error) {

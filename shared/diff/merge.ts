@@ -62,7 +62,7 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, state: MergeState)
   }
   // Compare without the schema first, so that a change from `80` (a port number) to `"80"` (possibly a port
   // name) counts as an edit. That edit is dropped only if the other side changed the value.
-  const changed = changedSide(sides, unknownShape)
+  const changed = findChangedSide(sides, unknownShape)
   if (changed !== null) return accept(changed)
   if (path.length < maxDepth) {
     if (isMapping(mine) && isMapping(theirs) && !shape.isAtomicMap)
@@ -72,14 +72,14 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, state: MergeState)
       if (list !== null) return list
     }
   }
-  const changedByValue = changedSide(sides, shape)
+  const changedByValue = findChangedSide(sides, shape)
   if (changedByValue !== null) return accept(changedByValue)
   state.conflicts.push({ path, ...omitUndefined({ base, mine, theirs }) })
   return mine
 }
 
 /** Returns the side that contains all changes, or null if the sides diverge. */
-function changedSide({ base, mine, theirs }: Sides, shape: Shape): 'mine' | 'theirs' | null {
+function findChangedSide({ base, mine, theirs }: Sides, shape: Shape): 'mine' | 'theirs' | null {
   if (isSame(mine, theirs, shape)) return 'mine'
   if (isSame(base, mine, shape)) return 'theirs'
   return isSame(base, theirs, shape) ? 'mine' : null

@@ -39,18 +39,18 @@ export function pairItems(
   after: readonly unknown[],
   pairing: ListPairing | null,
 ): PairedItems {
-  const keyed = keyedPairs(before, after, pairing)
+  const keyed = pairByKey(before, after, pairing)
   if (keyed !== null) return { pairs: keyed, isKeyed: true }
-  return { pairs: sequencePairs(before, after), isKeyed: false }
+  return { pairs: pairBySequence(before, after), isKeyed: false }
 }
 
-function keyedPairs(
+function pairByKey(
   before: readonly unknown[],
   after: readonly unknown[],
   pairing: ListPairing | null,
 ): readonly ItemPair[] | null {
   if (pairing?.type === 'atomic') return null
-  if (pairing?.type === 'set') return pairByElement(before, after, valueElement)
+  if (pairing?.type === 'set') return pairByElement(before, after, toValueElement)
   if (pairing?.type === 'map')
     return pairByElement(before, after, item => getItemKey(item, pairing.keys, pairing.defaults))
   if (!before.every(isMapping) || !after.every(isMapping)) return null
@@ -71,7 +71,7 @@ function isKeyValue(value: unknown): boolean {
   return typeof value === 'string' || typeof value === 'number'
 }
 
-function valueElement(item: unknown): PathElement | null {
+function toValueElement(item: unknown): PathElement | null {
   return isScalar(item) ? { value: item } : null
 }
 
@@ -119,7 +119,7 @@ function indexByElement(
 }
 
 /** Pairs equal items by longest common subsequence, then the rest by position if their types match. */
-function sequencePairs(before: readonly unknown[], after: readonly unknown[]): readonly ItemPair[] {
+function pairBySequence(before: readonly unknown[], after: readonly unknown[]): readonly ItemPair[] {
   const anchors = alignSequences(before.map(canonical), after.map(canonical))
   const pairs: ItemPair[] = []
   let from = 0

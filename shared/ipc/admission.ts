@@ -176,7 +176,7 @@ export type PlaygroundResult =
       readonly column?: number
     }
 
-const consentFields = { readsSecrets: z.literal(true).optional(), probesServers: z.literal(true).optional() }
+const consentFields = { readSecrets: z.literal(true).optional(), probeServers: z.literal(true).optional() }
 
 export const admission = {
   /** Streams a context's policies with their bindings, parameters and scope. */
@@ -193,7 +193,7 @@ export const admission = {
       context: contextId,
       backend: z.strictObject({
         clientConfig: z.record(z.string(), z.unknown()),
-        skipsVerification: z.boolean(),
+        skipTlsVerify: z.boolean(),
         isInjected: z.boolean(),
         isManifest: z.boolean(),
       }),

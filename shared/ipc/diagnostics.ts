@@ -150,7 +150,7 @@ export interface BundleFile {
 export interface BundlePreview {
   readonly id: number
   readonly files: readonly BundleFile[]
-  readonly hidesNames: boolean
+  readonly hideNames: boolean
   /** The suggested destination, inside the settings folder. */
   readonly folder: string
   readonly fileName: string
@@ -168,7 +168,7 @@ export const diagnostics = {
   /** Streams request and process statistics once per second. */
   'diagnostics.timings': stateStream<Timings>()(z.strictObject({ context: contextId.nullable() }), noParams),
   /** Builds a support bundle in memory, replacing the previous one. */
-  'diagnostics.prepareBundle': method<BundlePreview>()(z.strictObject({ hidesNames: z.boolean() })),
+  'diagnostics.prepareBundle': method<BundlePreview>()(z.strictObject({ hideNames: z.boolean() })),
   /**
    * Returns one file of the prepared bundle.
    * @throws AppError `gone` if the ID or name is unknown

@@ -165,7 +165,7 @@ export type {
   UsageSeries,
 } from './usage.ts'
 export type * from './violations.ts'
-export { layoutOf, layoutPatch, type WindowLayout } from './windowLayout.ts'
+export { createLayoutPatch, layoutOf, type WindowLayout } from './windowLayout.ts'
 export type {
   AttributedChange,
   ChangeCause,

@@ -166,7 +166,7 @@ const mapScope = z.discriminatedUnion('type', [
     type: z.literal('object'),
     ref: objectRef,
     isFlat: z.boolean().optional(),
-    isBrief: z.boolean().optional(),
+    commonKindsOnly: z.boolean().optional(),
   }),
 ])
 export type MapScope = z.infer<typeof mapScope>
@@ -195,7 +195,7 @@ export const map = {
     mapOptions,
   ),
   'graph.problems': stateStream<ClusterProblems>()(
-    z.strictObject({ context: contextId, isBackground: z.boolean(), listsAll: z.boolean().optional() }),
+    z.strictObject({ context: contextId, isBackground: z.boolean(), listAll: z.boolean().optional() }),
     noParams,
   ),
 }

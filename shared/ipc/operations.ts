@@ -25,9 +25,9 @@ export const operation = z.discriminatedUnion('type', [
     /** Seconds to wait before reporting the remaining pods; 0 waits indefinitely. */
     timeout: z.int().min(0).max(86_400),
     /** Also evicts pods with emptyDir volumes, losing their data. */
-    deletesEmptyDir: z.boolean(),
+    deleteEmptyDir: z.boolean(),
     /** Also evicts pods that have no controller. */
-    deletesUnmanaged: z.boolean(),
+    deleteUnmanaged: z.boolean(),
     podSelector: z.string().max(1000),
   }),
   /** A null value removes the key. */

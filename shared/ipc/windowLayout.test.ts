@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { defaultSettings } from './defaultSettings.ts'
-import { layoutOf, layoutPatch } from './windowLayout.ts'
+import { createLayoutPatch, layoutOf } from './windowLayout.ts'
 
 const tabsWith = (route: string) => ({ prod: { addresses: [route], active: 0 } })
 const dock = { isOpen: true, height: 300, logs: [] }
@@ -14,8 +14,8 @@ it('restores a layout saved by a single-window version in window 0 only', () => 
 it('stores tabs separately for windows that show the same context', () => {
   let settings = defaultSettings
   for (const window of [2, 0, 1])
-    settings = { ...settings, ...layoutPatch(settings, window, { tabs: tabsWith(`#${window}`) }) }
-  settings = { ...settings, ...layoutPatch(settings, 1, { dock }) }
+    settings = { ...settings, ...createLayoutPatch(settings, window, { tabs: tabsWith(`#${window}`) }) }
+  settings = { ...settings, ...createLayoutPatch(settings, 1, { dock }) }
   expect([0, 1, 2].map(window => layoutOf(settings, window))).toEqual([
     { tabs: tabsWith('#0'), dock: defaultSettings.dock },
     { tabs: tabsWith('#1'), dock },

@@ -11,7 +11,7 @@ export function layoutOf(settings: Settings, window: number): WindowLayout {
 }
 
 /** Returns the settings patch that saves the given parts of a window's layout. */
-export function layoutPatch(
+export function createLayoutPatch(
   settings: Settings,
   window: number,
   change: { readonly [Key in keyof WindowLayout]?: WindowLayout[Key] | undefined },

@@ -1,4 +1,4 @@
-import type { PodOutlook } from '#shared/admission/trace/headline.ts'
+import type { PodOutcome } from '#shared/admission/trace/headline.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId, FieldPath, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
@@ -60,7 +60,7 @@ export interface AttributedChange {
 
 /** The predicted admission result for the new Pods of a workload. */
 export interface PodPreview {
-  readonly outlook: PodOutlook
+  readonly outlook: PodOutcome
   /** The API server's message, or what the result depends on. Empty if the Pods are allowed. */
   readonly cause: string
 }

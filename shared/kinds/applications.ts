@@ -30,31 +30,37 @@ export function detectApplication(object: KubeObject): Application | null {
   const { name, labels, annotations } = object.metadata
   const namespace = namespaceOf(object)
   const { group } = parseApiVersion(String(object.apiVersion))
-  const label = (key: string): string => textAt(labels, key)
+  const getLabel = (key: string): string => textAt(labels, key)
   if (group === 'argoproj.io' && object.kind === 'Application')
     return { source: 'Argo CD', name, namespace: '' }
   if (group === 'helm.toolkit.fluxcd.io' || group === 'kustomize.toolkit.fluxcd.io')
     return { source: fluxSources[group], name, namespace }
-  const flux = fluxLabels.find(keys => label(keys.name) !== '')
+  const flux = fluxLabels.find(keys => getLabel(keys.name) !== '')
   if (flux !== undefined)
-    return { source: flux.source, name: label(flux.name), namespace: label(flux.namespace) || namespace }
+    return {
+      source: flux.source,
+      name: getLabel(flux.name),
+      namespace: getLabel(flux.namespace) || namespace,
+    }
   // Applications outside Argo CD's namespace are tracked as `namespace_name`.
-  const argo = argoApplication(object)
-  if (argo !== '') return { source: 'Argo CD', name: argo.slice(argo.indexOf('_') + 1), namespace: '' }
-  const release = label('owner') === 'helm' ? label('name') : textAt(annotations, 'meta.helm.sh/release-name')
+  const argoAppName = getArgoAppName(object)
+  if (argoAppName !== '')
+    return { source: 'Argo CD', name: argoAppName.slice(argoAppName.indexOf('_') + 1), namespace: '' }
+  const release =
+    getLabel('owner') === 'helm' ? getLabel('name') : textAt(annotations, 'meta.helm.sh/release-name')
   if (release !== '')
     return {
       source: 'Helm release',
       name: release,
       namespace: textAt(annotations, 'meta.helm.sh/release-namespace') || namespace,
     }
-  const key = applicationLabels.find(key => label(key) !== '')
-  if (key !== undefined) return { source: 'Labels', name: label(key), namespace }
+  const key = applicationLabels.find(key => getLabel(key) !== '')
+  if (key !== undefined) return { source: 'Labels', name: getLabel(key), namespace }
   return textAt(annotations, 'helm.sh/hook') === '' ? null : { source: 'Helm hook', name, namespace }
 }
 
 /** The Argo CD Application that tracks an object, or an empty string. */
-export function argoApplication(object: KubeObject): string {
+export function getArgoAppName(object: KubeObject): string {
   const trackingId = textAt(object, 'metadata', 'annotations', 'argocd.argoproj.io/tracking-id')
   // Ignore a tracking ID that refers to a different object, since the annotation was copied.
   const isOwn = trackingId.includes(`/${object.kind}:`) && trackingId.endsWith(`/${object.metadata.name}`)

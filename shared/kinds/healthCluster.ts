@@ -68,7 +68,7 @@ export function phaseHealth(phase: string): Health {
 }
 
 /** An empty slice is normal for a workload that is scaled to zero. */
-export function sliceHealth(slice: unknown): Health {
+export function endpointSliceHealth(slice: unknown): Health {
   const endpoints = listAt(slice, 'endpoints')
   const ready = endpoints.filter(endpoint => at(endpoint, 'conditions', 'ready') !== false).length
   const state = ready === 0 ? 'degraded' : ready < endpoints.length ? 'progressing' : 'healthy'

@@ -29,7 +29,7 @@ interface Signal {
  * `absent` (not ready) ranks below `paused` and `activity`, so an unready object that is paused or
  * progressing is not reported as degraded.
  */
-const strength: Readonly<Record<KeywordClass, number>> = {
+const priorities: Readonly<Record<KeywordClass, number>> = {
   failure: 6,
   paused: 5,
   activity: 4,
@@ -55,39 +55,39 @@ export function generalHealth(object: unknown): Health {
   if (isPaused(object)) return health('suspended', 'Paused')
   const status = fieldsOf(at(object, 'status'))
   const generation = numberAt(object, 'metadata', 'generation') ?? 0
-  const replicas = replicaCounts(object, status)
+  const replicas = getReplicaCounts(object, status)
   const ready = replicas === null ? '' : `${replicas.ready}/${replicas.desired}`
-  const fields = fieldSignals(status)
-  const conditions = conditionSignals(
+  const fields = getFieldSignals(status)
+  const conditions = getConditionSignals(
     status.conditions,
     generation,
-    /^(complete|succe)/i.test(mainState(status)),
+    /^(complete|succe)/i.test(getMainState(status)),
   )
   // If the phase is unrecognized, only a summary condition such as Ready can mark the object healthy. A
   // condition such as Initialized is not enough.
   const isUnrecognized = fields.some(candidate => candidate?.type === 'unknown')
-  const signal = strongest([
+  const signal = pickTopSignal([
     ...conditions.filter(
       candidate =>
         !isUnrecognized || candidate?.type !== 'good' || polarityOf(candidate.reason) === 'summary',
     ),
     ...fields,
-    ...nestedSignals(status, generation),
-    replicas && replicaSignal(replicas, status),
+    ...getNestedSignals(status, generation),
+    replicas && getReplicaSignal(replicas, status),
   ])
   // Many controllers do not advance observedGeneration while they fail, so a failure still counts.
   if (isOutdated(status, generation) && signal?.type !== 'failure')
     return health('progressing', 'Updating', ready)
   if (signal === null)
-    return ready === '' && isUnreported(object) ? waitingForStatus : health(null, '', ready)
+    return ready === '' && isStatusEmpty(object) ? waitingForStatus : health(null, '', ready)
   const result = health(states[signal.type], signal.reason, ready)
   return signal.type === 'good' ? result : withDetails(result, signal.source, status)
 }
 
-function strongest(signals: readonly (Signal | null)[]): Signal | null {
+function pickTopSignal(signals: readonly (Signal | null)[]): Signal | null {
   let best: Signal | null = null
   for (const signal of signals)
-    if (signal !== null && (best === null || strength[signal.type] > strength[best.type])) best = signal
+    if (signal !== null && (best === null || priorities[signal.type] > priorities[best.type])) best = signal
   return best
 }
 
@@ -95,7 +95,7 @@ function strongest(signals: readonly (Signal | null)[]): Signal | null {
  * Whether the status exists but is still empty. A missing status does not count, because many kinds never
  * have one.
  */
-function isUnreported(object: unknown): boolean {
+function isStatusEmpty(object: unknown): boolean {
   const conditions = at(object, 'status', 'conditions')
   if (conditions !== undefined) return listOf(conditions).length === 0
   return isMapping(at(object, 'status')) && !hasStatus(object)
@@ -118,7 +118,7 @@ function isOutdated(source: unknown, generation: number): boolean {
   return observed !== null && observed !== 0 && observed < generation
 }
 
-function conditionSignals(
+function getConditionSignals(
   value: unknown,
   generation: number,
   isFinished = false,
@@ -133,8 +133,8 @@ function conditionSignals(
     summaries.length > 0 ? summaries.every(condition => statusOf(condition) === 'True') : isFinished
   // Put summary conditions such as Ready first, so that they supply the reason in a tie.
   return [...summaries, ...conditions.filter(condition => !isSummary(condition))].map(condition => {
-    const signal = conditionSignal(condition)
-    if (signal === null || (isReady && isMinor(condition, signal))) return null
+    const signal = getConditionSignal(condition)
+    if (signal === null || (isReady && isIgnoredWhenReady(condition, signal))) return null
     // The Ready condition can be current even if component conditions are from an older generation.
     const isStale = (isSummary(condition) || !isReady) && isOutdated(condition, generation)
     return isStale && signal.type !== 'failure'
@@ -144,12 +144,12 @@ function conditionSignals(
 }
 
 /** A disabled or pending component is ignored while the object reports that it is ready. */
-function isMinor(condition: unknown, { type }: Signal): boolean {
+function isIgnoredWhenReady(condition: unknown, { type }: Signal): boolean {
   if (statusOf(condition) === 'True') return type === 'absent'
   return polarityOf(textAt(condition, 'type')) === null || (type !== 'failure' && type !== 'paused')
 }
 
-function conditionSignal(condition: unknown): Signal | null {
+function getConditionSignal(condition: unknown): Signal | null {
   const name = textAt(condition, 'type')
   const reason = textAt(condition, 'reason')
   const status = statusOf(condition)
@@ -207,13 +207,13 @@ const readyField = /^(ready|healthy|available|readyToUse|pass|passed)$/
 const errorField = /^(error|errorMessage|failureReason|failureMessage)$/
 
 const failureList = /^(errors|failures|failed[A-Z]\w*)$/
-const pastField = /^(last|previous)|history/i
+const historyField = /^(last|previous)|history/i
 
-function mainState({ phase, state, status }: Fields): string {
+function getMainState({ phase, state, status }: Fields): string {
   return stringOf(phase) || stringOf(state) || stringOf(status)
 }
 
-function fieldSignals(source: Fields): readonly (Signal | null)[] {
+function getFieldSignals(source: Fields): readonly (Signal | null)[] {
   return Object.keys(source)
     .slice(0, maxEntries)
     .map((name): Signal | null => {
@@ -235,10 +235,10 @@ function fieldSignals(source: Fields): readonly (Signal | null)[] {
 }
 
 /** Reads signals from nested status fields, such as `parents[].conditions` and `health.status`. */
-function nestedSignals(status: Fields, generation: number): readonly (Signal | null)[] {
+function getNestedSignals(status: Fields, generation: number): readonly (Signal | null)[] {
   const signals: (Signal | null)[] = []
   for (const name of Object.keys(status).slice(0, maxEntries)) {
-    if (name === 'conditions' || pastField.test(name)) continue
+    if (name === 'conditions' || historyField.test(name)) continue
     const value = status[name]
     const parts = Array.isArray(value)
       ? value
@@ -248,12 +248,12 @@ function nestedSignals(status: Fields, generation: number): readonly (Signal | n
     for (const part of parts.slice(0, maxEntries)) {
       if (!isMapping(part)) continue
       if (Array.isArray(part.conditions))
-        signals.push(strongest(conditionSignals(part.conditions, generation)))
+        signals.push(pickTopSignal(getConditionSignals(part.conditions, generation)))
       else if (
         stateField.test(name) ||
-        (Array.isArray(value) && mainState(status) === '' && mainState(part) !== '')
+        (Array.isArray(value) && getMainState(status) === '' && getMainState(part) !== '')
       ) {
-        const signal = strongest(fieldSignals(part))
+        const signal = pickTopSignal(getFieldSignals(part))
         if (signal?.type !== 'unknown') signals.push(signal)
       }
     }
@@ -266,7 +266,7 @@ interface ReplicaCounts {
   readonly desired: number
 }
 
-function replicaCounts(object: unknown, status: Fields): ReplicaCounts | null {
+function getReplicaCounts(object: unknown, status: Fields): ReplicaCounts | null {
   const ratio = /^(\d+)\/(\d+)$/.exec(stringOf(status.ready) || textAt(status, 'scale', 'statusReplicas'))
   if (ratio !== null) return { ready: Number(ratio[1]), desired: Number(ratio[2]) }
   const desired =
@@ -279,7 +279,7 @@ function replicaCounts(object: unknown, status: Fields): ReplicaCounts | null {
   return desired === null || ready === null ? null : { ready, desired }
 }
 
-function replicaSignal({ ready, desired }: ReplicaCounts, status: Fields): Signal | null {
+function getReplicaSignal({ ready, desired }: ReplicaCounts, status: Fields): Signal | null {
   if (desired === 0) return null
   if (ready < desired) return { type: ready === 0 ? 'absent' : 'activity', reason: '', source: null }
   const updated = numberOf(status.updatedReplicas ?? status.updatedNumberScheduled)

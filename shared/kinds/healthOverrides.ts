@@ -8,22 +8,22 @@ import type { Health, HealthState } from './types.ts'
 type Rule = (object: unknown) => Health
 
 /** For kinds whose controller always writes a status: reports a missing status as "Waiting for status". */
-const reportsStatus: Rule = object => {
-  const general = generalHealth(object)
-  return general.state === null && general.ready === '' ? waitingForStatus : general
+const requireStatus: Rule = object => {
+  const baseHealth = generalHealth(object)
+  return baseHealth.state === null && baseHealth.ready === '' ? waitingForStatus : baseHealth
 }
 
 /** For kinds that are not healthy until they have a Ready condition. */
-const reportsReady: Rule = object => {
-  const general = reportsStatus(object)
-  return general.state === 'healthy' && conditionOf(object, 'Ready').status === ''
+const requireReadyCondition: Rule = object => {
+  const baseHealth = requireStatus(object)
+  return baseHealth.state === 'healthy' && conditionOf(object, 'Ready').status === ''
     ? waitingForStatus
-    : general
+    : baseHealth
 }
 
 /** For kinds that run to completion. */
-const runsToCompletion: Rule = object =>
-  textAt(object, 'status', 'phase') === 'Running' ? health('progressing', 'Running') : reportsStatus(object)
+const jobLikeHealth: Rule = object =>
+  textAt(object, 'status', 'phase') === 'Running' ? health('progressing', 'Running') : requireStatus(object)
 
 const argoStates: ReadonlyMap<string, HealthState> = new Map([
   ['Healthy', 'healthy'],
@@ -33,7 +33,7 @@ const argoStates: ReadonlyMap<string, HealthState> = new Map([
 ])
 
 /** Argo CD has already assessed resource health. Its conditions have a type but no status. */
-function argoApplication(application: unknown): Health {
+function argoApplicationHealth(application: unknown): Health {
   const error = listAt(application, 'status', 'conditions').find(condition =>
     textAt(condition, 'type').endsWith('Error'),
   )
@@ -48,56 +48,56 @@ function argoApplication(application: unknown): Health {
   return withDetails(health(argoStates.get(status) ?? 'unknown', status), reported)
 }
 
-function argoRollout(rollout: unknown): Health {
-  const general = reportsStatus(rollout)
-  return general.state !== 'degraded' && listAt(rollout, 'status', 'pauseConditions').length > 0
-    ? health('suspended', 'Paused', general.ready)
-    : general
+function argoRolloutHealth(rollout: unknown): Health {
+  const baseHealth = requireStatus(rollout)
+  return baseHealth.state !== 'degraded' && listAt(rollout, 'status', 'pauseConditions').length > 0
+    ? health('suspended', 'Paused', baseHealth.ready)
+    : baseHealth
 }
 
 /** Flux sets Reconciling while it retries after a failure, and does not reconcile OCI Helm repositories. */
-function flux(object: unknown): Health {
+function fluxHealth(object: unknown): Health {
   if (textAt(object, 'spec', 'type') === 'oci') return health(null)
-  const general = reportsStatus(object)
+  const baseHealth = requireStatus(object)
   const { status, reason, source } = conditionOf(object, 'Ready')
-  return general.state !== 'suspended' && status === 'False' && reason !== 'Progressing'
+  return baseHealth.state !== 'suspended' && status === 'False' && reason !== 'Progressing'
     ? withDetails(health('degraded', reason || 'Not Ready'), source)
-    : general
+    : baseHealth
 }
 
 const glooStates = ['Pending', 'Accepted', 'Rejected', 'Warning']
 
 /** Older versions of Gloo write the state as a number. */
-function gloo(object: unknown): Health {
+function glooHealth(object: unknown): Health {
   const state = glooStates[numberAt(object, 'status', 'state') ?? -1]
-  return reportsStatus(state === undefined ? object : { status: { state } })
+  return requireStatus(state === undefined ? object : { status: { state } })
 }
 
 /** Only managed resources have `forProvider`. Compositions and provider configurations have no health. */
-const crossplane: Rule = object =>
-  at(object, 'spec', 'forProvider') === undefined ? generalHealth(object) : reportsReady(object)
+const crossplaneHealth: Rule = object =>
+  at(object, 'spec', 'forProvider') === undefined ? generalHealth(object) : requireReadyCondition(object)
 
 /** Cluster API reports Ready=False throughout provisioning, and its templates have no status. */
-function clusterApi(object: unknown): Health {
+function clusterApiHealth(object: unknown): Health {
   if (at(object, 'metadata', 'annotations', 'cluster.x-k8s.io/paused') !== undefined)
     return health('suspended', 'Paused')
   const expected = numberAt(object, 'status', 'expectedMachines')
   const healthy = numberAt(object, 'status', 'currentHealthy') ?? 0
   if (expected !== null && expected > 0)
     return health(healthy < expected ? 'degraded' : 'healthy', '', `${healthy}/${expected}`)
-  return /Template$|Class$/.test(textAt(object, 'kind')) ? generalHealth(object) : reportsStatus(object)
+  return /Template$|Class$/.test(textAt(object, 'kind')) ? generalHealth(object) : requireStatus(object)
 }
 
 /** A snapshot is not ready to use while it is being taken. */
-function volumeSnapshot(snapshot: unknown): Health {
-  const general = reportsStatus(snapshot)
-  return general.state === 'degraded' && at(snapshot, 'status', 'error') === undefined
+function volumeSnapshotHealth(snapshot: unknown): Health {
+  const baseHealth = requireStatus(snapshot)
+  return baseHealth.state === 'degraded' && at(snapshot, 'status', 'error') === undefined
     ? health('progressing', 'Not ready')
-    : general
+    : baseHealth
 }
 
 /** A report has results instead of a status. */
-function policyReport(report: unknown): Health {
+function policyReportHealth(report: unknown): Health {
   const count = (result: string): number => numberAt(report, 'summary', result) ?? 0
   const failed = count('fail') + count('error')
   if (failed === 0) return count('pass') > 0 ? health('healthy', `${count('pass')} passed`) : health(null)
@@ -110,44 +110,44 @@ const rulesForKinds = (rule: Rule, group: string, kinds: string): (readonly [str
 
 /** Keyed by `group/Kind`, by `group`, or by `*.suffix` for all groups with that suffix. */
 const overrides: ReadonlyMap<string, Rule> = new Map([
-  ['argoproj.io/Application', argoApplication],
-  ['argoproj.io/ApplicationSet', reportsStatus],
-  ['argoproj.io/Rollout', argoRollout],
-  ...rulesForKinds(runsToCompletion, 'argoproj.io', 'Workflow AnalysisRun Experiment'),
-  ['promoter.argoproj.io', reportsReady],
-  ...['source', 'kustomize', 'helm', 'image'].map(name => [`${name}.toolkit.fluxcd.io`, flux] as const),
-  ['cert-manager.io', reportsReady],
-  ['certmanager.k8s.io', reportsStatus],
+  ['argoproj.io/Application', argoApplicationHealth],
+  ['argoproj.io/ApplicationSet', requireStatus],
+  ['argoproj.io/Rollout', argoRolloutHealth],
+  ...rulesForKinds(jobLikeHealth, 'argoproj.io', 'Workflow AnalysisRun Experiment'),
+  ['promoter.argoproj.io', requireReadyCondition],
+  ...['source', 'kustomize', 'helm', 'image'].map(name => [`${name}.toolkit.fluxcd.io`, fluxHealth] as const),
+  ['cert-manager.io', requireReadyCondition],
+  ['certmanager.k8s.io', requireStatus],
   ...rulesForKinds(
-    reportsStatus,
+    requireStatus,
     'gateway.networking.k8s.io',
     'GatewayClass Gateway HTTPRoute GRPCRoute TLSRoute TCPRoute UDPRoute BackendTLSPolicy',
   ),
-  ['cluster.x-k8s.io', clusterApi],
-  ...rulesForKinds(reportsStatus, 'pkg.crossplane.io', 'Provider Configuration Function'),
-  ['*.crossplane.io', crossplane],
-  ['*.upbound.io', crossplane],
-  ['external-secrets.io', reportsStatus],
-  ['*.elastic.co', reportsStatus],
-  ['projectcontour.io/HTTPProxy', reportsStatus],
-  ['gateway.solo.io', gloo],
-  ['gloo.solo.io', gloo],
-  ['*.services.k8s.aws', reportsStatus],
-  ['rabbitmq.com', reportsStatus],
-  ['karpenter.sh', reportsReady],
-  ['serving.knative.dev', reportsReady],
-  ...rulesForKinds(reportsStatus, 'keda.sh', 'ScaledObject ScaledJob'),
+  ['cluster.x-k8s.io', clusterApiHealth],
+  ...rulesForKinds(requireStatus, 'pkg.crossplane.io', 'Provider Configuration Function'),
+  ['*.crossplane.io', crossplaneHealth],
+  ['*.upbound.io', crossplaneHealth],
+  ['external-secrets.io', requireStatus],
+  ['*.elastic.co', requireStatus],
+  ['projectcontour.io/HTTPProxy', requireStatus],
+  ['gateway.solo.io', glooHealth],
+  ['gloo.solo.io', glooHealth],
+  ['*.services.k8s.aws', requireStatus],
+  ['rabbitmq.com', requireStatus],
+  ['karpenter.sh', requireReadyCondition],
+  ['serving.knative.dev', requireReadyCondition],
+  ...rulesForKinds(requireStatus, 'keda.sh', 'ScaledObject ScaledJob'),
   ...rulesForKinds(
-    reportsStatus,
+    requireStatus,
     'kafka.strimzi.io',
     'Kafka KafkaConnect KafkaConnector KafkaTopic KafkaUser',
   ),
-  ...rulesForKinds(reportsStatus, 'kubevirt.io', 'VirtualMachine VirtualMachineInstance'),
-  ...rulesForKinds(reportsStatus, 'kyverno.io', 'Policy ClusterPolicy'),
-  ...rulesForKinds(reportsStatus, 'monitoring.coreos.com', 'Prometheus Alertmanager'),
-  ...rulesForKinds(volumeSnapshot, 'snapshot.storage.k8s.io', 'VolumeSnapshot VolumeSnapshotContent'),
-  ['wgpolicyk8s.io', policyReport],
-  ['openreports.io', policyReport],
+  ...rulesForKinds(requireStatus, 'kubevirt.io', 'VirtualMachine VirtualMachineInstance'),
+  ...rulesForKinds(requireStatus, 'kyverno.io', 'Policy ClusterPolicy'),
+  ...rulesForKinds(requireStatus, 'monitoring.coreos.com', 'Prometheus Alertmanager'),
+  ...rulesForKinds(volumeSnapshotHealth, 'snapshot.storage.k8s.io', 'VolumeSnapshot VolumeSnapshotContent'),
+  ['wgpolicyk8s.io', policyReportHealth],
+  ['openreports.io', policyReportHealth],
 ])
 
 export function findHealthOverride({ group, kind }: KindName): Rule | undefined {

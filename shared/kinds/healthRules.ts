@@ -48,11 +48,11 @@ export function hasStatus(object: unknown): boolean {
   )
 }
 
-const count = (object: KubeObject, field: string): number => numberAt(object, 'status', field) ?? 0
+const getStatusCount = (object: KubeObject, field: string): number => numberAt(object, 'status', field) ?? 0
 const desiredReplicas = (object: KubeObject): number => numberAt(object, 'spec', 'replicas') ?? 1
 
 function replicaHealth(object: KubeObject, readyField: string, desired: number): Health {
-  const ready = count(object, readyField)
+  const ready = getStatusCount(object, readyField)
   if (desired > 0 && !hasStatus(object)) return noStatus
   const text = `${ready}/${desired}`
   if (desired === 0) return health(ready === 0 ? null : 'progressing', '', text)
@@ -69,13 +69,14 @@ function withRollout(object: KubeObject, base: Health, updated: number, desired:
     return base.state === 'healthy' && at(object, 'spec', 'updateStrategy', 'type') === 'OnDelete'
       ? health('suspended', 'Pods update when deleted', base.ready)
       : health('progressing', `${updated} updated`, base.ready)
-  const unavailable = count(object, 'unavailableReplicas') + count(object, 'numberUnavailable')
+  const unavailable =
+    getStatusCount(object, 'unavailableReplicas') + getStatusCount(object, 'numberUnavailable')
   return base.state === 'healthy' && unavailable > 0
     ? health('progressing', `${unavailable} unavailable`, base.ready)
     : base
 }
 
-function replicaFailure(object: KubeObject, { ready }: Health): Health | undefined {
+function getReplicaFailure(object: KubeObject, { ready }: Health): Health | undefined {
   const { status, reason, source } = conditionOf(object, 'ReplicaFailure')
   if (status !== 'True') return undefined
   return withDetails(health('degraded', reason || 'ReplicaFailure', ready), source)
@@ -84,14 +85,14 @@ function replicaFailure(object: KubeObject, { ready }: Health): Health | undefin
 export function deploymentHealth(object: KubeObject): Health {
   const desired = desiredReplicas(object)
   const base = replicaHealth(object, 'readyReplicas', desired)
-  const failure = replicaFailure(object, base)
+  const failure = getReplicaFailure(object, base)
   if (failure !== undefined) return failure
   const progress = conditionOf(object, 'Progressing')
   if (progress.status === 'False')
     return withDetails(health('degraded', progress.reason || 'Stalled', base.ready), progress.source)
   if (base.state === 'degraded') return withDetails(base, conditionOf(object, 'Available').source)
   if (at(object, 'spec', 'paused') === true) return health('suspended', 'Paused', base.ready)
-  return withRollout(object, base, count(object, 'updatedReplicas'), desired)
+  return withRollout(object, base, getStatusCount(object, 'updatedReplicas'), desired)
 }
 
 export function statefulSetHealth(object: KubeObject): Health {
@@ -99,19 +100,24 @@ export function statefulSetHealth(object: KubeObject): Health {
   const isCurrent = textAt(object, 'status', 'updateRevision') === textAt(object, 'status', 'currentRevision')
   const partition = numberAt(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0
   const base = replicaHealth(object, 'readyReplicas', desired)
-  return withRollout(object, base, count(object, 'updatedReplicas'), isCurrent ? 0 : desired - partition)
+  return withRollout(
+    object,
+    base,
+    getStatusCount(object, 'updatedReplicas'),
+    isCurrent ? 0 : desired - partition,
+  )
 }
 
 export function daemonSetHealth(object: KubeObject): Health {
   if (!hasStatus(object)) return noStatus
-  const desired = count(object, 'desiredNumberScheduled')
+  const desired = getStatusCount(object, 'desiredNumberScheduled')
   const base = replicaHealth(object, 'numberReady', desired)
-  return withRollout(object, base, count(object, 'updatedNumberScheduled'), desired)
+  return withRollout(object, base, getStatusCount(object, 'updatedNumberScheduled'), desired)
 }
 
 export function replicaSetHealth(object: KubeObject): Health {
   const base = replicaHealth(object, 'readyReplicas', desiredReplicas(object))
-  return replicaFailure(object, base) ?? base
+  return getReplicaFailure(object, base) ?? base
 }
 
 export function podHealth(pod: KubeObject): Health {
@@ -121,14 +127,14 @@ export function podHealth(pod: KubeObject): Health {
     return withDetails(health('progressing', scheduled.reason || status), scheduled.source)
   const base = podStatusHealth(status, ready, readinessGates, textAt(pod, 'status', 'phase'))
   if (base.state === 'healthy') return base
-  const waiting = [
+  const waitingMessage = [
     ...listAt(pod, 'status', 'initContainerStatuses'),
     ...listAt(pod, 'status', 'containerStatuses'),
   ]
     .map(container => textAt(container, 'state', 'waiting', 'message'))
     .find(message => message !== '')
   const condition = conditionOf(pod, 'Ready').source
-  const message = waiting ?? (textAt(pod, 'status', 'message') || textAt(condition, 'message'))
+  const message = waitingMessage ?? (textAt(pod, 'status', 'message') || textAt(condition, 'message'))
   return withDetails(base, { message, lastTransitionTime: at(condition, 'lastTransitionTime') })
 }
 
@@ -136,7 +142,8 @@ export function podRowHealth(cell: CellText, finalPhase = ''): Health {
   return podStatusHealth(cell('status'), cell('ready'), cell('readiness gates'), finalPhase)
 }
 
-const startingPod = /^(Pending|ContainerCreating|PodInitializing|Terminating|NotReady|Init:\d+\/\d+)$/
+const transitionalStatusPattern =
+  /^(Pending|ContainerCreating|PodInitializing|Terminating|NotReady|Init:\d+\/\d+)$/
 
 function podStatusHealth(status: string, ready: string, readinessGates: string, phase: string): Health {
   if (phase === 'Succeeded' || status === 'Succeeded') return health('healthy', 'Completed')
@@ -152,7 +159,7 @@ function podStatusHealth(status: string, ready: string, readinessGates: string, 
   if (status === 'Completed') return health('progressing', 'Exited', ready)
   if (status === 'SchedulingGated') return health('suspended', status)
   if (status === 'Unknown' || status === '') return health('unknown', 'Unknown')
-  return health(startingPod.test(status) ? 'progressing' : 'degraded', status)
+  return health(transitionalStatusPattern.test(status) ? 'progressing' : 'degraded', status)
 }
 
 /** The STATUS column of `kubectl get jobs`. */

@@ -22,9 +22,9 @@ export {
   selectorAt,
 } from './lookup.ts'
 export { type ManagedBy, managedBy } from './managedBy.ts'
-export { routeBackends, routeKinds } from './network.ts'
+export { getRouteBackends, routeKinds } from './network.ts'
 export { finalizersOf, mainOwner, ownersOf } from './owners.ts'
 export { findServicePort, isPortNumber, podPorts, resolvePodPort, resolveTargetPort } from './podPorts.ts'
-export { inapplicableToPod, summarizePod } from './podStatus.ts'
+export { getUnavailablePodActions, summarizePod } from './podStatus.ts'
 export * from './types.ts'
 export { podSelectorKinds } from './workloads.ts'

@@ -1,5 +1,5 @@
 import { type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
-import { argoApplication } from './applications.ts'
+import { getArgoAppName } from './applications.ts'
 
 /** The deployment tool that manages an object. */
 export interface ManagedBy {
@@ -20,7 +20,7 @@ export function managedBy(object: KubeObject): ManagedBy | null {
   const candidates: readonly ManagedBy[] = [
     { tool: 'Flux', kind: 'HelmRelease', name: label('helm.toolkit.fluxcd.io/name') },
     { tool: 'Flux', kind: 'Kustomization', name: label('kustomize.toolkit.fluxcd.io/name') },
-    { tool: 'Argo CD', kind: 'Application', name: argoApplication(object) },
+    { tool: 'Argo CD', kind: 'Application', name: getArgoAppName(object) },
     { tool: 'Helm', kind: 'release', name: annotation('meta.helm.sh/release-name') },
   ]
   const named = candidates.find(({ name }) => name !== '')

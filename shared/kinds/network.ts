@@ -24,7 +24,7 @@ export function serviceReferences(service: KubeObject): readonly Reference[] {
 }
 
 /** The `backendRefs` of a Gateway API route, or the `service` of each backend of an Ingress. */
-export function routeBackends({ kind, spec }: KubeObject): readonly unknown[] {
+export function getRouteBackends({ kind, spec }: KubeObject): readonly unknown[] {
   const rules = listAt(spec, 'rules')
   if (kind !== 'Ingress') return rules.flatMap(rule => listAt(rule, 'backendRefs'))
   const paths = rules.flatMap(rule => listAt(rule, 'http', 'paths'))
@@ -34,7 +34,7 @@ export function routeBackends({ kind, spec }: KubeObject): readonly unknown[] {
 export function ingressReferences(ingress: KubeObject): readonly Reference[] {
   const namespace = namespaceOf(ingress)
   return [
-    ...routeBackends(ingress)
+    ...getRouteBackends(ingress)
       // The AWS Load Balancer Controller uses this port name for actions that have no Service.
       .filter(backend => textAt(backend, 'port', 'name') !== 'use-annotation')
       .flatMap(backend => referenceByName('routes to', kinds.service, namespace, textAt(backend, 'name'))),
@@ -47,7 +47,7 @@ export function ingressReferences(ingress: KubeObject): readonly Reference[] {
 }
 
 /** A Gateway API reference, whose group, kind and namespace have defaults. */
-function gatewayReference(
+function resolveGatewayRef(
   relation: Reference['relation'],
   from: KubeObject,
   target: unknown,
@@ -67,9 +67,11 @@ function gatewayReference(
 export function routeReferences(route: KubeObject): readonly Reference[] {
   return [
     ...listAt(route, 'spec', 'parentRefs').flatMap(parent =>
-      gatewayReference('attached to', route, parent, { group: gatewayGroup, kind: 'Gateway' }),
+      resolveGatewayRef('attached to', route, parent, { group: gatewayGroup, kind: 'Gateway' }),
     ),
-    ...routeBackends(route).flatMap(backend => gatewayReference('routes to', route, backend, kinds.service)),
+    ...getRouteBackends(route).flatMap(backend =>
+      resolveGatewayRef('routes to', route, backend, kinds.service),
+    ),
   ]
 }
 
@@ -79,6 +81,6 @@ export function gatewayReferences(gateway: KubeObject): readonly Reference[] {
     ...referenceByName('uses class', gatewayClass, '', textAt(gateway, 'spec', 'gatewayClassName')),
     ...listAt(gateway, 'spec', 'listeners')
       .flatMap(listener => listAt(listener, 'tls', 'certificateRefs'))
-      .flatMap(certificate => gatewayReference('uses TLS Secret', gateway, certificate, kinds.secret)),
+      .flatMap(certificate => resolveGatewayRef('uses TLS Secret', gateway, certificate, kinds.secret)),
   ]
 }

@@ -14,7 +14,13 @@ export interface PodSummary {
 export function summarizePod(pod: KubeObject): PodSummary {
   const { reason, ready, total, restarts, lastRestart } = summarize(pod)
   const status = statusOf(pod, reason)
-  return { status, ready: `${ready}/${total}`, readinessGates: readinessGates(pod), restarts, lastRestart }
+  return {
+    status,
+    ready: `${ready}/${total}`,
+    readinessGates: formatReadinessGates(pod),
+    restarts,
+    lastRestart,
+  }
 }
 
 interface Summary {
@@ -32,7 +38,7 @@ function summarize(pod: KubeObject): Summary {
       .map(container => textAt(container, 'name')),
   )
   const summary: Summary = {
-    reason: phaseReason(pod),
+    reason: getPhaseReason(pod),
     restarts: 0,
     lastRestart: '',
     ready: 0,
@@ -43,7 +49,7 @@ function summarize(pod: KubeObject): Summary {
   return summary
 }
 
-function phaseReason(pod: KubeObject): string {
+function getPhaseReason(pod: KubeObject): string {
   const isGated = listAt(pod, 'status', 'conditions').some(
     condition => at(condition, 'type') === 'PodScheduled' && at(condition, 'reason') === 'SchedulingGated',
   )
@@ -115,7 +121,7 @@ function statusOf(pod: KubeObject, reason: string): string {
   return phase === 'Succeeded' || phase === 'Failed' ? reason : 'Terminating'
 }
 
-function readinessGates(pod: KubeObject): string {
+function formatReadinessGates(pod: KubeObject): string {
   const gates = listAt(pod, 'spec', 'readinessGates')
   if (gates.length === 0) return '<none>'
   const passed = gates.filter(gate => hasCondition(pod, textAt(gate, 'conditionType')))
@@ -123,8 +129,8 @@ function readinessGates(pod: KubeObject): string {
 }
 
 /** The actions that a Pod does not support, given its STATUS column. */
-export function inapplicableToPod(isScheduled: boolean, status: string): readonly ActionId[] {
-  const needRunning: readonly ActionId[] = ['shell', 'attach', 'debug', 'forward', 'files', 'resize']
-  if (!isScheduled) return ['evict', 'logs', ...needRunning]
-  return /^(Completed|Succeeded|Failed|Evicted)$/.test(status) ? ['bind', ...needRunning] : ['bind']
+export function getUnavailablePodActions(isScheduled: boolean, status: string): readonly ActionId[] {
+  const runningPodActions: readonly ActionId[] = ['shell', 'attach', 'debug', 'forward', 'files', 'resize']
+  if (!isScheduled) return ['evict', 'logs', ...runningPodActions]
+  return /^(Completed|Succeeded|Failed|Evicted)$/.test(status) ? ['bind', ...runningPodActions] : ['bind']
 }

@@ -10,7 +10,7 @@ import type { Health, KindEntry } from './types.ts'
 export const constraintGroup = 'constraints.gatekeeper.sh'
 const celGroup = 'policies.kyverno.io'
 
-const nativeKinds = (...phases: readonly string[]) =>
+const getAdmissionPolicyKinds = (...phases: readonly string[]) =>
   kindsIn(
     'admissionregistration.k8s.io',
     ...phases.flatMap(phase => [`${phase}AdmissionPolicy`, `${phase}AdmissionPolicyBinding`]),
@@ -76,7 +76,7 @@ export const constraintEntry: KindEntry = {
 
 const celEntries = ['Validating', 'Mutating', 'Generating', 'Deleting', 'ImageValidating'].flatMap(type => {
   const entry: KindEntry = { health: kyvernoHealth, usedBy: kindsIn(celGroup, 'PolicyException'), owns: [] }
-  const owns = type === 'Validating' || type === 'Mutating' ? nativeKinds(type) : []
+  const owns = type === 'Validating' || type === 'Mutating' ? getAdmissionPolicyKinds(type) : []
   return [
     [`${celGroup}/${type}Policy`, { ...entry, owns }],
     [`${celGroup}/Namespaced${type}Policy`, entry],
@@ -88,7 +88,7 @@ const legacyExceptions = kindsIn('kyverno.io', 'PolicyException')
 export const policyEngineEntries: Readonly<Record<string, KindEntry>> = {
   ...Object.fromEntries(celEntries),
   [`${celGroup}/PolicyException`]: { references: exceptionReferences, owns: [] },
-  'kyverno.io/ClusterPolicy': { usedBy: legacyExceptions, owns: nativeKinds('Validating') },
+  'kyverno.io/ClusterPolicy': { usedBy: legacyExceptions, owns: getAdmissionPolicyKinds('Validating') },
   'kyverno.io/Policy': { usedBy: legacyExceptions, owns: [] },
   'kyverno.io/PolicyException': { references: legacyExceptionReferences, owns: [] },
   'templates.gatekeeper.sh/ConstraintTemplate': {

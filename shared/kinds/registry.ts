@@ -13,6 +13,7 @@ import {
   attachmentHealth,
   autoscalerHealth,
   crdHealth,
+  endpointSliceHealth,
   flowSchemaHealth,
   nodeHealth,
   nodeProblems,
@@ -21,7 +22,6 @@ import {
   resourceClaimHealth,
   serviceHealth,
   signingRequestHealth,
-  sliceHealth,
 } from './healthCluster.ts'
 import {
   daemonSetHealth,
@@ -44,7 +44,7 @@ import {
   routeReferences,
   serviceReferences,
 } from './network.ts'
-import { inapplicableToPod } from './podStatus.ts'
+import { getUnavailablePodActions } from './podStatus.ts'
 import { policyEngineEntries } from './policyEngines.ts'
 import {
   autoscalerStarter,
@@ -65,7 +65,7 @@ import { claimReferences, volumeReferences } from './storage.ts'
 import type { Health, KindEntry } from './types.ts'
 import { podSelectorKinds, scaleTarget } from './workloads.ts'
 
-const inapplicableWithoutPods = (health: Health | undefined) =>
+const getActionsNeedingPods = (health: Health | undefined) =>
   health?.ready === '0/0' ? (['shell', 'forward'] as const) : []
 const workload: KindEntry = {
   navGroup: 'Workloads',
@@ -74,7 +74,7 @@ const workload: KindEntry = {
   owns: [kinds.pod],
   podNameSuffix: '-[a-z0-9]{5}',
   streams: ['logs', 'shell', 'forward'],
-  inapplicable: (_cell, health) => inapplicableWithoutPods(health),
+  unavailableActions: (_cell, health) => getActionsNeedingPods(health),
 }
 const replicaSet: KindEntry = {
   ...workload,
@@ -86,7 +86,7 @@ const phaseBasedEntry: KindEntry = {
   health: object => withDetails(phaseHealth(textAt(object, 'status', 'phase')), at(object, 'status')),
   rowHealth: cell => phaseHealth(cell('status')),
 }
-const revision = { group: 'apps', kind: 'ControllerRevision' }
+const controllerRevision = { group: 'apps', kind: 'ControllerRevision' }
 const route: KindEntry = { references: routeReferences, owns: [] }
 
 /** One entry for each kind, keyed by `group/Kind`. The sidebar lists kinds in this order. */
@@ -104,7 +104,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
       positive: ['PodScheduled', 'Initialized', 'ContainersReady', 'PodReadyToStartContainers'],
       negative: ['DisruptionTarget'],
     },
-    inapplicable: cell => inapplicableToPod(cell('node') !== '<none>', cell('status')),
+    unavailableActions: cell => getUnavailablePodActions(cell('node') !== '<none>', cell('status')),
     starter: podStarter,
     fieldSelectors: {
       'status.phase': ['Pending', 'Running', 'Succeeded', 'Failed', 'Unknown'],
@@ -125,8 +125,8 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     health: deploymentHealth,
     idleLabel: 'scaled to zero',
     conditions: { positive: ['Progressing'], negative: ['ReplicaFailure'] },
-    inapplicable: (_cell, health) => [
-      ...inapplicableWithoutPods(health),
+    unavailableActions: (_cell, health) => [
+      ...getActionsNeedingPods(health),
       ...(health?.state === 'degraded'
         ? []
         : ([health?.state === 'suspended' ? 'pause' : 'resume'] as const)),
@@ -136,8 +136,8 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   'apps/StatefulSet': {
     ...workload,
-    owns: [kinds.pod, kinds.volumeClaim, revision],
-    revisionKind: revision,
+    owns: [kinds.pod, kinds.volumeClaim, controllerRevision],
+    revisionKind: controllerRevision,
     operations: ['restart', 'rollBack', 'containers'],
     health: statefulSetHealth,
     idleLabel: 'scaled to zero',
@@ -146,8 +146,8 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   'apps/DaemonSet': {
     ...workload,
-    owns: [kinds.pod, revision],
-    revisionKind: revision,
+    owns: [kinds.pod, controllerRevision],
+    revisionKind: controllerRevision,
     idleLabel: 'no matching nodes',
     operations: ['restart', 'rollBack', 'containers'],
     health: daemonSetHealth,
@@ -161,7 +161,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     health: jobHealth,
     rowHealth: jobRowHealth,
     conditions: { positive: ['Complete', 'SuccessCriteriaMet'], negative: ['FailureTarget'] },
-    inapplicable: cell =>
+    unavailableActions: cell =>
       cell('status') === 'Suspended'
         ? ['suspend', 'shell']
         : /^(Complete|Failed)$/.test(cell('status'))
@@ -179,7 +179,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     operations: ['trigger', 'suspend', 'unsuspend', 'containers'],
     health: job => suspendHealth(at(job, 'spec', 'suspend') === true),
     rowHealth: cell => suspendHealth(cell('suspend') === 'True'),
-    inapplicable: cell => [cell('suspend') === 'True' ? 'suspend' : 'unsuspend'],
+    unavailableActions: cell => [cell('suspend') === 'True' ? 'suspend' : 'unsuspend'],
     idleLabel: 'scheduled',
     ageColumns: ['last schedule'],
     starter: cronJobStarter,
@@ -219,7 +219,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   'discovery.k8s.io/EndpointSlice': {
     navGroup: 'Networking',
-    health: sliceHealth,
+    health: endpointSliceHealth,
   },
   'networking.k8s.io/Ingress': {
     navGroup: 'Networking',
@@ -316,7 +316,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     streams: ['debug'],
     health: nodeHealth,
     conditions: { negative: nodeProblems },
-    inapplicable: cell => [cell('status').includes('SchedulingDisabled') ? 'cordon' : 'uncordon'],
+    unavailableActions: cell => [cell('status').includes('SchedulingDisabled') ? 'cordon' : 'uncordon'],
     fieldSelectors: { 'spec.unschedulable': ['true', 'false'] },
   },
   '/Namespace': {
@@ -392,7 +392,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     health: signingRequestHealth,
     operations: ['approve', 'deny'],
     conditions: { positive: ['Approved'], negative: ['Denied'] },
-    inapplicable: cell => (/Approved|Denied/.test(cell('condition')) ? ['approve', 'deny'] : []),
+    unavailableActions: cell => (/Approved|Denied/.test(cell('condition')) ? ['approve', 'deny'] : []),
     fieldSelectors: {
       'spec.signerName': [
         'kubernetes.io/kube-apiserver-client',

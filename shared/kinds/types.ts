@@ -93,7 +93,7 @@ export interface KindEntry {
   readonly operations?: readonly KindOperation[]
   readonly streams?: readonly StreamActionId[]
   /** The actions that do not apply to a list row in its current state. */
-  readonly inapplicable?: (cell: CellText, health: Health | undefined) => readonly ActionId[]
+  readonly unavailableActions?: (cell: CellText, health: Health | undefined) => readonly ActionId[]
   /** Lowercase names of Table columns that contain ages although their type is not `date`. */
   readonly ageColumns?: readonly string[]
   /**

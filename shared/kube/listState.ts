@@ -55,11 +55,11 @@ export function toStrictSourceNote(kind: string, list: ObjectListState): SourceN
 }
 
 /** Returns a message for each source that is stale, unreadable or still loading. */
-export function sourceGaps(notes: readonly SourceNote[]): readonly string[] {
-  const gaps = notes.filter(({ state }) => state !== 'live')
+export function getSourceWarnings(notes: readonly SourceNote[]): readonly string[] {
+  const incomplete = notes.filter(({ state }) => state !== 'live')
   return [
     ...new Set(
-      gaps.map(({ kind, error }) => error?.message ?? `Could not load the current ${kind} objects.`),
+      incomplete.map(({ kind, error }) => error?.message ?? `Could not load the current ${kind} objects.`),
     ),
   ]
 }

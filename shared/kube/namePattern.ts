@@ -3,14 +3,15 @@ export function matchesName(pattern: string, name: string): boolean {
   if (pattern === '*') return true
   if (!/[*?]/.test(pattern)) return pattern === name
   const [glob, text] = [[...pattern], [...name]]
-  let [p, n, star, resume] = [0, 0, -1, 0]
-  while (n < text.length) {
-    if (glob[p] === '*') [star, resume, p] = [p, n, p + 1]
-    else if (glob[p] === '?' || glob[p] === text[n]) [p, n] = [p + 1, n + 1]
-    else if (star < 0) return false
-    else [p, n, resume] = [star + 1, resume + 1, resume + 1]
+  let [globIndex, textIndex, starIndex, retryIndex] = [0, 0, -1, 0]
+  while (textIndex < text.length) {
+    if (glob[globIndex] === '*') [starIndex, retryIndex, globIndex] = [globIndex, textIndex, globIndex + 1]
+    else if (glob[globIndex] === '?' || glob[globIndex] === text[textIndex])
+      [globIndex, textIndex] = [globIndex + 1, textIndex + 1]
+    else if (starIndex < 0) return false
+    else [globIndex, textIndex, retryIndex] = [starIndex + 1, retryIndex + 1, retryIndex + 1]
   }
-  return glob.slice(p).every(character => character === '*')
+  return glob.slice(globIndex).every(character => character === '*')
 }
 
 /**

@@ -24,9 +24,9 @@ export const serviceAccountGroups = (namespace: string): readonly string[] => [
  * groups only if `groups` is empty. Source: apiserver, pkg/endpoints/filters/impersonation.
  */
 export function withImplicitGroups(username: string, groups: readonly string[] = []): User {
-  const account = parseServiceAccountUsername(username)
+  const serviceAccount = parseServiceAccountUsername(username)
   const baseGroups =
-    account !== null && groups.length === 0 ? serviceAccountGroups(account.namespace) : groups
+    serviceAccount !== null && groups.length === 0 ? serviceAccountGroups(serviceAccount.namespace) : groups
   const isAnonymous = username === 'system:anonymous' || groups.includes('system:unauthenticated')
   return {
     username,

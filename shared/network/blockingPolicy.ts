@@ -1,11 +1,11 @@
 /** A network policy that definitely blocks a proxy from reaching a Service. */
 import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
-import { allowedPeers } from './checks.ts'
+import { getAllowedPeers } from './checks.ts'
 import type { NetworkModel } from './model.ts'
 import type { Direction } from './policies.ts'
 import { formatPorts, portRange, toPorts } from './ports.ts'
 import { overlaps, unionAll } from './ranges.ts'
-import { explain, serviceTargets, type Target } from './reachability.ts'
+import { checkReachability, getServiceTargets, type Target } from './reachability.ts'
 import type { NetworkRef } from './refs.ts'
 
 export interface BlockingPolicy {
@@ -35,7 +35,7 @@ export function findBlockingPolicy(
 ): BlockingPolicy | null {
   const namedPort = listAt(service, 'spec', 'ports').find(entry => at(entry, 'name') === port)
   const portNumber = at(namedPort, 'port') ?? port ?? 0
-  const backends = serviceTargets(model, service, portRange('TCP', portNumber, portNumber) ?? [])
+  const backends = getServiceTargets(model, service, portRange('TCP', portNumber, portNumber) ?? [])
   if (typeof backends === 'string' || model.policies.some(({ problems }) => problems.length > 0)) return null
   const peers = proxies.length > 0 ? proxies : [{ ref: null, endpoints: model.external() }]
   const sources = peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports: [] })))
@@ -43,8 +43,8 @@ export function findBlockingPolicy(
     const policies = model.policiesFor('ingress', backend.endpoint)
     const rulePorts = policies.flatMap(({ rules }) => rules.ingress ?? []).flatMap(({ ports }) => ports)
     const ports = unionAll([backend.ports, ...meshPorts.filter(([start = 0n]) => rulePorts.includes(start))])
-    if (proxies.length === 0 && allowedPeers(policies, backend.endpoint, ports).length > 0) return null
-    if (explain(model, sources, [{ ...backend, ports }]).verdict !== 'denied') return null
+    if (proxies.length === 0 && getAllowedPeers(policies, backend.endpoint, ports).length > 0) return null
+    if (checkReachability(model, sources, [{ ...backend, ports }]).verdict !== 'denied') return null
   }
   const [[source], [target]] = [sources, backends]
   if (source === undefined || target === undefined) return null

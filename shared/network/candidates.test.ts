@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { candidateTargets } from './candidates.ts'
-import { externalPeers, namespaceMatrix, reachOf, sharesNode } from './connections.ts'
+import { createTargetFinder } from './candidates.ts'
+import { buildNamespaceMatrix, getExternalPeers, reachOf, sharesNode } from './connections.ts'
 import { NetworkModel } from './model.ts'
-import { workloadFacts } from './workloads.ts'
+import { toWorkloadInfo } from './workloads.ts'
 
 const range = (length: number): readonly number[] => Array.from({ length }, (_, index) => index)
 const app = (index: number) => ({ matchLabels: { app: `app${index}` } })
@@ -43,8 +43,8 @@ it.each([
     [clusterPolicy(0, { tier: 'Baseline', ingress: [{ action: 'Deny', from: [{ namespaces: {} }] }] })],
   ],
 ])('evaluates at most one target per workload if %s isolates them', (_name, objects) => {
-  const model = new NetworkModel({ objects, workloads: range(100).map(n => workloadFacts(pod(n))) })
-  expect(model.workloads.flatMap(candidateTargets(model, model.workloads)).length).toBeLessThan(100)
+  const model = new NetworkModel({ objects, workloads: range(100).map(n => toWorkloadInfo(pod(n))) })
+  expect(model.workloads.flatMap(createTargetFinder(model, model.workloads)).length).toBeLessThan(100)
 })
 
 function randomModel(seed: number): NetworkModel {
@@ -88,16 +88,16 @@ function randomModel(seed: number): NetworkModel {
   const workloads = range(12).map(n =>
     pod(n, { hostNetwork: randomInt(12) === 0 }, pick(undefined, undefined, '')),
   )
-  return new NetworkModel({ objects, workloads: workloads.map(workloadFacts) })
+  return new NetworkModel({ objects, workloads: workloads.map(toWorkloadInfo) })
 }
 
 it('counts the same pairs as evaluating every pair, for random policies', () => {
   let skipped = 0
   for (const seed of range(150)) {
     const model = randomModel(seed + 1)
-    const { namespaces, cells } = namespaceMatrix(model)
+    const { namespaces, cells } = buildNamespaceMatrix(model)
     const groups = namespaces.map(name =>
-      name === '' ? externalPeers(model) : model.workloads.filter(({ ref }) => ref.namespace === name),
+      name === '' ? getExternalPeers(model) : model.workloads.filter(({ ref }) => ref.namespace === name),
     )
     const expected = groups.map(sources =>
       groups.map(targets => {
@@ -112,7 +112,7 @@ it('counts the same pairs as evaluating every pair, for random policies', () => 
       }),
     )
     expect(cells, `seed ${seed + 1}`).toEqual(expected)
-    skipped += 12 * 12 - model.workloads.flatMap(candidateTargets(model, model.workloads)).length
+    skipped += 12 * 12 - model.workloads.flatMap(createTargetFinder(model, model.workloads)).length
   }
   expect(skipped).toBeGreaterThan(1000)
 })

@@ -3,19 +3,19 @@
  * connections.
  */
 import type { Endpoint } from './matching.ts'
-import { cached, type NetworkModel, type Peer } from './model.ts'
+import { getOrCreate, type NetworkModel, type Peer } from './model.ts'
 
 /**
  * Returns a function that lists the indexes in `to` that a source might reach, in ascending order. All other
  * targets are denied on every port.
  */
-export function candidateTargets(
+export function createTargetFinder(
   model: NetworkModel,
   to: readonly Peer[],
 ): (source: Peer) => readonly number[] {
-  const all = to.map((_, position) => position)
+  const allIndexes = to.map((_, position) => position)
   const positions = new Map(to.flatMap((peer, position) => peer.endpoints.map(item => [item, position])))
-  const external = all.filter(position => to[position]?.ref === null)
+  const external = allIndexes.filter(position => to[position]?.ref === null)
   const unrestricted: number[] = []
   const bySource = new Map<Endpoint, number[]>()
   for (const [position, { endpoints }] of to.entries()) {
@@ -23,19 +23,21 @@ export function candidateTargets(
     if (sources.includes(null)) unrestricted.push(position)
     else
       for (const item of sources)
-        for (const source of item ?? []) cached(bySource, source, () => []).push(position)
+        for (const source of item ?? []) getOrCreate(bySource, source, () => []).push(position)
   }
-  const targetsOf = (source: Endpoint): readonly number[] => {
-    const byEgress = model.possiblePeers('egress', source)
-    const byIngress = bySource.get(source) ?? []
-    return byEgress !== null && byEgress.length < byIngress.length + unrestricted.length
-      ? external.concat(byEgress.flatMap(target => positions.get(target) ?? []))
-      : unrestricted.concat(byIngress)
+  const findCandidates = (source: Endpoint): readonly number[] => {
+    const egressTargets = model.possiblePeers('egress', source)
+    const ingressTargets = bySource.get(source) ?? []
+    return egressTargets !== null && egressTargets.length < ingressTargets.length + unrestricted.length
+      ? external.concat(egressTargets.flatMap(target => positions.get(target) ?? []))
+      : unrestricted.concat(ingressTargets)
   }
   return ({ ref, endpoints }) => {
-    if (ref === null) return all
-    const candidates = endpoints.map(targetsOf)
-    return candidates.some(({ length }) => length > all.length / 2) ? all : sortedUnique(candidates.flat())
+    if (ref === null) return allIndexes
+    const candidates = endpoints.map(findCandidates)
+    return candidates.some(({ length }) => length > allIndexes.length / 2)
+      ? allIndexes
+      : sortedUnique(candidates.flat())
   }
 }
 

@@ -5,7 +5,7 @@ import type { NetworkModel } from './model.ts'
 import type { NetworkPolicy, PeerSelector } from './policies.ts'
 import { formatPorts, portRange, toPorts } from './ports.ts'
 import { overlaps, type Ranges } from './ranges.ts'
-import { isHeadless, serviceTargets, type Target } from './reachability.ts'
+import { getServiceTargets, isHeadless, type Target } from './reachability.ts'
 import { type NetworkRef, refId } from './refs.ts'
 
 export interface NetworkProblem {
@@ -23,7 +23,7 @@ export interface WebhookService {
   readonly port: number
 }
 
-export function networkProblems(
+export function findNetworkProblems(
   model: NetworkModel,
   webhooks: readonly WebhookService[],
 ): readonly NetworkProblem[] {
@@ -43,7 +43,7 @@ export function networkProblems(
     for (const error of errors) add('malformed', ref, error)
     if (model.select(subject, tier).length === 0) add('selectsNothing', ref, 'The policy selects no Pods.')
   }
-  const dns = dnsTargets(model)
+  const dns = getDnsTargets(model)
   // A resolver outside the cluster, such as a cache on the node, also counts.
   const resolvers = [...dns, ...model.external().map(endpoint => ({ endpoint, ports: dnsPort }))]
   for (const workload of model.workloads)
@@ -66,9 +66,9 @@ export function networkProblems(
         )
     }
   for (const { webhook, ...service } of webhooks)
-    for (const { peer, endpoint, ports } of webhookTargets(model, service)) {
+    for (const { peer, endpoint, ports } of getWebhookTargets(model, service)) {
       const policies = model.policiesFor('ingress', endpoint)
-      const peers = allowedPeers(policies, endpoint, ports)
+      const peers = getAllowedPeers(policies, endpoint, ports)
       if (endpoint.pod?.isHostNetwork || peers.some(selector => couldBeApiServer(model, selector))) continue
       const message =
         peers.length === 0
@@ -77,13 +77,13 @@ export function networkProblems(
       for (const { ref } of policies.filter(({ tier }) => tier === 'namespace'))
         add(peers.length === 0 ? 'blocksWebhook' : 'podsOnly', ref, message, peer.ref)
     }
-  for (const { policy, message, workload } of servicePortRules(model))
+  for (const { policy, message, workload } of findServicePortErrors(model))
     add('servicePort', policy, message, workload)
   return [...problems.values()]
 }
 
 /** Finds ingress rules that mistakenly allow a Service's `port` instead of its `targetPort`. */
-function* servicePortRules(model: NetworkModel) {
+function* findServicePortErrors(model: NetworkModel) {
   const policyNamespaces = new Set(model.policies.map(({ ref }) => ref.namespace))
   for (const service of model.services.filter(({ metadata }) =>
     policyNamespaces.has(metadata.namespace ?? ''),
@@ -91,16 +91,16 @@ function* servicePortRules(model: NetworkModel) {
     for (const entry of listAt(service, 'spec', 'ports')) {
       const port = at(entry, 'port')
       if ((at(entry, 'targetPort') ?? port) === port || isHeadless(service)) continue
-      const exposed = portRange(textAt(entry, 'protocol') || 'TCP', port, port) ?? []
-      const targets = serviceTargets(model, service, exposed)
+      const servicePort = portRange(textAt(entry, 'protocol') || 'TCP', port, port) ?? []
+      const targets = getServiceTargets(model, service, servicePort)
       for (const { peer, endpoint, ports } of typeof targets === 'string' ? [] : targets) {
         const policies = model.policiesFor('ingress', endpoint)
-        if (allowedPeers(policies, endpoint, ports).length > 0) continue
+        if (getAllowedPeers(policies, endpoint, ports).length > 0) continue
         for (const { ref, rules } of policies.filter(({ tier }) => tier === 'namespace'))
-          for (const rule of rules.ingress?.filter(candidate => overlaps(candidate.ports, exposed)) ?? [])
+          for (const rule of rules.ingress?.filter(candidate => overlaps(candidate.ports, servicePort)) ?? [])
             yield {
               policy: ref,
-              message: `${rule.field} allows ${formatPorts(toPorts(exposed))}, the port of Service ${service.metadata.name}. Policies apply to the Pods’ port, ${formatPorts(toPorts(ports))}.`,
+              message: `${rule.field} allows ${formatPorts(toPorts(servicePort))}, the port of Service ${service.metadata.name}. Policies apply to the Pods’ port, ${formatPorts(toPorts(ports))}.`,
               workload: peer.ref,
             }
       }
@@ -108,7 +108,7 @@ function* servicePortRules(model: NetworkModel) {
 }
 
 /** The peers of the ingress rules that allow one of the ports. */
-export function allowedPeers(
+export function getAllowedPeers(
   policies: readonly NetworkPolicy[],
   { pod }: Target['endpoint'],
   ports: Ranges,
@@ -133,20 +133,20 @@ function couldBeApiServer(model: NetworkModel, selector: PeerSelector): boolean 
 
 const dnsPort: Ranges = portRange('UDP', 53, 53) ?? []
 
-function webhookTargets(model: NetworkModel, target: Omit<WebhookService, 'webhook'>): readonly Target[] {
+function getWebhookTargets(model: NetworkModel, target: Omit<WebhookService, 'webhook'>): readonly Target[] {
   const { namespace, name, port } = target
   const ports = portRange('TCP', port, port) ?? []
   const service = model.services.find(
     ({ metadata }) => metadata.namespace === namespace && metadata.name === name,
   )
-  const targets = service === undefined ? [] : serviceTargets(model, service, ports)
+  const targets = service === undefined ? [] : getServiceTargets(model, service, ports)
   return typeof targets === 'string' ? [] : targets
 }
 
 /** The Pods behind every Service on UDP port 53. */
-function dnsTargets(model: NetworkModel): readonly Target[] {
+function getDnsTargets(model: NetworkModel): readonly Target[] {
   return model.services.flatMap(service => {
-    const targets = serviceTargets(model, service, dnsPort)
+    const targets = getServiceTargets(model, service, dnsPort)
     return typeof targets === 'string' ? [] : targets
   })
 }

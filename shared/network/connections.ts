@@ -1,9 +1,9 @@
 /** Lists and summarizes connections, in forms that can be sent as JSON. */
 import { toCidrs } from './addresses.ts'
-import { candidateTargets, sortedUnique } from './candidates.ts'
+import { createTargetFinder, sortedUnique } from './candidates.ts'
 import type { Outcome } from './decide.ts'
 import { onSameNode } from './matching.ts'
-import { cached, type NetworkModel, type Peer, type Workload } from './model.ts'
+import { getOrCreate, type NetworkModel, type Peer, type Workload } from './model.ts'
 import { allPorts, type Ports, toPorts } from './ports.ts'
 import { covers, intersect, type Ranges, subtract, union } from './ranges.ts'
 import { type NetworkRef, refId } from './refs.ts'
@@ -25,7 +25,7 @@ export interface ConnectionFilter {
   readonly ports?: Ranges | undefined
 }
 
-export function externalPeers(model: NetworkModel, addresses?: Ranges): readonly Peer[] {
+export function getExternalPeers(model: NetworkModel, addresses?: Ranges): readonly Peer[] {
   return model.external(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] }))
 }
 
@@ -35,18 +35,18 @@ export function peerId({ ref, endpoints }: Peer): string {
 }
 
 /** Every connection with an allowed or uncertain port. A workload's traffic to itself is left out. */
-export function* connections(model: NetworkModel, filter: ConnectionFilter = {}): Generator<Connection> {
-  const allPeers = [...model.workloads, ...externalPeers(model)]
+export function* listConnections(model: NetworkModel, filter: ConnectionFilter = {}): Generator<Connection> {
+  const allPeers = [...model.workloads, ...getExternalPeers(model)]
   const { from = allPeers, to = allPeers, ports = allPorts } = filter
-  const converted = new Map<Outcome, Pick<Connection, 'ports' | 'uncertain'> | false>()
+  const portsCache = new Map<Outcome, Pick<Connection, 'ports' | 'uncertain'> | false>()
   const getPorts = (outcome: Outcome) =>
-    cached(converted, outcome, () => {
+    getOrCreate(portsCache, outcome, () => {
       const [allowed, uncertain] = [intersect(outcome.allowed, ports), intersect(outcome.uncertain, ports)]
       return (
         allowed.length + uncertain.length > 0 && { ports: toPorts(allowed), uncertain: toPorts(uncertain) }
       )
     })
-  for (const { source, target, result } of pairs(from, to, candidateTargets(model, to), (a, b) =>
+  for (const { source, target, result } of evaluatePairs(from, to, createTargetFinder(model, to), (a, b) =>
     getPorts(model.connection(a, b)),
   ))
     yield { from: source, to: target, ...result }
@@ -56,13 +56,13 @@ export function* connections(model: NetworkModel, filter: ConnectionFilter = {})
  * Evaluates each source and target pair, and skips those for which `evaluate` returns false. External address
  * ranges with the same result are merged into CIDR blocks.
  */
-function* pairs<Result>(
+function* evaluatePairs<Result>(
   from: readonly Peer[],
   to: readonly Peer[],
-  candidates: (source: Peer) => readonly number[],
+  getCandidates: (source: Peer) => readonly number[],
   evaluate: (source: Peer, target: Peer) => Result | false,
 ): Generator<{ readonly source: PeerRef; readonly target: PeerRef; readonly result: Result }> {
-  function* blocks(
+  function* mergeIntoCidrs(
     peers: readonly Peer[],
     evaluatePeer: (peer: Peer) => Result | false,
   ): Generator<[PeerRef, Result]> {
@@ -80,18 +80,18 @@ function* pairs<Result>(
   ]
   for (const source of from) {
     if (source.ref === null) continue
-    for (const position of candidates(source)) {
+    for (const position of getCandidates(source)) {
       const target = to[position]
       if (target === undefined || target.ref === null || target === source) continue
       const result = evaluate(source, target)
       if (result !== false) yield { source: source.ref, target: target.ref, result }
     }
-    for (const [target, result] of blocks(externalTo, peer => evaluate(source, peer)))
+    for (const [target, result] of mergeIntoCidrs(externalTo, peer => evaluate(source, peer)))
       yield { source: source.ref, target, result }
   }
   for (const target of to)
     if (target.ref !== null)
-      for (const [source, result] of blocks(externalFrom, peer => evaluate(peer, target)))
+      for (const [source, result] of mergeIntoCidrs(externalFrom, peer => evaluate(peer, target)))
         yield { source, target: target.ref, result }
 }
 
@@ -122,14 +122,14 @@ export interface NamespaceMatrix {
 /**
  * Summarizes connectivity between namespaces. If `isComplete` is false, every pair is reported as unknown.
  */
-export function namespaceMatrix(model: NetworkModel, isComplete = true): NamespaceMatrix {
+export function buildNamespaceMatrix(model: NetworkModel, isComplete = true): NamespaceMatrix {
   const groups = Map.groupBy(model.workloads, ({ ref }) => ref.namespace)
   const namespaces = [...[...groups.keys()].sort(), '']
-  const peers = namespaces.map(namespace => groups.get(namespace) ?? externalPeers(model))
-  const reaches = new Map<Outcome, Reach>()
+  const peers = namespaces.map(namespace => groups.get(namespace) ?? getExternalPeers(model))
+  const reachCache = new Map<Outcome, Reach>()
   const targets = peers.flatMap((group, column) => group.map(peer => ({ peer, column })))
-  const candidates = candidateTargets(model, peers.flat())
-  const row = (sources: readonly Peer[]): readonly Record<Reach, number>[] => {
+  const getCandidates = createTargetFinder(model, peers.flat())
+  const buildRow = (sources: readonly Peer[]): readonly Record<Reach, number>[] => {
     const isExternal = sources[0]?.ref === null
     // Every pair starts as denied. Policies do not apply between external addresses.
     const cells = peers.map(group => {
@@ -138,18 +138,18 @@ export function namespaceMatrix(model: NetworkModel, isComplete = true): Namespa
     })
     if (!isComplete) return cells.map(cell => ({ ...cell, none: 0, unknown: cell.none }))
     for (const source of sources)
-      for (const position of candidates(source)) {
+      for (const position of getCandidates(source)) {
         const target = targets[position]
         const counts = target && cells[target.column]
         if (target === undefined || counts === undefined || (isExternal && target.peer.ref === null)) continue
         const outcome = model.connection(source, target.peer)
         counts.none--
-        const reach = reaches.get(outcome) ?? cached(reaches, outcome, () => reachOf(outcome))
+        const reach = reachCache.get(outcome) ?? getOrCreate(reachCache, outcome, () => reachOf(outcome))
         counts[reach === 'none' && sharesNode(source, target.peer) ? 'some' : reach]++
       }
     return cells
   }
-  return { namespaces, cells: peers.map(row) }
+  return { namespaces, cells: peers.map(buildRow) }
 }
 
 export interface ConnectionChange {
@@ -164,20 +164,20 @@ export interface ConnectionChange {
 type PortChange = Omit<ConnectionChange, 'from' | 'to'>
 
 /** The connections that differ between two models of the same workloads. */
-export function* changedConnections(before: NetworkModel, after: NetworkModel): Generator<ConnectionChange> {
+export function* diffConnections(before: NetworkModel, after: NetworkModel): Generator<ConnectionChange> {
   const beforeById = new Map(before.workloads.map(workload => [refId(workload.ref), workload]))
-  const counterpart = new Map<Peer, Peer>(
+  const oldPeers = new Map<Peer, Peer>(
     after.workloads.map((workload: Workload) => [workload, beforeById.get(refId(workload.ref)) ?? workload]),
   )
   const external = before
     .external(union(before.addressSpace, after.addressSpace))
-    .flatMap(({ addresses }) => externalPeers(after, addresses))
+    .flatMap(({ addresses }) => getExternalPeers(after, addresses))
   const changes = new Map<Outcome, Map<Outcome, PortChange | false>>()
   const getChange = (source: Peer, target: Peer) => {
-    const old = before.connection(counterpart.get(source) ?? source, counterpart.get(target) ?? target)
+    const old = before.connection(oldPeers.get(source) ?? source, oldPeers.get(target) ?? target)
     const current = after.connection(source, target)
-    return cached(
-      cached(changes, old, () => new Map()),
+    return getOrCreate(
+      getOrCreate(changes, old, () => new Map()),
       current,
       () =>
         `${old.allowed} ${old.uncertain}` !== `${current.allowed} ${current.uncertain}` && {
@@ -188,15 +188,22 @@ export function* changedConnections(before: NetworkModel, after: NetworkModel): 
     )
   }
   const allPeers = [...after.workloads, ...external]
-  const oldCandidates = candidateTargets(
+  const oldCandidates = createTargetFinder(
     before,
-    allPeers.map(peer => counterpart.get(peer) ?? peer),
+    allPeers.map(peer => oldPeers.get(peer) ?? peer),
   )
-  const newCandidates = candidateTargets(after, allPeers)
-  const candidates = (source: Peer): readonly number[] => {
-    const both = [oldCandidates(counterpart.get(source) ?? source), newCandidates(source)]
-    return both.find(({ length }) => length === allPeers.length) ?? sortedUnique(both.flat())
+  const newCandidates = createTargetFinder(after, allPeers)
+  const getCandidates = (source: Peer): readonly number[] => {
+    const candidateLists = [oldCandidates(oldPeers.get(source) ?? source), newCandidates(source)]
+    return (
+      candidateLists.find(({ length }) => length === allPeers.length) ?? sortedUnique(candidateLists.flat())
+    )
   }
-  for (const { source, target, result } of pairs<PortChange>(allPeers, allPeers, candidates, getChange))
+  for (const { source, target, result } of evaluatePairs<PortChange>(
+    allPeers,
+    allPeers,
+    getCandidates,
+    getChange,
+  ))
     yield { from: source, to: target, ...result }
 }

@@ -3,7 +3,7 @@ import { definiteMatch, type Match, noMatch } from './matching.ts'
 import type { Action, NetworkPolicy, NetworkRule, Tier } from './policies.ts'
 import { allPorts } from './ports.ts'
 import { intersect, type Ranges, subtract, union, unionAll } from './ranges.ts'
-import type { PodFacts } from './workloads.ts'
+import type { PodNetworkInfo } from './workloads.ts'
 
 /**
  * A policy that applies to a Pod. `subjectMatch` is whether the policy selects that Pod, and each rule's
@@ -40,35 +40,38 @@ const tieMessage = 'Another policy has the same priority, so the network plugin 
  * Lists the allow, deny and pass decisions in evaluation order, each with the ports it covers. A port can be
  * both allowed and denied if a match is uncertain. `policies` must be sorted by priority.
  */
-export function possibleSteps(
+export function getPossibleSteps(
   policies: readonly AppliedPolicy[],
-  destination: PodFacts | null,
+  destination: PodNetworkInfo | null,
 ): readonly Step[] {
   const steps: Step[] = []
-  const ofTier = (tier: Tier): readonly AppliedPolicy[] =>
+  const filterByTier = (tier: Tier): readonly AppliedPolicy[] =>
     policies.filter(({ policy }) => policy.tier === tier)
-  let remaining = applyOrderedTier(ofTier('admin'), allPorts, destination, steps)
-  remaining = applyNamespaceTier(ofTier('namespace'), remaining, destination, steps)
-  remaining = applyOrderedTier(ofTier('baseline'), remaining, destination, steps)
+  let remaining = applyOrderedTier(filterByTier('admin'), allPorts, destination, steps)
+  remaining = applyNamespaceTier(filterByTier('namespace'), remaining, destination, steps)
+  remaining = applyOrderedTier(filterByTier('baseline'), remaining, destination, steps)
   steps.push({ action: 'allow', ports: remaining, policies: [], rule: null, uncertainty: '' })
   return steps.filter(({ ports }) => ports.length > 0)
 }
 
-export function evaluatePolicies(policies: readonly AppliedPolicy[], destination: PodFacts | null): Outcome {
-  const portsWith = (action: Action, steps: readonly Step[]): Ranges =>
+export function evaluatePolicies(
+  policies: readonly AppliedPolicy[],
+  destination: PodNetworkInfo | null,
+): Outcome {
+  const getPortsForAction = (action: Action, steps: readonly Step[]): Ranges =>
     unionAll(steps.filter(step => step.action === action).map(({ ports }) => ports))
-  const steps = possibleSteps(policies, destination)
-  const uncertain = intersect(portsWith('allow', steps), portsWith('deny', steps))
-  if (uncertain.length === 0) return { allowed: portsWith('allow', steps), uncertain }
+  const steps = getPossibleSteps(policies, destination)
+  const uncertain = intersect(getPortsForAction('allow', steps), getPortsForAction('deny', steps))
+  if (uncertain.length === 0) return { allowed: getPortsForAction('allow', steps), uncertain }
   // Evaluate again with each uncertain match set to its most likely result. List order breaks priority ties.
-  const likely = policies
+  const resolvedPolicies = policies
     .filter(({ selects }) => selects.matches)
     .map(({ policy, rules }, priority) => ({
       policy: { ...policy, priority },
       selects: definiteMatch,
       rules: rules.map(({ rule, match }) => ({ rule, match: match.matches ? definiteMatch : noMatch })),
     }))
-  return { allowed: portsWith('allow', possibleSteps(likely, destination)), uncertain }
+  return { allowed: getPortsForAction('allow', getPossibleSteps(resolvedPolicies, destination)), uncertain }
 }
 
 /**
@@ -78,7 +81,7 @@ export function evaluatePolicies(policies: readonly AppliedPolicy[], destination
 function applyRules(
   { policy, selects, rules }: AppliedPolicy,
   remaining: Ranges,
-  destination: PodFacts | null,
+  destination: PodNetworkInfo | null,
   steps: Step[],
 ): Ranges {
   let matched: Ranges = []
@@ -97,7 +100,10 @@ function applyRules(
   return selects === definiteMatch ? matched : []
 }
 
-export function resolveRulePorts({ ports, namedPorts }: NetworkRule, destination: PodFacts | null): Ranges {
+export function resolveRulePorts(
+  { ports, namedPorts }: NetworkRule,
+  destination: PodNetworkInfo | null,
+): Ranges {
   const named = (destination?.ports ?? []).filter(port =>
     namedPorts.some(
       ({ name, protocol }) => name === port.name && (protocol === '' || protocol === port.protocol),
@@ -110,11 +116,11 @@ export function resolveRulePorts({ ports, namedPorts }: NetworkRule, destination
 function applyOrderedTier(
   policies: readonly AppliedPolicy[],
   inputPorts: Ranges,
-  destination: PodFacts | null,
+  destination: PodNetworkInfo | null,
   steps: Step[],
 ): Ranges {
   let remaining = inputPorts
-  let passed: Ranges = []
+  let passedPorts: Ranges = []
   for (const priority of new Set(policies.map(({ policy }) => policy.priority))) {
     const prioritySteps: Step[] = []
     const samePriority = policies.filter(({ policy }) => policy.priority === priority)
@@ -130,10 +136,10 @@ function applyOrderedTier(
           intersect(other.ports, step.ports).length > 0,
       )
       steps.push(isTied ? { ...step, uncertainty: tieMessage } : step)
-      if (step.action === 'pass') passed = union(passed, step.ports)
+      if (step.action === 'pass') passedPorts = union(passedPorts, step.ports)
     }
   }
-  return union(remaining, passed)
+  return union(remaining, passedPorts)
 }
 
 /**
@@ -143,7 +149,7 @@ function applyOrderedTier(
 function applyNamespaceTier(
   policies: readonly AppliedPolicy[],
   remaining: Ranges,
-  destination: PodFacts | null,
+  destination: PodNetworkInfo | null,
   steps: Step[],
 ): Ranges {
   if (policies.length === 0) return remaining

@@ -2,20 +2,20 @@ import type { LabelSelector, Labels } from '#shared/kube/index.ts'
 import { type Endpoint, matchPeer, noMatch } from './matching.ts'
 import type { PeerSelector, Tier } from './policies.ts'
 
-type ByLabel = Map<string, Endpoint[]>
+type LabelIndex = Map<string, Endpoint[]>
 
 /** Finds the Pods that a selector matches without testing every Pod. */
 export class EndpointIndex {
   readonly #all: readonly Endpoint[]
-  readonly #byPodLabel: ByLabel = new Map()
-  readonly #byNamespaceLabel: ByLabel = new Map()
-  readonly #matching = new Map<string, readonly Endpoint[]>()
+  readonly #byPodLabel: LabelIndex = new Map()
+  readonly #byNamespaceLabel: LabelIndex = new Map()
+  readonly #matchCache = new Map<string, readonly Endpoint[]>()
 
   constructor(endpoints: readonly Endpoint[]) {
     this.#all = endpoints
     for (const endpoint of endpoints) {
-      add(this.#byPodLabel, endpoint.pod?.labels ?? {}, endpoint)
-      add(this.#byNamespaceLabel, endpoint.namespaceLabels, endpoint)
+      addToIndex(this.#byPodLabel, endpoint.pod?.labels ?? {}, endpoint)
+      addToIndex(this.#byNamespaceLabel, endpoint.namespaceLabels, endpoint)
     }
   }
 
@@ -26,16 +26,16 @@ export class EndpointIndex {
   matching(selector: PeerSelector, tier: Tier): readonly Endpoint[] {
     const key = JSON.stringify([selector, tier])
     const found =
-      this.#matching.get(key) ??
-      this.#narrow(selector).filter(endpoint => matchPeer(selector, tier, endpoint) !== noMatch)
-    this.#matching.set(key, found)
+      this.#matchCache.get(key) ??
+      this.#findCandidates(selector).filter(endpoint => matchPeer(selector, tier, endpoint) !== noMatch)
+    this.#matchCache.set(key, found)
     return found
   }
 
   /** The endpoints that satisfy the most selective `in` requirement. */
-  #narrow(selector: PeerSelector): readonly Endpoint[] {
+  #findCandidates(selector: PeerSelector): readonly Endpoint[] {
     if (selector.type !== 'pods') return this.#all
-    const lookUp = (index: ByLabel, requirements: LabelSelector): readonly (readonly Endpoint[])[][] =>
+    const lookUp = (index: LabelIndex, requirements: LabelSelector): readonly (readonly Endpoint[])[][] =>
       requirements
         .filter(({ operator }) => operator === 'in')
         .map(({ key, values }) => [...new Set(values)].map(value => index.get(labelId(key, value)) ?? []))
@@ -52,7 +52,7 @@ export class EndpointIndex {
 
 const labelId = (key: string, value: string): string => `${key}\n${value}`
 
-function add(index: ByLabel, labels: Labels, endpoint: Endpoint): void {
+function addToIndex(index: LabelIndex, labels: Labels, endpoint: Endpoint): void {
   for (const [key, value] of Object.entries(labels)) {
     const endpoints = index.get(labelId(key, value)) ?? []
     endpoints.push(endpoint)

@@ -2,7 +2,7 @@ import { type Labels, matchesLabels } from '#shared/kube/index.ts'
 import { allIpv4, allIpv6, privateAddresses } from './addresses.ts'
 import type { NetworkRule, PeerSelector, Tier } from './policies.ts'
 import { covers, intersect, overlaps, type Ranges } from './ranges.ts'
-import type { PodFacts } from './workloads.ts'
+import type { PodNetworkInfo } from './workloads.ts'
 
 /**
  * The source or destination of a connection: either external addresses, or a group of Pods that no policy
@@ -11,7 +11,7 @@ import type { PodFacts } from './workloads.ts'
 export interface Endpoint {
   readonly addresses: Ranges
   /** Null for external addresses. */
-  readonly pod: PodFacts | null
+  readonly pod: PodNetworkInfo | null
   /** A cache key that is the same for Pods with the same named ports. */
   readonly portsKey: string
   readonly namespace: string

@@ -1,7 +1,7 @@
 import { type KindName, kindOf } from '#shared/kinds/index.ts'
 import { at, type KubeObject, type Labels, parseApiVersion, textsAt } from '#shared/kube/index.ts'
 import { allIpv4, allIpv6 } from './addresses.ts'
-import { type AppliedPolicy, evaluatePolicies, type Outcome, possibleSteps, type Step } from './decide.ts'
+import { type AppliedPolicy, evaluatePolicies, getPossibleSteps, type Outcome, type Step } from './decide.ts'
 import { EndpointIndex } from './endpointIndex.ts'
 import { definiteMatch, type Endpoint, type Match, matchPeer, matchRule, noMatch } from './matching.ts'
 import {
@@ -15,7 +15,7 @@ import {
 import { allPorts } from './ports.ts'
 import { intersect, overlaps, pairsOf, type Ranges, subtract, union, unionAll } from './ranges.ts'
 import { type NetworkRef, refId, refOf } from './refs.ts'
-import { groupWorkloads, portsKey, type WorkloadFacts } from './workloads.ts'
+import { groupWorkloads, portsKey, type WorkloadInfo } from './workloads.ts'
 
 export const policyKinds = [
   { group: 'networking.k8s.io', kind: 'NetworkPolicy' },
@@ -39,7 +39,7 @@ export function isUnevaluatedKind({ group, kind }: KindName): boolean {
 export interface NetworkInput {
   /** Namespaces, Services, and objects of `policyKinds` and unevaluated kinds. Others are ignored. */
   readonly objects: readonly KubeObject[]
-  readonly workloads: readonly WorkloadFacts[]
+  readonly workloads: readonly WorkloadInfo[]
 }
 
 /** A workload, or a range of external addresses if `ref` is null. */
@@ -61,7 +61,7 @@ interface OutcomeTree {
   outcome?: Outcome
 }
 
-interface Subject {
+interface EndpointPolicies {
   readonly policies: readonly Pick<AppliedPolicy, 'policy' | 'selects'>[]
   readonly rules: readonly {
     readonly rule: NetworkRule
@@ -86,21 +86,24 @@ export class NetworkModel {
   readonly policies: readonly NetworkPolicy[]
   readonly workloads: readonly Workload[]
   /** All Pods and workloads, before they are grouped by top-level owner. */
-  readonly facts: readonly WorkloadFacts[]
+  readonly facts: readonly WorkloadInfo[]
   readonly services: readonly KubeObject[]
   /** Objects that may affect the results but are not evaluated. */
   readonly unevaluated: readonly NetworkRef[]
   /** All IPv4 addresses, plus all IPv6 addresses if a policy or Pod uses IPv6. */
   readonly addressSpace: Ranges
-  readonly #bounds: readonly bigint[]
+  readonly #addressBounds: readonly bigint[]
   readonly #index: EndpointIndex
   readonly #workloadByEndpoint: ReadonlyMap<Endpoint, Workload>
-  readonly #onHostNetwork: readonly Endpoint[]
+  readonly #hostNetworkEndpoints: readonly Endpoint[]
   /** The policies that may select each endpoint, sorted by priority. */
   readonly #policiesByEndpoint = new Map<Endpoint, NetworkPolicy[]>()
-  readonly #subjects = { ingress: new Map<Endpoint, Subject>(), egress: new Map<Endpoint, Subject>() }
-  readonly #sharedSubjects = new Map<string, Subject>()
-  readonly #indexes = new Map<Endpoint, number>()
+  readonly #policyCache = {
+    ingress: new Map<Endpoint, EndpointPolicies>(),
+    egress: new Map<Endpoint, EndpointPolicies>(),
+  }
+  readonly #sharedPolicyCache = new Map<string, EndpointPolicies>()
+  readonly #endpointIds = new Map<Endpoint, number>()
   readonly #matches = new Map<NetworkRule, Match[]>()
   readonly #outcomes = new Map<string, Outcome>([[`${allPorts} `, allowAll]])
   readonly #combined = new Map<Outcome, Map<Outcome, Outcome>>()
@@ -141,22 +144,24 @@ export class NetworkModel {
       }
     })
     const blocks = selectors.flatMap(item => (item.type === 'addresses' ? [item.addresses] : []))
-    const used = [
+    const usedAddresses = [
       ...blocks,
       ...this.workloads.flatMap(({ endpoints }) => endpoints.map(({ addresses }) => addresses)),
     ]
-    this.addressSpace = used.some(item => overlaps(item, allIpv6)) ? union(allIpv4, allIpv6) : allIpv4
-    this.#bounds = [...new Set(blocks.flat())].sort((a, b) => (a < b ? -1 : 1))
+    this.addressSpace = usedAddresses.some(item => overlaps(item, allIpv6))
+      ? union(allIpv4, allIpv6)
+      : allIpv4
+    this.#addressBounds = [...new Set(blocks.flat())].sort((a, b) => (a < b ? -1 : 1))
     this.#workloadByEndpoint = new Map(
       this.workloads.flatMap(item => item.endpoints.map(endpoint => [endpoint, item])),
     )
     const endpoints = [...this.#workloadByEndpoint.keys()]
     this.#index = new EndpointIndex(endpoints)
-    this.#onHostNetwork = endpoints.filter(({ pod }) => pod?.isHostNetwork)
+    this.#hostNetworkEndpoints = endpoints.filter(({ pod }) => pod?.isHostNetwork)
     for (const policy of this.policies)
       for (const endpoint of this.#index.matching(policy.subject, policy.tier))
         if (policy.ref.namespace === '' || policy.ref.namespace === endpoint.namespace)
-          cached(this.#policiesByEndpoint, endpoint, () => []).push(policy)
+          getOrCreate(this.#policiesByEndpoint, endpoint, () => []).push(policy)
   }
 
   /** The endpoints of workloads that a selector matches or may match. */
@@ -175,8 +180,9 @@ export class NetworkModel {
    * few Pods for the list to be useful.
    */
   possiblePeers(direction: Direction, endpoint: Endpoint): readonly Endpoint[] | null {
-    const subject = this.#subject(direction, endpoint)
-    if (subject.possiblePeers === undefined) subject.possiblePeers = this.#possiblePeers(direction, subject)
+    const subject = this.#getEndpointPolicies(direction, endpoint)
+    if (subject.possiblePeers === undefined)
+      subject.possiblePeers = this.#findPossiblePeers(direction, subject)
     return subject.possiblePeers
   }
 
@@ -184,7 +190,10 @@ export class NetworkModel {
    * Collects the Pods that specific rules match. Returns null if traffic can be allowed without matching a
    * specific rule.
    */
-  #possiblePeers(direction: Direction, { policies, rules }: Subject): readonly Endpoint[] | null {
+  #findPossiblePeers(
+    direction: Direction,
+    { policies, rules }: EndpointPolicies,
+  ): readonly Endpoint[] | null {
     const catchAll = rules.map(({ rule }) => rule).filter(({ peers }) => peers.some(matchesEveryPod))
     if (catchAll.some(({ namedPorts }) => namedPorts.length > 0)) return null
     const applied = policies.map(entry => ({
@@ -196,18 +205,18 @@ export class NetworkModel {
     }))
     const { allowed, uncertain } = evaluatePolicies(applied, null)
     if (allowed.length + uncertain.length > 0) return null
-    const found = rules
+    const matchedEndpoints = rules
       .filter(({ rule }) => !catchAll.includes(rule))
       .flatMap(({ rule, tier }) => rule.peers.map(peer => this.#index.matching(peer, tier)))
-    if (found.some(({ length }) => length > this.#workloadByEndpoint.size / 2)) return null
+    if (matchedEndpoints.some(({ length }) => length > this.#workloadByEndpoint.size / 2)) return null
     // Always include host-network Pods: their matches are uncertain, and they reach their node's Pods.
-    return [...new Set([...found.flat(), ...this.#onHostNetwork])]
+    return [...new Set([...matchedEndpoints.flat(), ...this.#hostNetworkEndpoints])]
   }
 
   /** Splits external addresses into ranges that each rule matches either fully or not at all. */
   external(addresses: Ranges = this.addressSpace): readonly Endpoint[] {
     return pairsOf(addresses).flatMap(([start, end]) => {
-      const starts = [start, ...this.#bounds.filter(bound => bound > start && bound < end)]
+      const starts = [start, ...this.#addressBounds.filter(bound => bound > start && bound < end)]
       return starts.map((first, index) => ({
         addresses: [first, starts[index + 1] ?? end],
         pod: null,
@@ -226,7 +235,7 @@ export class NetworkModel {
     let result: Outcome | undefined
     for (const source of from.endpoints)
       for (const target of to.endpoints) {
-        const outcome = this.between(source, target)
+        const outcome = this.evaluateEndpoints(source, target)
         if (result !== undefined && result !== outcome) {
           const allowed = union(result.allowed, outcome.allowed)
           const differing = subtract(allowed, intersect(result.allowed, outcome.allowed))
@@ -240,7 +249,7 @@ export class NetworkModel {
   }
 
   /** Both the source's egress and the target's ingress must allow a port. */
-  between(source: Endpoint, target: Endpoint): Outcome {
+  evaluateEndpoints(source: Endpoint, target: Endpoint): Outcome {
     const egress = this.outcome('egress', source, target)
     const ingress = this.outcome('ingress', target, source)
     if (egress === allowAll || ingress === allowAll) return egress === allowAll ? ingress : egress
@@ -252,22 +261,22 @@ export class NetworkModel {
 
   /** Returns the policy decisions for the ingress or egress traffic between `subject` and `other`. */
   steps(direction: Direction, subject: Endpoint, other: Endpoint): readonly Step[] {
-    return possibleSteps(
-      this.#applied(direction, subject, other),
+    return getPossibleSteps(
+      this.#getAppliedPolicies(direction, subject, other),
       (direction === 'egress' ? other : subject).pod,
     )
   }
 
   /** The policies that select, or may select, an endpoint for a direction. */
   policiesFor(direction: Direction, endpoint: Endpoint): readonly NetworkPolicy[] {
-    return this.#subject(direction, endpoint).policies.map(({ policy }) => policy)
+    return this.#getEndpointPolicies(direction, endpoint).policies.map(({ policy }) => policy)
   }
 
   /** Returns the ports that the ingress or egress policies of `endpoint` allow for `other`. */
   outcome(direction: Direction, endpoint: Endpoint, other: Endpoint): Outcome {
-    const { policies, rules, hasNamedPorts, tree } = this.#subject(direction, endpoint)
+    const { policies, rules, hasNamedPorts, tree } = this.#getEndpointPolicies(direction, endpoint)
     if (policies.length === 0) return allowAll
-    const index = this.#indexes.get(other) ?? store(this.#indexes, other, this.#indexes.size)
+    const index = this.#endpointIds.get(other) ?? store(this.#endpointIds, other, this.#endpointIds.size)
     let node = tree
     for (const { rule, tier, matches } of rules) {
       matches[index] ??= matchRule(rule, tier, other)
@@ -276,12 +285,12 @@ export class NetworkModel {
     }
     const { pod, portsKey } = direction === 'egress' ? other : endpoint
     if (hasNamedPorts) node = node.next.get(portsKey) ?? store(node.next, portsKey, newTree())
-    node.outcome ??= this.#intern(evaluatePolicies(this.#applied(direction, endpoint, other), pod))
+    node.outcome ??= this.#intern(evaluatePolicies(this.#getAppliedPolicies(direction, endpoint, other), pod))
     return node.outcome
   }
 
-  #applied(direction: Direction, endpoint: Endpoint, other: Endpoint): readonly AppliedPolicy[] {
-    return this.#subject(direction, endpoint).policies.map(({ policy, selects }) => ({
+  #getAppliedPolicies(direction: Direction, endpoint: Endpoint, other: Endpoint): readonly AppliedPolicy[] {
+    return this.#getEndpointPolicies(direction, endpoint).policies.map(({ policy, selects }) => ({
       policy,
       selects,
       rules: (policy.rules[direction] ?? []).map(rule => ({
@@ -291,8 +300,8 @@ export class NetworkModel {
     }))
   }
 
-  #subject(direction: Direction, endpoint: Endpoint): Subject {
-    const existing = this.#subjects[direction].get(endpoint)
+  #getEndpointPolicies(direction: Direction, endpoint: Endpoint): EndpointPolicies {
+    const existing = this.#policyCache[direction].get(endpoint)
     if (existing !== undefined) return existing
     const policies = (this.#policiesByEndpoint.get(endpoint) ?? [])
       .filter(({ rules }) => rules[direction] !== null)
@@ -301,7 +310,7 @@ export class NetworkModel {
       (policy.rules[direction] ?? []).map(rule => ({
         rule,
         tier: policy.tier,
-        matches: cached(this.#matches, rule, () => []),
+        matches: getOrCreate(this.#matches, rule, () => []),
       })),
     )
     // Endpoints that are selected by the same policies share one cache entry.
@@ -309,17 +318,17 @@ export class NetworkModel {
       direction,
       ...policies.map(({ policy, selects }) => refId(policy.ref) + selects.uncertainty),
     ].join('\n')
-    const subject = cached(this.#sharedSubjects, key, () => ({
+    const subject = getOrCreate(this.#sharedPolicyCache, key, () => ({
       policies,
       rules,
       hasNamedPorts: rules.some(({ rule }) => rule.namedPorts.length > 0),
       tree: newTree(),
     }))
-    return store(this.#subjects[direction], endpoint, subject)
+    return store(this.#policyCache[direction], endpoint, subject)
   }
 
   #intern(outcome: Outcome): Outcome {
-    return cached(this.#outcomes, `${outcome.allowed} ${outcome.uncertain}`, () => outcome)
+    return getOrCreate(this.#outcomes, `${outcome.allowed} ${outcome.uncertain}`, () => outcome)
   }
 }
 
@@ -337,7 +346,7 @@ function intersectOutcomes(a: Outcome, b: Outcome): Outcome {
   }
 }
 
-export function cached<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
+export function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
   return map.get(key) ?? store(map, key, create())
 }
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { parseBlock, toCidrs } from './addresses.ts'
-import { networkProblems } from './checks.ts'
-import { changedConnections, namespaceMatrix } from './connections.ts'
+import { findNetworkProblems } from './checks.ts'
+import { buildNamespaceMatrix, diffConnections } from './connections.ts'
 import { NetworkModel } from './model.ts'
 import { formatPorts, portRange } from './ports.ts'
 import { intersect, subtract, union } from './ranges.ts'
-import { explain, findTargets } from './reachability.ts'
-import { workloadFacts } from './workloads.ts'
+import { findTargets, checkReachability as traceConnection } from './reachability.ts'
+import { toWorkloadInfo } from './workloads.ts'
 
 const object = (apiVersion: string, kind: string, id: string, rest: object) => {
   const [name = '', namespace] = id.split('/').reverse()
@@ -38,7 +38,7 @@ const pods = [pod('a/web', { ip: '10.0.0.1' }), pod('b/db', { ip: '10.0.0.2' })]
 const isolateDb = policy('b/deny', { podSelector: {} })
 
 function createModel(objects: ReturnType<typeof object>[], workloads = pods) {
-  return new NetworkModel({ objects, workloads: workloads.map(workloadFacts) })
+  return new NetworkModel({ objects, workloads: workloads.map(toWorkloadInfo) })
 }
 
 function checkReachability(
@@ -51,7 +51,7 @@ function checkReachability(
     findTargets(model, to, portRange('TCP', port, port) ?? []),
   ]
   if (typeof sources === 'string' || typeof targets === 'string') throw new Error(String(targets))
-  return explain(model, sources, targets)
+  return traceConnection(model, sources, targets)
 }
 
 it('combines ranges like sets', () => {
@@ -215,7 +215,7 @@ it.each([
   clusterPolicy('p', 'Admin', 1, { ingress: [{ action: 'Deny', from: [{ future: {} }] }] }),
 ])('reports a malformed policy and returns an unknown verdict: %j', malformed => {
   expect(checkReachability([malformed]).verdict).toBe('unknown')
-  expect(networkProblems(createModel([malformed]), [])).toMatchObject([
+  expect(findNetworkProblems(createModel([malformed]), [])).toMatchObject([
     { check: 'malformed', message: expect.stringMatching(/^spec\./) },
   ])
 })
@@ -224,10 +224,10 @@ it('counts connections by namespace and lists added and removed connections', ()
   const after = createModel([
     policy('b/p', { ingress: [{ from: [{ namespaceSelector: {} }], ports: [{ port: 80 }] }] }),
   ])
-  const { namespaces, cells } = namespaceMatrix(after)
+  const { namespaces, cells } = buildNamespaceMatrix(after)
   expect(namespaces).toEqual(['a', 'b', ''])
   expect([cells[0]?.[1], cells[1]?.[0], cells[2]?.[1]]).toMatchObject([{ some: 1 }, { all: 1 }, { none: 1 }])
-  const changes = [...changedConnections(createModel([isolateDb]), after)]
+  const changes = [...diffConnections(createModel([isolateDb]), after)]
   expect(
     changes.map(({ from, to, gained, lost }) => [from, to, formatPorts(gained), formatPorts(lost)]),
   ).toMatchObject([[{ name: 'web' }, { name: 'db' }, 'TCP 80', 'None']])
@@ -236,8 +236,8 @@ it('counts connections by namespace and lists added and removed connections', ()
 describe('checks', () => {
   const checks = (
     objects: ReturnType<typeof object>[],
-    webhooks: Parameters<typeof networkProblems>[1] = [],
-  ) => networkProblems(createModel(objects), webhooks).map(({ check }) => check)
+    webhooks: Parameters<typeof findNetworkProblems>[1] = [],
+  ) => findNetworkProblems(createModel(objects), webhooks).map(({ check }) => check)
 
   it('finds a policy that selects nothing', () => {
     expect(checks([policy('a/p', { podSelector: { matchLabels: { app: 'db' } } })])).toEqual([
@@ -270,7 +270,7 @@ describe('checks', () => {
     const backend = service('b/db', 'db', { port: 80, targetPort })
     const allow = (...ports: number[]) =>
       policy('b/p', { ingress: [{ ports: ports.map(port => ({ port })) }] })
-    expect(networkProblems(createModel([backend, allow(80)]), [])).toMatchObject([
+    expect(findNetworkProblems(createModel([backend, allow(80)]), [])).toMatchObject([
       {
         message:
           'spec.ingress[0] allows TCP 80, the port of Service db. Policies apply to the Pods’ port, TCP 8080.',

@@ -79,20 +79,20 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
     isNamespaced ? 'spec.podSelector' : 'spec.subject',
     () =>
       isNamespaced
-        ? namespacedPeer({ podSelector: at(spec, 'podSelector') ?? {} }, ref.namespace)
-        : clusterPeer(at(spec, 'subject')),
+        ? readNamespacedPeer({ podSelector: at(spec, 'podSelector') ?? {} }, ref.namespace)
+        : readClusterPeer(at(spec, 'subject')),
     { type: 'malformed' },
   )
-  const unknownKey = unknownField(spec, ['podSelector', 'policyTypes', ...directions])
-  const isolated = isNamespaced
+  const unknownKey = findUnknownField(spec, ['podSelector', 'policyTypes', ...directions])
+  const policyTypes = isNamespaced
     ? tryRead(
         `spec.${unknownKey ?? 'policyTypes'}`,
-        () => (unknownKey === undefined ? isolatedDirections(spec) : fail('unknown field')),
+        () => (unknownKey === undefined ? readPolicyTypes(spec) : fail('unknown field')),
         null,
       )
     : directions
   const readRules = (direction: Direction): readonly NetworkRule[] | null => {
-    if (isolated !== null && !isolated.includes(direction)) return null
+    if (policyTypes !== null && !policyTypes.includes(direction)) return null
     // A value that is not a list becomes one malformed rule.
     const rawRules = at(spec, direction) ?? []
     return (Array.isArray(rawRules) ? rawRules : ['']).flatMap((rule: unknown, index) => {
@@ -120,7 +120,7 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
     ref,
     tier: isNamespaced ? 'namespace' : isBaseline ? 'baseline' : 'admin',
     priority: numberAt(spec, 'priority') ?? Number.MAX_SAFE_INTEGER,
-    subject: isolated === null ? { type: 'malformed' } : subject,
+    subject: policyTypes === null ? { type: 'malformed' } : subject,
     rules: { ingress: readRules('ingress'), egress: readRules('egress') },
     problems,
   }
@@ -129,7 +129,7 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
 const directions: readonly string[] = ['ingress', 'egress']
 
 /** Without `policyTypes`, a policy isolates ingress, and egress if it has egress rules. */
-function isolatedDirections(spec: unknown): readonly string[] {
+function readPolicyTypes(spec: unknown): readonly string[] {
   const types = readList(spec, 'policyTypes').map(type => stringOf(type).toLowerCase())
   if (!types.every(type => directions.includes(type))) fail('expected Ingress or Egress')
   if (types.length > 0) return types
@@ -154,21 +154,21 @@ function readRule(
   const portsKey = kind === 'ClusterNetworkPolicy' ? 'protocols' : 'ports'
   checkFields(rule, 'a rule', [peersKey, portsKey, ...(kind === 'NetworkPolicy' ? [] : ['name', 'action'])])
   const peers = readList(rule, peersKey)
-  const ports = readList(rule, portsKey).map(kind === 'NetworkPolicy' ? namespacedPort : clusterPort)
+  const ports = readList(rule, portsKey).map(kind === 'NetworkPolicy' ? readNamespacedPort : readClusterPort)
   const common = {
     name: textAt(rule, 'name'),
     ports: ports.length === 0 ? allPorts : unionAll(ports.flatMap(port => ('name' in port ? [] : [port]))),
     namedPorts: ports.flatMap(port => ('name' in port ? [port] : [])),
   }
   if (kind === 'NetworkPolicy') {
-    const selectors = peers.map(peer => namespacedPeer(peer, namespace))
+    const selectors = peers.map(peer => readNamespacedPeer(peer, namespace))
     return { ...common, action: 'allow', peers: peers.length === 0 ? [{ type: 'any' }] : selectors }
   }
   const action = actions.get(textAt(rule, 'action')) ?? fail(`unknown action "${textAt(rule, 'action')}"`)
   return {
     ...common,
     action,
-    peers: peers.length === 0 ? fail('the rule has no peers') : peers.map(clusterPeer),
+    peers: peers.length === 0 ? fail('the rule has no peers') : peers.map(readClusterPeer),
   }
 }
 
@@ -177,13 +177,13 @@ function readList(parent: unknown, key: string): readonly unknown[] {
   return Array.isArray(value) ? value : fail(`${key} must be a list`)
 }
 
-function unknownField(value: unknown, known: readonly string[]): string | undefined {
+function findUnknownField(value: unknown, known: readonly string[]): string | undefined {
   return Object.keys(fieldsOf(value)).find(key => !known.includes(key))
 }
 
 /** Ignoring a misspelled field would usually make a rule match more than its author meant. */
 function checkFields(value: unknown, description: string, known: readonly string[]): void {
-  const unknown = unknownField(value, known)
+  const unknown = findUnknownField(value, known)
   if (unknown !== undefined) fail(`${description} has no field "${unknown}"`)
 }
 
@@ -201,7 +201,7 @@ function readCidr(cidr: unknown): Ranges {
   return parseBlock(stringOf(cidr)) ?? fail(`"${stringOf(cidr)}" is not a CIDR block`)
 }
 
-function namespacedPeer(peer: unknown, namespace: string): PeerSelector {
+function readNamespacedPeer(peer: unknown, namespace: string): PeerSelector {
   const { ipBlock, namespaceSelector, podSelector } = fieldsOf(peer)
   checkFields(peer, 'a peer', ['ipBlock', 'namespaceSelector', 'podSelector'])
   checkFields(ipBlock, 'an ipBlock', ['cidr', 'except'])
@@ -221,7 +221,7 @@ function namespacedPeer(peer: unknown, namespace: string): PeerSelector {
   }
 }
 
-function clusterPeer(peer: unknown): PeerSelector {
+function readClusterPeer(peer: unknown): PeerSelector {
   if (isSet(peer, 'namespaces'))
     return { type: 'pods', namespaces: readSelector(at(peer, 'namespaces')), pods: [] }
   if (isSet(peer, 'pods'))
@@ -243,7 +243,7 @@ function readPorts(protocol: unknown, start: unknown, end: unknown): Ranges {
   )
 }
 
-function namespacedPort(entry: unknown): Ranges | NamedPort {
+function readNamespacedPort(entry: unknown): Ranges | NamedPort {
   const { protocol, port, endPort } = isMapping(entry) ? entry : fail('a port must be an object')
   checkFields(entry, 'a port', ['protocol', 'port', 'endPort'])
   if (typeof port === 'string' && /^\d+$/.test(port)) fail('a port number must not be quoted')
@@ -251,7 +251,7 @@ function namespacedPort(entry: unknown): Ranges | NamedPort {
   return readPorts(protocol, port, endPort ?? port)
 }
 
-function clusterPort(entry: unknown): Ranges | NamedPort {
+function readClusterPort(entry: unknown): Ranges | NamedPort {
   const name = textAt(entry, 'namedPort') || textAt(entry, 'destinationNamedPort')
   if (name !== '') return { name, protocol: '' }
   if (isSet(entry, 'portNumber') || isSet(entry, 'portRange')) {

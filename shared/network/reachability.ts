@@ -72,15 +72,14 @@ export function findTargets(
   const toTargets = (peers: readonly Peer[]): readonly Target[] =>
     peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports })))
   const addresses = parseBlock(text)
-  const name = addresses === null ? fullName(model, text) : ''
+  const name = addresses === null ? resolveName(model, text) : ''
   const isNamed = (ref: NetworkRef): boolean => refId(ref).toLowerCase() === name
   const isSingleIp = addresses !== null && (addresses[1] ?? 0n) - (addresses[0] ?? 0n) === 1n
   const service = model.services.find(
-    candidate =>
-      isNamed(refOf(candidate)) || (isSingleIp && overlaps(addresses, clusterAddresses(candidate))),
+    candidate => isNamed(refOf(candidate)) || (isSingleIp && overlaps(addresses, getClusterIps(candidate))),
   )
   if (service !== undefined)
-    return serviceTargets(model, service, ports, isHeadless(service) && !covers(ports, allPorts))
+    return getServiceTargets(model, service, ports, isHeadless(service) && !covers(ports, allPorts))
   const workloads = toTargets(model.workloads).filter(({ peer, endpoint }) =>
     addresses === null
       ? peer.ref !== null && isNamed(peer.ref)
@@ -94,7 +93,7 @@ export function findTargets(
   return `No single workload or Service matches ${text}. Use NAMESPACE/KIND/NAME, an address or a CIDR block.`
 }
 
-function clusterAddresses({ spec }: KubeObject): Ranges {
+function getClusterIps({ spec }: KubeObject): Ranges {
   const addresses = [at(spec, 'clusterIP'), ...listAt(spec, 'clusterIPs')]
   return unionAll(addresses.map(address => parseBlock(stringOf(address)) ?? []))
 }
@@ -103,7 +102,7 @@ function clusterAddresses({ spec }: KubeObject): Ranges {
  * Expands `NAME` or `NAMESPACE/NAME` to a full ID if it matches exactly one workload. Services are searched
  * if no workload matches.
  */
-function fullName(model: NetworkModel, text: string): string {
+function resolveName(model: NetworkModel, text: string): string {
   const filterByName = (refs: readonly NetworkRef[]): readonly NetworkRef[] =>
     refs.filter(({ namespace, name }) => text === name || text === `${namespace}/${name}`)
   const workloads = filterByName(model.workloads.map(({ ref }) => ref))
@@ -114,7 +113,7 @@ function fullName(model: NetworkModel, text: string): string {
 /** Clients of a headless Service connect directly to its Pods, so no port is translated. */
 export const isHeadless = (service: KubeObject): boolean => at(service, 'spec', 'clusterIP') === 'None'
 
-export function serviceTargets(
+export function getServiceTargets(
   model: NetworkModel,
   service: KubeObject,
   queriedPorts: Ranges,
@@ -132,10 +131,10 @@ export function serviceTargets(
     overlaps(queriedPorts, toPortRange(entry, at(entry, 'port'))),
   )
   if (!isPodPort && entries.length === 0) return `Service ${namespace}/${name} does not expose that port.`
-  const equalTo = (labels: readonly (readonly [string, string])[]): LabelSelector =>
+  const toSelector = (labels: readonly (readonly [string, string])[]): LabelSelector =>
     labels.map(([key, value]) => ({ key, operator: 'in', values: [value] }))
-  const namespaces = equalTo([['kubernetes.io/metadata.name', namespace]])
-  const selected = model.select({ type: 'pods', namespaces, pods: equalTo(selector) }, 'namespace')
+  const namespaces = toSelector([['kubernetes.io/metadata.name', namespace]])
+  const selected = model.select({ type: 'pods', namespaces, pods: toSelector(selector) }, 'namespace')
   const targets = selected.flatMap(({ peer, endpoint }): Target | [] => {
     if (endpoint.pod?.isFinished) return []
     if (isPodPort) return { peer, endpoint, ports: queriedPorts }
@@ -157,21 +156,23 @@ export function serviceTargets(
     : `Service ${namespace}/${name} selects no Pods that have its target port.`
 }
 
-export function explain(
+export function checkReachability(
   model: NetworkModel,
   sources: readonly Target[],
   targets: readonly Target[],
 ): ReachabilityResult {
   const paths = sources.flatMap(source =>
     targets.map((target): NetworkPath => {
-      const ends = [source.endpoint, target.endpoint] as const
+      const endpoints = [source.endpoint, target.endpoint] as const
       const { allowed, uncertain } =
-        onSameNode(...ends) === 'all' ? model.outcome('egress', ...ends) : model.between(...ends)
+        onSameNode(...endpoints) === 'all'
+          ? model.outcome('egress', ...endpoints)
+          : model.evaluateEndpoints(...endpoints)
       const allowedPorts = intersect(target.ports, subtract(allowed, uncertain))
       const isUncertain = overlaps(uncertain, target.ports)
       return withExemption(model, source, target, {
-        from: peerRef(source),
-        to: peerRef(target),
+        from: toPeerRef(source),
+        to: toPeerRef(target),
         verdict: covers(allowedPorts, target.ports)
           ? 'allowed'
           : allowedPorts.length > 0
@@ -180,8 +181,8 @@ export function explain(
               ? 'unknown'
               : 'denied',
         ports: toPorts(allowedPorts),
-        egress: decisions(model.steps('egress', source.endpoint, target.endpoint), target.ports),
-        ingress: decisions(model.steps('ingress', target.endpoint, source.endpoint), target.ports),
+        egress: toDecisions(model.steps('egress', source.endpoint, target.endpoint), target.ports),
+        ingress: toDecisions(model.steps('ingress', target.endpoint, source.endpoint), target.ports),
       })
     }),
   )
@@ -214,11 +215,11 @@ export function describeDecision({ action, policies, field }: Decision, isIncomp
   return { allow: 'allowed by', deny: 'denied by', pass: 'passed to the next tier by' }[action]
 }
 
-function peerRef({ peer, endpoint }: Target): PeerRef {
+function toPeerRef({ peer, endpoint }: Target): PeerRef {
   return peer.ref ?? { cidr: toCidrs(endpoint.addresses).join(', ') }
 }
 
-function decisions(steps: readonly Step[], queriedPorts: Ranges): readonly Decision[] {
+function toDecisions(steps: readonly Step[], queriedPorts: Ranges): readonly Decision[] {
   return steps
     .filter(({ ports }) => overlaps(ports, queriedPorts))
     .map(({ action, ports, policies, rule, uncertainty }) => ({

@@ -11,7 +11,7 @@ export interface ContainerPort {
   readonly port: Ranges
 }
 
-export interface PodFacts {
+export interface PodNetworkInfo {
   readonly labels: Labels
   readonly ports: readonly ContainerPort[]
   readonly isHostNetwork: boolean
@@ -23,16 +23,16 @@ export interface PodFacts {
 }
 
 /** The Pod or workload fields needed for reachability, retained instead of whole objects. */
-export interface WorkloadFacts {
+export interface WorkloadInfo {
   readonly ref: NetworkRef
   readonly owner: NetworkRef | null
   /** The Pod, or the template of a workload. */
-  readonly pod: PodFacts
+  readonly pod: PodNetworkInfo
   /** The labels that distinguish the Pods of a StatefulSet or an indexed Job. */
   readonly replicaLabels?: readonly Labels[] | undefined
 }
 
-export function workloadFacts(object: KubeObject): WorkloadFacts {
+export function toWorkloadInfo(object: KubeObject): WorkloadInfo {
   const ref = refOf(object)
   const owners = listAt(object, 'metadata', 'ownerReferences').filter(
     owner => textAt(owner, 'kind') !== 'Node',
@@ -64,20 +64,20 @@ export function workloadFacts(object: KubeObject): WorkloadFacts {
             name: textAt(owner, 'name'),
           },
     pod: {
-      labels: { ...controllerLabels(object), ...textsAt(template, 'metadata', 'labels') },
-      ports: containers.flatMap(container => listAt(container, 'ports').flatMap(containerPort)),
+      labels: { ...getControllerLabels(object), ...textsAt(template, 'metadata', 'labels') },
+      ports: containers.flatMap(container => listAt(container, 'ports').flatMap(readNamedPort)),
       isHostNetwork: at(template, 'spec', 'hostNetwork') === true,
       // A finished Pod's IP address may have been reassigned to another Pod.
       addresses: isFinished ? [] : addressesAt('podIP'),
       nodes: addressesAt('hostIP'),
       isFinished,
     },
-    replicaLabels: replicaLabels(object),
+    replicaLabels: getReplicaLabels(object),
   }
 }
 
 /** Returns the labels that controllers add to Pods. Generated values use an unmatchable placeholder. */
-function controllerLabels({ kind, metadata, spec }: KubeObject): Labels {
+function getControllerLabels({ kind, metadata, spec }: KubeObject): Labels {
   const generated = '(generated)'
   if (kind === 'Deployment') return { 'pod-template-hash': generated }
   if (kind === 'StatefulSet' || kind === 'DaemonSet') return { 'controller-revision-hash': generated }
@@ -91,7 +91,7 @@ function controllerLabels({ kind, metadata, spec }: KubeObject): Labels {
   }
 }
 
-function replicaLabels({ kind, metadata, spec }: KubeObject): readonly Labels[] | undefined {
+function getReplicaLabels({ kind, metadata, spec }: KubeObject): readonly Labels[] | undefined {
   if (kind !== 'StatefulSet' && at(spec, 'completionMode') !== 'Indexed') return undefined
   const length = Math.min(100, Math.max(1, numberAt(spec, 'replicas') ?? numberAt(spec, 'completions') ?? 1))
   return Array.from({ length }, (_, offset): Labels => {
@@ -102,7 +102,7 @@ function replicaLabels({ kind, metadata, spec }: KubeObject): readonly Labels[] 
   })
 }
 
-function containerPort(entry: unknown): readonly ContainerPort[] {
+function readNamedPort(entry: unknown): readonly ContainerPort[] {
   const [name, protocol] = [textAt(entry, 'name'), textAt(entry, 'protocol') || 'TCP']
   const number = at(entry, 'containerPort') ?? 0
   const port = portRange(protocol, number, number)
@@ -112,7 +112,7 @@ function containerPort(entry: unknown): readonly ContainerPort[] {
 export interface GroupedWorkload {
   readonly ref: NetworkRef
   /** Pods that no selector distinguishes share one entry, so most workloads have only one. */
-  readonly pods: readonly PodFacts[]
+  readonly pods: readonly PodNetworkInfo[]
 }
 
 /**
@@ -120,13 +120,13 @@ export interface GroupedWorkload {
  * @param labelKeys the label keys that any selector uses
  */
 export function groupWorkloads(
-  all: readonly WorkloadFacts[],
+  workloads: readonly WorkloadInfo[],
   labelKeys: ReadonlySet<string>,
 ): readonly GroupedWorkload[] {
-  const byId = new Map(all.map(facts => [refId(facts.ref), facts]))
-  const groups = new Map<string, { readonly ref: NetworkRef; readonly pods: Map<string, PodFacts> }>()
-  const add = (ref: NetworkRef, pod: PodFacts): void => {
-    const group = groups.get(refId(ref)) ?? { ref, pods: new Map<string, PodFacts>() }
+  const byId = new Map(workloads.map(workload => [refId(workload.ref), workload]))
+  const groups = new Map<string, { readonly ref: NetworkRef; readonly pods: Map<string, PodNetworkInfo> }>()
+  const add = (ref: NetworkRef, pod: PodNetworkInfo): void => {
+    const group = groups.get(refId(ref)) ?? { ref, pods: new Map<string, PodNetworkInfo>() }
     groups.set(refId(ref), group)
     const labels = Object.entries(pod.labels).filter(([key]) => labelKeys.has(key))
     const key = JSON.stringify([labels.sort(), portsKey(pod), pod.isHostNetwork, pod.isFinished])
@@ -134,37 +134,40 @@ export function groupWorkloads(
     const merged = { addresses: union(pod.addresses, addresses), nodes: union(pod.nodes, nodes) }
     group.pods.set(key, { ...pod, ...merged })
   }
-  for (const facts of all)
-    if (facts.ref.kind === 'Pod' && !facts.pod.isFinished) add(topOwner(facts, byId), facts.pod)
-  const withPods = new Set(groups.keys())
-  for (const facts of all) {
-    const isTop = facts.owner === null || !byId.has(refId(facts.owner))
-    const top = topOwner(facts, byId)
-    if (isTop && !withPods.has(refId(top)))
-      for (const replicaLabelSet of facts.replicaLabels ?? [{}])
-        add(top, { ...facts.pod, labels: { ...facts.pod.labels, ...replicaLabelSet } })
+  for (const workload of workloads)
+    if (workload.ref.kind === 'Pod' && !workload.pod.isFinished)
+      add(getTopOwner(workload, byId), workload.pod)
+  const idsWithPods = new Set(groups.keys())
+  for (const workload of workloads) {
+    const isTop = workload.owner === null || !byId.has(refId(workload.owner))
+    const top = getTopOwner(workload, byId)
+    if (isTop && !idsWithPods.has(refId(top)))
+      for (const replicaLabelSet of workload.replicaLabels ?? [{}])
+        add(top, { ...workload.pod, labels: { ...workload.pod.labels, ...replicaLabelSet } })
   }
   return [...groups]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([, { ref, pods }]) => ({ ref, pods: [...pods.values()] }))
 }
 
-export function portsKey({ ports }: PodFacts): string {
+export function portsKey({ ports }: PodNetworkInfo): string {
   return ports.map(({ name, port }) => `${name}:${port[0]}`).join()
 }
 
 /** Returns the top-level owner of the first Pod or workload that matches, or null if none matches. */
 export function findTopOwner(
-  all: readonly WorkloadFacts[],
+  workloads: readonly WorkloadInfo[],
   isNamed: (ref: NetworkRef) => boolean,
 ): NetworkRef | null {
-  const found = all.find(({ ref }) => isNamed(ref))
-  return found === undefined ? null : topOwner(found, new Map(all.map(facts => [refId(facts.ref), facts])))
+  const found = workloads.find(({ ref }) => isNamed(ref))
+  return found === undefined
+    ? null
+    : getTopOwner(found, new Map(workloads.map(workload => [refId(workload.ref), workload])))
 }
 
 /** The depth limit guards against ownership cycles. */
-function topOwner(facts: WorkloadFacts, byId: ReadonlyMap<string, WorkloadFacts>): NetworkRef {
-  let current = facts
+function getTopOwner(workload: WorkloadInfo, byId: ReadonlyMap<string, WorkloadInfo>): NetworkRef {
+  let current = workload
   for (let depth = 0; depth < 10 && current.owner !== null; depth++) {
     const owner = byId.get(refId(current.owner))
     if (owner === undefined) return current.owner

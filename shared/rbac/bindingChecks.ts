@@ -9,14 +9,14 @@ export interface BindingProblem {
 
 export interface KnownObjects {
   /** Whether the list that would contain this role was fully loaded. */
-  readonly hasReadRole: (role: RbacRef) => boolean
+  readonly isRoleListLoaded: (role: RbacRef) => boolean
   /** Returns null if the ServiceAccounts could not be read. */
-  readonly accountExists: (namespace: string, name: string) => boolean | null
+  readonly serviceAccountExists: (namespace: string, name: string) => boolean | null
 }
 
-export function bindingProblems(
+export function findBindingProblems(
   model: AccessModel,
-  { hasReadRole, accountExists }: KnownObjects,
+  { isRoleListLoaded, serviceAccountExists }: KnownObjects,
 ): readonly BindingProblem[] {
   const problems: BindingProblem[] = model.malformed.map(({ ref, field }) => ({
     check: 'malformed',
@@ -33,13 +33,13 @@ export function bindingProblems(
         message,
         isDefault: isDefault && (check !== 'anonymous' || role.name === 'system:public-info-viewer'),
       })
-    if (rules === null && hasReadRole(role))
+    if (rules === null && isRoleListLoaded(role))
       add(
         'missingRole',
         `${role.kind} ${role.name} does not exist. Anyone who can create it controls what this binding grants.`,
       )
     for (const { kind, name, namespace } of subjects) {
-      if (kind === 'ServiceAccount' && accountExists(namespace, name) === false)
+      if (kind === 'ServiceAccount' && serviceAccountExists(namespace, name) === false)
         add(
           'missingAccount',
           `ServiceAccount ${namespace}/${name} does not exist. An account created with that name gets ${role.kind} ${role.name}.`,

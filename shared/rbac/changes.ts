@@ -34,14 +34,14 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
 function createSubtractor(
   covers: (owned: Rules) => (rule: BoundRule) => boolean,
 ): (rules: Rules, owned: Rules) => Rules {
-  const byOwned = memoize((owned: Rules) => {
+  const getSubtractor = memoize((owned: Rules) => {
     const isCovered = covers(owned)
     return memoize((rules: Rules) => {
       const rest = rules.filter(rule => !isCovered(rule))
       return rest.length === rules.length ? rules : rest
     })
   })
-  return (rules, owned) => (rules.length === 0 ? rules : byOwned(owned)(rules))
+  return (rules, owned) => (rules.length === 0 ? rules : getSubtractor(owned)(rules))
 }
 
 function splitPermissions(rules: Rules): Rules {
@@ -54,7 +54,7 @@ function splitPermissions(rules: Rules): Rules {
  * Finds the permissions that bindings grant beyond those a user has in `model`. Many bindings share a role,
  * so each pair of roles is compared only once. Throws `TooManyPermissions` past the limit.
  */
-export function createGapFinder(
+export function createPermissionDiffer(
   model: AccessModel,
 ): (identity: Subject, bindings: readonly Binding[]) => readonly Binding[] {
   const serialize = memoize(({ rule }: BoundRule) => JSON.stringify(rule))
@@ -87,18 +87,18 @@ export function createGapFinder(
  * Lists the subjects whose permissions changed. A permission does not count as lost if the subject still has
  * it through a group such as `system:authenticated`.
  */
-export function changedPermissions(before: AccessModel, after: AccessModel): readonly PermissionChange[] {
+export function diffPermissions(before: AccessModel, after: AccessModel): readonly PermissionChange[] {
   let nextId = 0
   const idOfText = memoize((_text: string) => nextId++)
   const idOfRules = memoize((rules: Binding['rules']) => idOfText(JSON.stringify(rules)))
-  const byContent = ({ bindings }: AccessModel): ReadonlyMap<string, Binding> =>
+  const indexByContent = ({ bindings }: AccessModel): ReadonlyMap<string, Binding> =>
     new Map(
       bindings.map(binding => [
         JSON.stringify([binding.ref, binding.subjects, idOfRules(binding.rules)]),
         binding,
       ]),
     )
-  const [old, current] = [byContent(before), byContent(after)]
+  const [old, current] = [indexByContent(before), indexByContent(after)]
   const changes = new Map<string, { subject: RbacSubject; gained: Binding[]; lost: Binding[] }>()
   for (const [side, source, other] of [
     ['lost', old, current],
@@ -110,7 +110,10 @@ export function changedPermissions(before: AccessModel, after: AccessModel): rea
         changes.set(subjectKey(subject), change)
         change[side].push(binding)
       }
-  const [findMissingBefore, findMissingAfter] = [createGapFinder(before), createGapFinder(after)]
+  const [findMissingBefore, findMissingAfter] = [
+    createPermissionDiffer(before),
+    createPermissionDiffer(after),
+  ]
   return [...changes.values()].flatMap(({ subject, ...bindings }) => {
     const identity = identityOfSubject(subject)
     const [gained, lost] = [

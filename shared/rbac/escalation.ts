@@ -1,6 +1,6 @@
 /** Finds the shortest chain of steps by which each subject can become a cluster administrator. */
 import { newestMinor } from '#shared/kube/index.ts'
-import type { AccountUse, EscalationContext } from './escalationRules.ts'
+import type { EscalationContext, ServiceAccountUsage } from './escalationRules.ts'
 import { type Escalator, Escalators } from './escalators.ts'
 import { type AccessModel, type Binding, findGrant, type Grant, masters } from './model.ts'
 import {
@@ -33,41 +33,44 @@ export interface EscalationPath {
 }
 
 /** The Pods and token Secrets that belong to ServiceAccounts. A list is null if it could not be read. */
-export interface AccountUses {
-  readonly pods: readonly AccountUse[] | null
-  readonly tokens: readonly AccountUse[] | null
+export interface ServiceAccountUsages {
+  readonly pods: readonly ServiceAccountUsage[] | null
+  readonly tokens: readonly ServiceAccountUsage[] | null
 }
 
 /** A subject that has this permission cluster-wide is a cluster administrator. */
 const wildcardRequest = accessRequest('*', '*.*')
 
 /** Sorts default bindings last, so that user-created bindings are reported first. */
-const defaultsLast = (bindings: readonly Binding[]): readonly Binding[] =>
+const sortDefaultsLast = (bindings: readonly Binding[]): readonly Binding[] =>
   bindings.toSorted((a, b) => Number(a.isDefault) - Number(b.isDefault))
 
 /** @param minor the Kubernetes version, or null if it is unknown */
-export function escalationPaths(
+export function findEscalationPaths(
   model: AccessModel,
-  uses: AccountUses,
+  usages: ServiceAccountUsages,
   minor: number | null = newestMinor,
 ): readonly EscalationPath[] {
   // Before AuthorizePodWebsocketUpgradeCreatePermission (1.35), `get` opens a WebSocket shell.
   const execVerbs = (minor ?? 0) < 35 ? ['create', 'get'] : ['create']
   const paths: EscalationPath[] = [{ subject: masters, steps: [], isDefault: true }]
   const unvisited = new Set<RbacSubject>()
-  for (const subject of candidates(model)) {
-    const admin = findGrant(defaultsLast(model.bindingsOf(identityOfSubject(subject), '')), wildcardRequest)
+  for (const subject of getCandidateSubjects(model)) {
+    const admin = findGrant(
+      sortDefaultsLast(model.bindingsOf(identityOfSubject(subject), '')),
+      wildcardRequest,
+    )
     if (admin === null) unvisited.add(subject)
     else paths.push({ subject, steps: [], isDefault: admin.isDefault })
   }
   const escalators = new Escalators(model, [...unvisited])
   const adminRoles = [...new Set(['cluster-admin', ...model.clusterRolesAllowing(wildcardRequest)])]
-  const [podsOf, tokensOf] = [usesByAccount(uses.pods), usesByAccount(uses.tokens)]
+  const [podsOf, tokensOf] = [indexByServiceAccount(usages.pods), indexByServiceAccount(usages.tokens)]
   // A breadth-first search backward from the administrators. The loop also visits the paths that it adds.
   for (const { subject: target, steps } of paths) {
-    const facts = { pods: podsOf(target), tokens: tokensOf(target), isAdmin: steps.length === 0 }
-    const context = { ...facts, adminRoles, execVerbs }
-    for (const escalator of escalators.getCandidates(target, facts)) {
+    const targetInfo = { pods: podsOf(target), tokens: tokensOf(target), isAdmin: steps.length === 0 }
+    const context = { ...targetInfo, adminRoles, execVerbs }
+    for (const escalator of escalators.getCandidates(target, targetInfo)) {
       const { subject } = escalator
       const step = unvisited.has(subject) ? findStep(model, escalator, target, context) : null
       if (step === null) continue
@@ -86,7 +89,7 @@ export function escalationPaths(
  * Returns all subjects that appear in bindings. For a `system:serviceaccounts` group, also adds the `default`
  * ServiceAccount as a representative member.
  */
-function candidates(model: AccessModel): readonly RbacSubject[] {
+function getCandidateSubjects(model: AccessModel): readonly RbacSubject[] {
   const subjects = model.subjects().flatMap((subject): readonly RbacSubject[] => {
     const match = subject.kind === 'Group' ? /^system:serviceaccounts(?::(.+))?$/.exec(subject.name) : null
     return match === null
@@ -98,7 +101,9 @@ function candidates(model: AccessModel): readonly RbacSubject[] {
   return [...byKey.values()]
 }
 
-function usesByAccount(all: readonly AccountUse[] | null): (subject: RbacSubject) => readonly AccountUse[] {
+function indexByServiceAccount(
+  all: readonly ServiceAccountUsage[] | null,
+): (subject: RbacSubject) => readonly ServiceAccountUsage[] {
   const byAccount = Map.groupBy(all ?? [], use => `${use.namespace}/${use.serviceAccount}`)
   return ({ namespace, name }) =>
     all === null
@@ -108,11 +113,11 @@ function usesByAccount(all: readonly AccountUse[] | null): (subject: RbacSubject
 
 function findStep(
   model: AccessModel,
-  { subject: from, identity, rules, impersonatesIn }: Escalator,
+  { subject: from, identity, rules, impersonationScopes }: Escalator,
   target: RbacSubject,
-  facts: Omit<EscalationContext, 'bindings' | 'impersonatesIn'>,
+  targetInfo: Omit<EscalationContext, 'bindings' | 'impersonationScopes'>,
 ): EscalationStep | null {
-  const bindings = defaultsLast(model.bindingsOf(identity, target.namespace))
+  const bindings = sortDefaultsLast(model.bindingsOf(identity, target.namespace))
   const grantFor = (request: AccessRequest): Grant | null =>
     findGrant(
       ['', target.namespace].includes(request.namespace)
@@ -120,13 +125,17 @@ function findStep(
         : model.bindingsOf(identity, request.namespace),
       request,
     )
-  const context = { ...facts, bindings, impersonatesIn }
-  const isKnown = ({ name }: AccountUse): boolean => name !== ''
-  const known = { ...context, pods: context.pods.filter(isKnown), tokens: context.tokens.filter(isKnown) }
+  const context = { ...targetInfo, bindings, impersonationScopes }
+  const isKnown = ({ name }: ServiceAccountUsage): boolean => name !== ''
+  const knownContext = {
+    ...context,
+    pods: context.pods.filter(isKnown),
+    tokens: context.tokens.filter(isKnown),
+  }
   const hasUnknown = ![...context.pods, ...context.tokens].every(isKnown)
-  for (const variant of hasUnknown ? [known, context] : [known])
-    for (const { id, summary, needs } of rules)
-      for (const requests of needs(target, variant)) {
+  for (const variant of hasUnknown ? [knownContext, context] : [knownContext])
+    for (const { id, summary, getRequirements } of rules)
+      for (const requests of getRequirements(target, variant)) {
         if (!requests.every(request => grantFor(request) !== null)) continue
         const permissions = requests.flatMap(request => {
           const grant = grantFor(request)

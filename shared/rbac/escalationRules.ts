@@ -3,7 +3,7 @@ import type { Binding } from './model.ts'
 import { type AccessRequest, type RbacSubject, accessRequest as request } from './subjects.ts'
 
 /** A running Pod, or a Secret of type `kubernetes.io/service-account-token`. */
-export interface AccountUse {
+export interface ServiceAccountUsage {
   readonly namespace: string
   readonly name: string
   readonly serviceAccount: string
@@ -13,12 +13,12 @@ export interface EscalationContext {
   /** The bindings of the subject that escalates, cluster-wide and in the target's namespace. */
   readonly bindings: readonly Binding[]
   /** The namespaces in which the subject may be able to impersonate. */
-  readonly impersonatesIn: readonly string[]
+  readonly impersonationScopes: readonly string[]
   /** The ClusterRoles that allow everything. */
   readonly adminRoles: readonly string[]
   /** The Pods and token Secrets of the target. A single entry without a name if they are unknown. */
-  readonly pods: readonly AccountUse[]
-  readonly tokens: readonly AccountUse[]
+  readonly pods: readonly ServiceAccountUsage[]
+  readonly tokens: readonly ServiceAccountUsage[]
   /** True if the target is a cluster administrator without further steps. */
   readonly isAdmin: boolean
   /** The verbs that allow exec and attach. */
@@ -38,7 +38,7 @@ export interface EscalationRule {
    * Returns the permission sets that allow escalating to `target`. The target `system:masters` means becoming
    * a cluster administrator.
    */
-  needs(target: RbacSubject, context: EscalationContext): Alternatives
+  getRequirements(target: RbacSubject, context: EscalationContext): Alternatives
 }
 
 const rbac = (resource: string): string => `${resource}.rbac.authorization.k8s.io`
@@ -61,8 +61,8 @@ const pluralOf = (resource: string): string => resource.split('.')[0] ?? ''
 
 const isMasters = ({ kind, name }: RbacSubject): boolean => kind === 'Group' && name === 'system:masters'
 
-const forAccounts =
-  (needs: EscalationRule['needs']): EscalationRule['needs'] =>
+const forServiceAccounts =
+  (needs: EscalationRule['getRequirements']): EscalationRule['getRequirements'] =>
   (target, context) =>
     target.kind === 'ServiceAccount' ? needs(target, context) : []
 
@@ -70,8 +70,10 @@ const forAccounts =
  * For escalations that take over a whole scope: the cluster if the target is `system:masters`, or the
  * namespace if it is a ServiceAccount.
  */
-const byScope =
-  (needs: (namespace: string, context: EscalationContext) => Alternatives): EscalationRule['needs'] =>
+const forTargetScope =
+  (
+    needs: (namespace: string, context: EscalationContext) => Alternatives,
+  ): EscalationRule['getRequirements'] =>
   (target, context) =>
     isMasters(target) || target.kind === 'ServiceAccount' ? needs(target.namespace, context) : []
 
@@ -94,7 +96,7 @@ function getResourceNames(
 }
 
 /** Returns the requests that can write a resource. Access to one existing object is enough. */
-function writeRequests(
+function getWriteRequests(
   resource: string,
   namespace: string,
   context: EscalationContext,
@@ -110,8 +112,8 @@ function writeRequests(
  * Returns the first object's name and those listed in the subject's `resourceNames`. RBAC treats all other
  * names the same, so they need no check.
  */
-function representativeNames(
-  uses: readonly AccountUse[],
+function getNamesToCheck(
+  uses: readonly ServiceAccountUsage[],
   { bindings }: EscalationContext,
 ): readonly string[] {
   if (uses.length < 2) return uses.map(({ name }) => name)
@@ -129,7 +131,7 @@ export const escalationRules: readonly EscalationRule[] = [
       verbs: ['bind', ...writeVerbs],
       resources: ['clusterroles', 'clusterrolebindings', 'rolebindings'],
     },
-    needs: byScope((namespace, { adminRoles }) =>
+    getRequirements: forTargetScope((namespace, { adminRoles }) =>
       [...adminRoles, ...(namespace === '' ? [] : ['admin', 'edit'])].flatMap(role =>
         writeVerbs.map(verb => [
           request('bind', rbac('clusterroles'), namespace, role),
@@ -142,7 +144,7 @@ export const escalationRules: readonly EscalationRule[] = [
     id: 'escalate',
     summary: 'add any permission to its own role',
     uses: { verbs: ['escalate'], resources: ['roles', 'clusterroles'] },
-    needs: byScope((namespace, { bindings }) =>
+    getRequirements: forTargetScope((namespace, { bindings }) =>
       bindings
         .filter(({ ref }) => ref.namespace === namespace)
         .flatMap(({ role }) => {
@@ -157,7 +159,7 @@ export const escalationRules: readonly EscalationRule[] = [
     id: 'impersonate',
     summary: 'impersonate',
     uses: { verbs: ['impersonate'], resources: ['users', 'groups', 'serviceaccounts'] },
-    needs({ kind, name, namespace }, context) {
+    getRequirements({ kind, name, namespace }, context) {
       if (kind !== 'Group')
         return [[request('impersonate', kind === 'User' ? 'users' : 'serviceaccounts', namespace, name)]]
       // A group can be impersonated only together with a user.
@@ -165,7 +167,7 @@ export const escalationRules: readonly EscalationRule[] = [
         ...getResourceNames('impersonate', 'users', context).map(user =>
           request('impersonate', 'users', '', user),
         ),
-        ...context.impersonatesIn.map(scope => request('impersonate', 'serviceaccounts', scope)),
+        ...context.impersonationScopes.map(scope => request('impersonate', 'serviceaccounts', scope)),
       ]
       return users.map(user => [request('impersonate', 'groups', '', name), user])
     },
@@ -180,7 +182,7 @@ export const escalationRules: readonly EscalationRule[] = [
       ]),
       resources: ['users', 'groups', 'serviceaccounts', 'clusterrolebindings'],
     },
-    needs(target, context) {
+    getRequirements(target, context) {
       const { kind, name, namespace } = target
       if (!context.isAdmin || isMasters(target)) return []
       const mode = kind === 'ServiceAccount' ? 'serviceaccount' : 'user-info'
@@ -199,7 +201,7 @@ export const escalationRules: readonly EscalationRule[] = [
     id: 'token-request',
     summary: 'request a token for',
     uses: { verbs: ['create'], resources: ['serviceaccounts/token'] },
-    needs: forAccounts(({ namespace, name }) => [
+    getRequirements: forServiceAccounts(({ namespace, name }) => [
       [request('create', 'serviceaccounts/token', namespace, name)],
     ]),
   },
@@ -207,12 +209,10 @@ export const escalationRules: readonly EscalationRule[] = [
     id: 'token-secret',
     summary: 'read a token Secret of',
     uses: { verbs: [...readVerbs, 'create'], resources: ['secrets'] },
-    needs: forAccounts(({ namespace }, context) =>
+    getRequirements: forServiceAccounts(({ namespace }, context) =>
       readVerbs.flatMap(verb => [
         [request(verb, 'secrets', namespace), request('create', 'secrets', namespace)],
-        ...representativeNames(context.tokens, context).map(name => [
-          request(verb, 'secrets', namespace, name),
-        ]),
+        ...getNamesToCheck(context.tokens, context).map(name => [request(verb, 'secrets', namespace, name)]),
       ]),
     ),
   },
@@ -220,9 +220,9 @@ export const escalationRules: readonly EscalationRule[] = [
     id: 'create-pod',
     summary: 'run a Pod as',
     uses: { verbs: writeVerbs, resources: ['pods', ...workloads.map(pluralOf)] },
-    needs: forAccounts(({ namespace }, context) => [
+    getRequirements: forServiceAccounts(({ namespace }, context) => [
       [request('create', 'pods', namespace)],
-      ...workloads.flatMap(resource => writeRequests(resource, namespace, context).map(item => [item])),
+      ...workloads.flatMap(resource => getWriteRequests(resource, namespace, context).map(item => [item])),
     ]),
   },
   {
@@ -232,8 +232,8 @@ export const escalationRules: readonly EscalationRule[] = [
       verbs: ['get', ...writeVerbs],
       resources: ['pods', 'pods/ephemeralcontainers', ...execResources],
     },
-    needs: forAccounts(({ namespace }, context) =>
-      representativeNames(context.pods, context).flatMap(name => [
+    getRequirements: forServiceAccounts(({ namespace }, context) =>
+      getNamesToCheck(context.pods, context).flatMap(name => [
         ...context.execVerbs.flatMap(verb =>
           execResources.map(item => [request(verb, item, namespace, name)]),
         ),
@@ -251,7 +251,7 @@ export const escalationRules: readonly EscalationRule[] = [
       resources: ['signers', pluralOf(csr), `${pluralOf(csr)}/approval`],
     },
     // The API server rejects certificate requests for system:masters.
-    needs: target =>
+    getRequirements: target =>
       isMasters(target)
         ? []
         : ['kubernetes.io/kube-apiserver-client', 'kubernetes.io/*'].flatMap(signer =>
@@ -266,7 +266,7 @@ export const escalationRules: readonly EscalationRule[] = [
     id: 'node-proxy',
     summary: 'use the kubelet API to run commands in a Pod of',
     uses: { verbs: ['create', 'get'], resources: ['nodes/proxy'] },
-    needs: forAccounts((_, { pods }) =>
+    getRequirements: forServiceAccounts((_, { pods }) =>
       pods.length === 0 ? [] : ['create', 'get'].map(verb => [request(verb, 'nodes/proxy')]),
     ),
   },
@@ -281,10 +281,10 @@ export const escalationRules: readonly EscalationRule[] = [
         'mutatingadmissionpolicybindings',
       ],
     },
-    needs: forAccounts((_, context) => [
-      ...writeRequests(admission('mutatingwebhookconfigurations'), '', context).map(item => [item]),
-      ...writeRequests(admission('mutatingadmissionpolicies'), '', context).flatMap(policy =>
-        writeRequests(admission('mutatingadmissionpolicybindings'), '', context).map(binding => [
+    getRequirements: forServiceAccounts((_, context) => [
+      ...getWriteRequests(admission('mutatingwebhookconfigurations'), '', context).map(item => [item]),
+      ...getWriteRequests(admission('mutatingadmissionpolicies'), '', context).flatMap(policy =>
+        getWriteRequests(admission('mutatingadmissionpolicybindings'), '', context).map(binding => [
           policy,
           binding,
         ]),

@@ -14,10 +14,10 @@ export interface Escalator {
   readonly identity: Subject
   /** The escalation rules for which the subject has at least one permission. */
   readonly rules: readonly EscalationRule[]
-  readonly impersonatesIn: readonly string[]
+  readonly impersonationScopes: readonly string[]
 }
 
-type TargetFacts = Pick<EscalationContext, 'pods' | 'tokens' | 'isAdmin'>
+type TargetInfo = Pick<EscalationContext, 'pods' | 'tokens' | 'isAdmin'>
 
 /** An escalation rule for which a binding grants at least one required permission. */
 interface RuleMatch {
@@ -41,7 +41,7 @@ function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): 
   else if (list.at(-1) !== value) list.push(value)
 }
 
-function matchesBySubject(model: AccessModel): ReadonlyMap<string, readonly RuleMatch[]> {
+function groupMatchesBySubject(model: AccessModel): ReadonlyMap<string, readonly RuleMatch[]> {
   const byRole = new Map<Binding['rules'], readonly Omit<RuleMatch, 'namespace'>[]>()
   const bySubject = new Map<string, RuleMatch[]>()
   for (const { ref, rules, subjects } of model.bindings) {
@@ -66,7 +66,7 @@ export class Escalators {
   readonly #seenKeys = new Set<string>()
 
   constructor(model: AccessModel, subjects: readonly RbacSubject[]) {
-    const bySubject = matchesBySubject(model)
+    const bySubject = groupMatchesBySubject(model)
     for (const subject of subjects) {
       const identity = identityOfSubject(subject)
       const ruleMatches = subjectKeysOf(identity).flatMap(key => bySubject.get(key) ?? [])
@@ -74,7 +74,7 @@ export class Escalators {
       const scopesOf = (id: string): readonly string[] =>
         ruleMatches.filter(({ rule }) => rule.id === id).map(({ namespace }) => namespace)
       const rules = escalationRules.filter(rule => ruleMatches.some(entry => entry.rule === rule))
-      const escalator = { subject, identity, rules, impersonatesIn: scopesOf('impersonate') }
+      const escalator = { subject, identity, rules, impersonationScopes: scopesOf('impersonate') }
       for (const { namespace, names } of ruleMatches) {
         append(this.#byNamespace, namespace, escalator)
         for (const name of names) append(this.#byName, `${namespace}/${name}`, escalator)
@@ -89,14 +89,20 @@ export class Escalators {
    * Returns the subjects that might escalate to `target`. If a similar target in the same namespace was
    * already searched, only subjects whose `resourceNames` match this target can give a new result.
    */
-  getCandidates(target: RbacSubject, { pods, tokens, isAdmin }: TargetFacts): ReadonlySet<Escalator> {
-    const shape = [target.kind, target.name === 'system:masters', isAdmin, pods.length > 0, tokens.length > 0]
+  getCandidates(target: RbacSubject, { pods, tokens, isAdmin }: TargetInfo): ReadonlySet<Escalator> {
+    const targetTraits = [
+      target.kind,
+      target.name === 'system:masters',
+      isAdmin,
+      pods.length > 0,
+      tokens.length > 0,
+    ]
     const names = [target, ...pods, ...tokens].map(({ name }) => name)
     const lists = [...new Set(['', target.namespace])].flatMap(namespace => {
-      const key = `${shape} ${namespace}`
-      const general = this.#seenKeys.has(key) ? [] : (this.#byNamespace.get(namespace) ?? [])
+      const key = `${targetTraits} ${namespace}`
+      const namespaceCandidates = this.#seenKeys.has(key) ? [] : (this.#byNamespace.get(namespace) ?? [])
       this.#seenKeys.add(key)
-      return [general, ...names.map(name => this.#byName.get(`${namespace}/${name}`) ?? [])]
+      return [namespaceCandidates, ...names.map(name => this.#byName.get(`${namespace}/${name}`) ?? [])]
     })
     return new Set(lists.flat())
   }

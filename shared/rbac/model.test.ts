@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { bindingProblems } from './bindingChecks.ts'
-import { changedPermissions } from './changes.ts'
-import { escalationPaths } from './escalation.ts'
+import { findBindingProblems } from './bindingChecks.ts'
+import { diffPermissions } from './changes.ts'
+import { findEscalationPaths } from './escalation.ts'
 import { AccessModel } from './model.ts'
-import { expandPermissions, getSubjectRules, minimalGrant, nearestGrants } from './permissions.ts'
+import { createMinimalGrant, expandPermissions, findNearestGrants, getSubjectRules } from './permissions.ts'
 import { accessRequest, identityOfSubject, userSubject } from './subjects.ts'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
@@ -65,16 +65,18 @@ it('lists added and removed permissions, including aggregated ones', () => {
   const withPart = (verbs: string[]) =>
     new AccessModel([...common, role('part', rules(verbs, ['pods']), { to: 'view' })], true)
   const only = (verb: string) => [{ ref: { namespace: 'shop' }, rules: [{ rule: { verbs: [verb] } }] }]
-  expect(changedPermissions(withPart(['get', 'list']), withPart(['delete']))).toMatchObject([
+  expect(diffPermissions(withPart(['get', 'list']), withPart(['delete']))).toMatchObject([
     { subject: ada, gained: only('delete'), lost: only('list') },
   ])
-  expect(changedPermissions(withPart(['list']), withPart(['list']))).toEqual([])
+  expect(diffPermissions(withPart(['list']), withPart(['list']))).toEqual([])
 })
 
 it('finds the nearest grants of a forbidden request, and a minimal grant that allows only that request', () => {
   const objects = [role('r', rules(['get'], ['pods'])), binding('r', 'shop', ada)]
   const differs = (...request: Parameters<typeof accessRequest>) =>
-    nearestGrants(new AccessModel(objects), identity, accessRequest(...request)).map(grant => grant.differs)
+    findNearestGrants(new AccessModel(objects), identity, accessRequest(...request)).map(
+      grant => grant.differs,
+    )
   expect([
     differs('delete', 'pods', 'shop'),
     differs('get', 'pods', 'ci'),
@@ -82,7 +84,7 @@ it('finds the nearest grants of a forbidden request, and a minimal grant that al
     differs('get', 'secrets', 'shop'),
   ]).toEqual([['verb'], ['namespace'], ['subresource'], []])
   const request = accessRequest('get', 'secrets', 'shop', 'key')
-  const model = new AccessModel(minimalGrant(ada, request))
+  const model = new AccessModel(createMinimalGrant(ada, request))
   expect(
     [request, { ...request, name: 'other' }, { ...request, namespace: 'ci' }].map(item =>
       model.can(identity, item),
@@ -97,9 +99,10 @@ it('flags malformed rules, anonymous grants, and roles and accounts known to be 
     binding('gone', 'shop', { kind: 'ServiceAccount', name: 'robot' }),
   ])
   const checks = (isKnown: boolean) =>
-    bindingProblems(model, { hasReadRole: () => isKnown, accountExists: () => (isKnown ? false : null) }).map(
-      ({ check }) => check,
-    )
+    findBindingProblems(model, {
+      isRoleListLoaded: () => isKnown,
+      serviceAccountExists: () => (isKnown ? false : null),
+    }).map(({ check }) => check)
   expect(checks(true)).toEqual(['malformed', 'anonymous', 'missingRole', 'missingAccount'])
   expect(checks(false)).toEqual(['malformed', 'anonymous'])
 })
@@ -109,10 +112,10 @@ it('marks a step that depends on Pods that could not be listed', () => {
   const model = new AccessModel([
     role('all', { rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }] }),
     binding('all', '', admin),
-    ...minimalGrant(ada, accessRequest('create', 'pods/exec', 'ops')),
+    ...createMinimalGrant(ada, accessRequest('create', 'pods/exec', 'ops')),
   ])
   const steps = (pods: [] | null) =>
-    escalationPaths(model, { pods, tokens: [] }).find(({ subject }) => subject.name === 'ada')?.steps
+    findEscalationPaths(model, { pods, tokens: [] }).find(({ subject }) => subject.name === 'ada')?.steps
   expect(steps(null)).toMatchObject([{ rule: 'enter-pod', to: admin, isAssumed: true }])
   expect(steps([])).toBeUndefined()
 })
@@ -171,8 +174,8 @@ describe('escalation to one of several administrators', () => {
     ['bind', undefined, ['bind', `clusterroles${rbac}`, '', 'all'], ['create', `clusterrolebindings${rbac}`]],
     ['impersonate', '/system:masters', ['impersonate', 'groups'], ['impersonate', 'serviceaccounts', 'shop']],
   ])('finds the step %s', (rule, target, ...requests) => {
-    const grants = requests.flatMap(item => minimalGrant(ada, accessRequest(...item)))
-    const paths = escalationPaths(new AccessModel([...admins, ...grants]), { pods, tokens: [] })
+    const grants = requests.flatMap(item => createMinimalGrant(ada, accessRequest(...item)))
+    const paths = findEscalationPaths(new AccessModel([...admins, ...grants]), { pods, tokens: [] })
     const steps = paths.find(({ subject }) => subject.name === 'ada')?.steps
     expect(
       steps?.map(step => [step.rule, step.to ? `${step.to.namespace}/${step.to.name}` : undefined]),

@@ -118,17 +118,17 @@ export class AccessModel {
   /** The subjects that may make a request. With `inAnyNamespace`, the RoleBindings of every namespace count. */
   whoCan(request: AccessRequest, inAnyNamespace = false): readonly SubjectGrants[] {
     const found = new Map([[subjectKey(masters), { ...masters, grants: [] as Grant[] }]])
-    const allowing = new Map<readonly BoundRule[], BoundRule | undefined>()
+    const matchCache = new Map<readonly BoundRule[], BoundRule | undefined>()
     for (const binding of this.bindings) {
       const { rules } = binding
       if (rules === null || !(appliesIn(binding, request) || (inAnyNamespace && request.path === '')))
         continue
-      if (!allowing.has(rules))
-        allowing.set(
+      if (!matchCache.has(rules))
+        matchCache.set(
           rules,
           rules.find(rule => allows(rule, request)),
         )
-      const rule = allowing.get(rules)
+      const rule = matchCache.get(rules)
       if (rule === undefined) continue
       for (const subject of binding.subjects) {
         const key = subjectKey(subject)
@@ -212,13 +212,13 @@ export class AccessModel {
   }
 
   #checkRules(role: KubeObject): void {
-    const flag = (field: string): number => this.malformed.push({ ref: refOf(role), field })
-    if (!Array.isArray(role.rules ?? [])) flag('rules')
+    const markMalformed = (field: string): number => this.malformed.push({ ref: refOf(role), field })
+    if (!Array.isArray(role.rules ?? [])) markMalformed('rules')
     for (const [index, rule] of listAt(role, 'rules').entries())
-      if (!isValidRule(rule)) flag(`rules[${index}]`)
+      if (!isValidRule(rule)) markMalformed(`rules[${index}]`)
     const selectors = listAt(role, 'aggregationRule', 'clusterRoleSelectors')
     if (role.aggregationRule && (selectors.length === 0 || selectors.map(readSelector).includes(null)))
-      flag('aggregationRule')
+      markMalformed('aggregationRule')
   }
 
   /**
@@ -228,9 +228,9 @@ export class AccessModel {
   #resolveRules(role: KubeObject): readonly BoundRule[] {
     const cached = this.#rules.get(role)
     if (cached !== undefined) return cached
-    const stored = validRules(role)
-    const collected = this.#sources(role, new Set([role])).flatMap(source =>
-      validRules(source).map(rule => ({ rule, aggregatedFrom: source.metadata.name })),
+    const stored = getValidRules(role)
+    const collected = this.#findAggregatedRoles(role, new Set([role])).flatMap(source =>
+      getValidRules(source).map(rule => ({ rule, aggregatedFrom: source.metadata.name })),
     )
     const useCollected = collected.length > 0 && (this.#reaggregate || stored.length === 0)
     const rules = useCollected
@@ -241,7 +241,7 @@ export class AccessModel {
   }
 
   /** Returns the ClusterRoles that contribute rules to an aggregated role, following nested aggregation. */
-  #sources(role: KubeObject, seen: Set<KubeObject>): readonly KubeObject[] {
+  #findAggregatedRoles(role: KubeObject, seen: Set<KubeObject>): readonly KubeObject[] {
     const selectors = listAt(role, 'aggregationRule', 'clusterRoleSelectors').map(readSelector)
     if (selectors.length === 0) return []
     return [...this.#roles.values()].flatMap(other => {
@@ -250,7 +250,7 @@ export class AccessModel {
       )
       if (other.kind !== 'ClusterRole' || seen.has(other) || !isSelected) return []
       seen.add(other)
-      return isMapping(at(other, 'aggregationRule')) ? this.#sources(other, seen) : other
+      return isMapping(at(other, 'aggregationRule')) ? this.#findAggregatedRoles(other, seen) : other
     })
   }
 }
@@ -269,7 +269,7 @@ function isValidRule(rule: unknown): boolean {
 }
 
 /** A malformed rule grants nothing. For example, unreadable `resourceNames` must not mean all names. */
-const validRules = (role: KubeObject): readonly RoleRule[] =>
+const getValidRules = (role: KubeObject): readonly RoleRule[] =>
   readRoleRules(listAt(role, 'rules').filter(isValidRule))
 
 /** Null if the selector is malformed. */

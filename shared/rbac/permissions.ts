@@ -30,7 +30,7 @@ const wildcardRule: RoleRule = {
   nonResourceURLs: ['*'],
 }
 
-export function scopedRules(bindings: readonly Binding[]): readonly ScopedRule[] {
+export function toScopedRules(bindings: readonly Binding[]): readonly ScopedRule[] {
   return bindings.flatMap(binding =>
     (binding.rules ?? []).map(bound => ({
       namespace: binding.ref.namespace,
@@ -41,10 +41,10 @@ export function scopedRules(bindings: readonly Binding[]): readonly ScopedRule[]
 }
 
 export function getSubjectRules(model: AccessModel, identity: Subject): readonly ScopedRule[] {
-  const bypass = identity.groups.includes(masters.name)
+  const superuserRules = identity.groups.includes(masters.name)
     ? [{ namespace: '', rule: wildcardRule, grant: null }]
     : []
-  return [...bypass, ...scopedRules(model.bindingsOf(identity))]
+  return [...superuserRules, ...toScopedRules(model.bindingsOf(identity))]
 }
 
 export function expandPermissions(rules: readonly ScopedRule[]): readonly Permission[] {
@@ -93,7 +93,7 @@ export interface NearGrant extends Grant {
 }
 
 /** The grants of a user that would allow a forbidden request if one part of it were different. */
-export function nearestGrants(
+export function findNearestGrants(
   model: AccessModel,
   identity: Subject,
   request: AccessRequest,
@@ -119,7 +119,7 @@ export function nearestGrants(
 }
 
 /** The smallest role and binding that allow one request. */
-export function minimalGrant(subject: RbacSubject, request: AccessRequest): readonly KubeObject[] {
+export function createMinimalGrant(subject: RbacSubject, request: AccessRequest): readonly KubeObject[] {
   const { verb, group, resource, subresource, namespace, name, path } = request
   const kind = namespace === '' || path !== '' ? 'ClusterRole' : 'Role'
   const rawName = [subject.name, verb, path || resource, subresource].join('-').toLowerCase()

@@ -43,10 +43,10 @@ export const groupSubject = (name: string): RbacSubject => ({ kind: 'Group', nam
 
 /** A user name of the form `system:serviceaccount:NAMESPACE:NAME` is that ServiceAccount. */
 export function userSubject(username: string): RbacSubject {
-  const account = parseServiceAccountUsername(username)
-  return account === null
+  const serviceAccount = parseServiceAccountUsername(username)
+  return serviceAccount === null
     ? { kind: 'User', name: username, namespace: '' }
-    : { kind: 'ServiceAccount', name: account.name, namespace: account.namespace }
+    : { kind: 'ServiceAccount', name: serviceAccount.name, namespace: serviceAccount.namespace }
 }
 
 export function subjectKey({ kind, namespace, name }: RbacSubject): string {
@@ -65,8 +65,8 @@ export function subjectKeysOf({ username, groups }: Subject): readonly string[] 
 export function identityOfSubject({ kind, name, namespace }: RbacSubject): Subject {
   if (kind !== 'Group')
     return withImplicitGroups(kind === 'User' ? name : serviceAccountUsername(namespace, name))
-  const accounts = name.startsWith('system:serviceaccounts:') ? ['system:serviceaccounts'] : []
-  return withImplicitGroups('', [name, ...accounts])
+  const parentGroups = name.startsWith('system:serviceaccounts:') ? ['system:serviceaccounts'] : []
+  return withImplicitGroups('', [name, ...parentGroups])
 }
 
 /** Reads `Group:NAME`, `User:NAME` or a user name. */

@@ -1,5 +1,5 @@
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
-import { authorizationStep } from '#shared/apiserver/plugins/authorization.ts'
+import { getAuthorizationStep } from '#shared/apiserver/plugins/authorization.ts'
 import type {
   ClusterState,
   Trace,
@@ -280,7 +280,7 @@ function simulateRead(base: BaseState, recorded: RecordedRequest, cluster: Clust
   const { request, stored } = recorded
   const { group, version, resource, subresource = '', namespace = '', as, query = {} } = request
   const selectedName = /^metadata\.name=(.*)$/.exec(query.fieldSelector ?? '')?.[1] ?? ''
-  const step = authorizationStep(
+  const step = getAuthorizationStep(
     {
       operation: 'CONNECT',
       verb: request.operation,

@@ -1,7 +1,7 @@
-import { accessEffects } from '#main/features/access/changes.ts'
-import { escalationPaths } from '#shared/rbac/escalation.ts'
+import { computeAccessEffects } from '#main/features/access/changes.ts'
+import { findEscalationPaths } from '#shared/rbac/escalation.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
-import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalGrant } from '#shared/rbac/permissions.ts'
 import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { escalationCluster, roleEdit } from './accessObjects.ts'
 import { percentile, report } from './figures.ts'
@@ -10,7 +10,7 @@ import { percentile, report } from './figures.ts'
 export async function benchAccess(): Promise<void> {
   for (const count of [1000, 10_000]) {
     const objects = Array.from({ length: count }, (_, index) =>
-      minimalGrant(
+      createMinimalGrant(
         userSubject(`user-${index}`),
         accessRequest('get', index % 4 === 0 ? 'secrets' : 'pods', `team-${index % 200}`),
       ),
@@ -43,7 +43,7 @@ function median(run: () => void): number {
 function benchImpact(count: number): void {
   const { stored, change, self } = roleEdit(count)
   const time = median(() => {
-    const found = accessEffects(stored, [change], self).effects.at(-1)?.count
+    const found = computeAccessEffects(stored, [change], self).effects.at(-1)?.count
     if (found !== count + 1) throw new Error(`${found} subjects gained permissions.`)
   })
   report(`access.impact.${count}`, time, 'ms')
@@ -53,7 +53,7 @@ function benchEscalation(count: number): void {
   const { objects, uses } = escalationCluster(count)
   const model = new AccessModel(objects)
   const time = median(() => {
-    const found = escalationPaths(model, uses).length
+    const found = findEscalationPaths(model, uses).length
     if (found !== (count / 5) * 3 + 1) throw new Error(`Found ${found} paths.`)
   })
   report(`access.escalation.${count}`, time, 'ms')

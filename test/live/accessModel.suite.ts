@@ -1,11 +1,11 @@
 /** Compares who-can, escalation paths and flow control with the real API server. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { at, type KubeObject, textAt } from '#shared/kube/index.ts'
-import { escalationPaths } from '#shared/rbac/escalation.ts'
+import { findEscalationPaths } from '#shared/rbac/escalation.ts'
 import { escalationRules } from '#shared/rbac/escalationRules.ts'
 import { classifyRequest, orderFlowSchemas } from '#shared/rbac/flowControl.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
-import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalGrant } from '#shared/rbac/permissions.ts'
 import {
   type AccessRequest,
   accessRequest,
@@ -52,7 +52,7 @@ async function replaceObjects(objects: readonly KubeObject[]) {
   )
   for (const object of [
     ...objects,
-    ...markerRequests.flatMap(request => minimalGrant(userSubject('marker'), request)),
+    ...markerRequests.flatMap(request => createMinimalGrant(userSubject('marker'), request)),
   ]) {
     await server.call('DELETE', `${pathOf(object)}/${object.metadata.name}`)
     const { code, body } = await server.call('POST', pathOf(object), { body: object })
@@ -230,7 +230,7 @@ describe('escalation', () => {
     'node-proxy': [['get', 'nodes/proxy']],
     admission: [['create', 'mutatingwebhookconfigurations.admissionregistration.k8s.io']],
   }
-  let paths: ReturnType<typeof escalationPaths>
+  let paths: ReturnType<typeof findEscalationPaths>
 
   beforeAll(async () => {
     const grants = Object.entries(cases).flatMap(([id, permissions]) => {
@@ -241,21 +241,24 @@ describe('escalation', () => {
         last.name === '' ? { ...last, namespace: 'one' } : { ...last, name: 'other' },
       ]
       return [
-        ...requests.flatMap(item => minimalGrant(userSubject(id), item)),
-        ...weakened.flatMap(item => minimalGrant(userSubject(`no-${id}`), item)),
+        ...requests.flatMap(item => createMinimalGrant(userSubject(id), item)),
+        ...weakened.flatMap(item => createMinimalGrant(userSubject(`no-${id}`), item)),
       ]
     })
     const hop = userSubject('system:serviceaccount:two:hop')
     await replaceObjects([
       ...grants,
       adminBinding('vault-admin', admin),
-      ...minimalGrant(hop, accessRequest('create', 'pods', 'vault')),
-      ...minimalGrant(userSubject('far'), accessRequest('create', 'serviceaccounts/token', 'two', 'hop')),
+      ...createMinimalGrant(hop, accessRequest('create', 'pods', 'vault')),
+      ...createMinimalGrant(
+        userSubject('far'),
+        accessRequest('create', 'serviceaccounts/token', 'two', 'hop'),
+      ),
     ])
     await server.call('POST', '/api/v1/namespaces/vault/serviceaccounts', {
       body: { metadata: { name: 'admin' } },
     })
-    paths = escalationPaths(await readModel(), uses)
+    paths = findEscalationPaths(await readModel(), uses)
   })
 
   const stepsOf = (name: string) => paths.find(({ subject }) => subject.name === name)?.steps

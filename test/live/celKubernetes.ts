@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import type { Compiled, Evaluation } from '#shared/cel/environment.ts'
 import {
   EvaluationGroup,
-  namespaceJson,
   PolicyCompiler,
   type RequestAttributes,
   RuleCompiler,
-  requestJson,
+  toNamespaceJson,
+  toRequestJson,
 } from '#shared/cel/kubernetes/index.ts'
 import { CelError } from '#shared/cel/values/value.ts'
 import type { AuthorizationQuery, AuthorizationResult } from '#shared/rbac/request.ts'
@@ -119,8 +119,8 @@ export function evaluateCasesInOracle(
 const toPolicyQuery = (testCase: KubernetesCase): unknown => ({
   object,
   params,
-  request: requestJson(testCase.bare === true ? minimalRequest : request),
-  ...(testCase.bare === true ? {} : { namespaceObject: namespaceJson(namespace) }),
+  request: toRequestJson(testCase.bare === true ? minimalRequest : request),
+  ...(testCase.bare === true ? {} : { namespaceObject: toNamespaceJson(namespace) }),
   ...testCase,
 })
 

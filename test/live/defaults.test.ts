@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { convertBuiltIn } from '#shared/apiserver/defaults/convert.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
-import { builtInKinds } from '#shared/apiserver/defaults/table.ts'
+import { listBuiltInKinds } from '#shared/apiserver/defaults/table.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { reportBudget } from '../support/budget.ts'
 import { isSoak } from '../support/soak.ts'
@@ -76,7 +76,7 @@ function conversions(queries: readonly DefaultsQuery[]): readonly Required<Defau
     const kind = toGroupVersionKind(query)
     const { object } = withDefaults(kind, query.object as JsonObject)
     if (findDifferences(withDefaults(kind, object).object, object).length > 0) return []
-    return builtInKinds()
+    return listBuiltInKinds()
       .filter(
         to =>
           to.kind === query.kind &&

@@ -1,4 +1,4 @@
-import { builtInKinds, findStructName, type GoType, getStruct } from '#shared/apiserver/defaults/table.ts'
+import { findStructName, type GoType, getStruct, listBuiltInKinds } from '#shared/apiserver/defaults/table.ts'
 import { createRandom } from './celRandom.ts'
 
 type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json }
@@ -200,7 +200,7 @@ const invalidValues: readonly Json[] = [
  */
 export class ObjectGenerator {
   readonly #random: () => number
-  readonly #kinds = builtInKinds()
+  readonly #kinds = listBuiltInKinds()
   /** The most common kinds and those with special defaulting rules. */
   readonly #commonKinds = this.#kinds.filter(({ kind }) => commonKinds.has(kind))
 

@@ -11,8 +11,8 @@ const drain = (overrides: Partial<Extract<Operation, { type: 'drain' }>> = {}): 
   type: 'drain',
   grace: -1,
   timeout: 0,
-  deletesEmptyDir: false,
-  deletesUnmanaged: false,
+  deleteEmptyDir: false,
+  deleteUnmanaged: false,
   podSelector: '',
   ...overrides,
 })
@@ -161,7 +161,7 @@ it('explains in the plan which Pods will not be evicted, and skips them', async 
     'all',
   )
   expect([missing, summary]).toEqual([[], summary])
-  const allowed = await harness.plan(drain({ deletesEmptyDir: true, deletesUnmanaged: true }), node('node-1'))
+  const allowed = await harness.plan(drain({ deleteEmptyDir: true, deleteUnmanaged: true }), node('node-1'))
   expect(stepNames(allowed)).toEqual(expect.arrayContaining(['scratch', 'lone']))
 })
 
@@ -278,7 +278,7 @@ kind: Pod
 metadata: {name: ${name}, namespace: ${ns}, labels: {app: held}, finalizers: [test.dev/hold]}
 spec: {nodeName: node-2, terminationGracePeriodSeconds: 1, containers: [{name: main, image: x}]}
 `
-const drainFinalizerPods = drain({ podSelector: 'app=held', deletesUnmanaged: true, timeout: 1 })
+const drainFinalizerPods = drain({ podSelector: 'app=held', deleteUnmanaged: true, timeout: 1 })
 
 it('nothing is evicted from a node that is not cordoned', async () => {
   await harness.cluster.apply(podWithFinalizer('first'))

@@ -364,7 +364,7 @@ describe('a webhook’s serving certificate', () => {
     await findings.until(
       view => serving(view).length === 2 && serving(view).every(state => state === 'notChecked'),
     )
-    findings.update({ probesServers: true })
+    findings.update({ probeServers: true })
     const view = await findings.until(next => serving(next).every(state => state === 'known'), 60_000)
     expect(view.webhooks.map(item => item.serving)).toMatchObject([
       {

@@ -60,7 +60,7 @@ function expectProblem(affected: RegExp, expected: object): Promise<ClusterProbl
     for (const ref of matching[0]!.affected.flatMap(object => object.ref ?? [])) {
       const map = app.client.open('graph.map', {
         context,
-        scope: { type: 'object', ref, isBrief: true },
+        scope: { type: 'object', ref, commonKindsOnly: true },
         options: mapOptions,
       })
       const { groups } = await map

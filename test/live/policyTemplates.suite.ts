@@ -1,7 +1,7 @@
 /** The real API server accepts every policy template, and each warns about bad objects only. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { policyTemplates, templateManifest } from '#shared/policy/authoring/templates.ts'
-import { checkExpressions, expressionGroups } from '#shared/policy/playground/index.ts'
+import { checkExpressions, getExpressionGroups } from '#shared/policy/playground/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
 import { startWriteHarness, type WriteHarness } from './writesEngine.ts'
@@ -127,7 +127,7 @@ it.each(policyTemplates)(
     )
     const setup = { minor: 36, kinds, params: await api.schema('', 'v1', 'ConfigMap') }
     expect(
-      expressionGroups(await getPolicy()).map(expressions => checkExpressions(expressions, setup)),
+      getExpressionGroups(await getPolicy()).map(expressions => checkExpressions(expressions, setup)),
     ).toEqual([[]])
 
     const [good = {}, ...bad] = cases[name] ?? []

@@ -1,11 +1,11 @@
 /** Compares Gatehouse's traces with the recorded responses of a real controller. */
 import { mergeDryRun } from '#main/features/admission/trace/observe.ts'
-import { builtInResources, builtInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
+import { getBuiltInResources, getBuiltInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { collectPendingQueries } from '#shared/admission/engines/engine.ts'
 import type { RegoQuery } from '#shared/admission/engines/model.ts'
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
-import { causeOfStep, withChildren } from '#shared/admission/trace/children.ts'
+import { getStepCause, withChildren } from '#shared/admission/trace/children.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { isEqual, textsAt } from '#shared/kube/index.ts'
@@ -22,7 +22,7 @@ export interface Comparison {
 }
 
 async function predict({ seed, objects }: OracleRecording, opa: Opa): Promise<readonly Trace[]> {
-  const builtIns = { resources: builtInResources(), schema: builtInSchema }
+  const builtIns = { resources: getBuiltInResources(), schema: getBuiltInSchema }
   const cluster = createTestCluster({ builtIns, now: 0, load: () => [] }, objects, [])
   const requests = seededRequests(seed).map(({ object, ...parts }) => {
     const request = createTestRequest(cluster, object, parts)
@@ -118,7 +118,7 @@ function attribute(trace: Trace, { code, message = '', warnings = [] }: OracleRe
   const mentions = (text: string, rule: TraceStep): boolean =>
     rule.origin !== undefined && text.includes(nameOf(rule))
   const missing = [
-    ...(code < 400 || (denyingStep && mentions(message, causeOfStep(denyingStep))) ? [] : [message]),
+    ...(code < 400 || (denyingStep && mentions(message, getStepCause(denyingStep))) ? [] : [message]),
     ...warnings.filter(warning => !warningSteps.some(rule => mentions(warning, rule))),
   ]
   return {

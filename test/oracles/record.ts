@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseAllDocuments } from 'yaml'
-import { engineResources } from '#shared/admission/engines/engine.ts'
+import { getEngineResources } from '#shared/admission/engines/engine.ts'
 import type { EngineId } from '#shared/admission/engines/model.ts'
 import {
   fieldsOf,
@@ -82,7 +82,7 @@ function compact({ metadata, ...object }: KubeObject): KubeObject {
 async function readState(server: ApiServer): Promise<readonly KubeObject[]> {
   const resources = await server.resources()
   const kinds = [
-    ...engineResources({ resources, failedGroups: new Set() }),
+    ...getEngineResources({ resources, failedGroups: new Set() }),
     ...resources.filter(
       ({ group, kind, preferred }) =>
         preferred &&

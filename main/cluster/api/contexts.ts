@@ -66,7 +66,7 @@ export class Contexts implements OpenContexts {
 
   constructor(deps: ContextsDependencies) {
     this.#deps = deps
-    this.#unsubscribe = deps.kubeconfig.revision.subscribe(() => void this.#retargetChanged())
+    this.#unsubscribe = deps.kubeconfig.revision.subscribe(() => void this.#reconcileAll())
   }
 
   get(context: ContextId): ApiClient {
@@ -166,7 +166,7 @@ export class Contexts implements OpenContexts {
   }
 
   /** Checks the open contexts for changes after a kubeconfig reload. */
-  async #retargetChanged(): Promise<void> {
+  async #reconcileAll(): Promise<void> {
     for (const [context, active] of [...this.#open]) {
       const before = active.change
       try {

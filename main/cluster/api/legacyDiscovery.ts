@@ -34,7 +34,7 @@ export async function readLegacyDiscovery(
   groups: unknown,
   fetch: Fetch,
 ): Promise<DiscoveryResult> {
-  const versions = [...coreVersions(core), ...groupVersions(groups)]
+  const versions = [...parseCoreVersions(core), ...parseGroupVersions(groups)]
   const failures: DiscoveryFailure[] = []
   const resources = await mapConcurrent(versions, maxConcurrency, async version => {
     const path = `${version.group === '' ? '/api' : `/apis/${version.group}`}/${version.version}`
@@ -49,7 +49,7 @@ export async function readLegacyDiscovery(
   return { resources: resources.flat(), failures }
 }
 
-function coreVersions(document: unknown): readonly ServedVersion[] {
+function parseCoreVersions(document: unknown): readonly ServedVersion[] {
   return stringsOf(fieldsOf(document).versions).map((version, index) => ({
     group: '',
     version,
@@ -57,7 +57,7 @@ function coreVersions(document: unknown): readonly ServedVersion[] {
   }))
 }
 
-function groupVersions(document: unknown): readonly ServedVersion[] {
+function parseGroupVersions(document: unknown): readonly ServedVersion[] {
   return listOf(fieldsOf(document).groups).flatMap(item => {
     const group = fieldsOf(item)
     const preferred = stringOf(fieldsOf(group.preferredVersion).version)
@@ -83,11 +83,11 @@ function readResourceList(document: unknown, served: ServedVersion): ResourceInf
       namespaced: fields.namespaced === true,
       verbs: stringsOf(fields.verbs),
       preferred: served.preferred,
-      subresources: subresourcesOf(entries, stringOf(fields.name)),
+      subresources: readSubresources(entries, stringOf(fields.name)),
     }))
 }
 
-function subresourcesOf(entries: readonly Fields[], resource: string): readonly SubresourceInfo[] {
+function readSubresources(entries: readonly Fields[], resource: string): readonly SubresourceInfo[] {
   const prefix = `${resource}/`
   return entries
     .filter(fields => stringOf(fields.name).startsWith(prefix))

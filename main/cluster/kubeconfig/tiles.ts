@@ -9,7 +9,7 @@ const hues = 'blue orange purple green red orange blue purple green red green gr
  * Assigns each context the initials and color of its icon tile. Considers all listed contexts, so that
  * opening or closing one does not change the others.
  */
-export function withTiles(
+export function assignTiles(
   entries: readonly ContextEntry[],
   chosenColors: Readonly<Record<string, number>>,
 ): readonly ContextEntry[] {
@@ -53,12 +53,12 @@ export function withTiles(
 function pickColor(name: string, colorCounts: number[]): number {
   const min = Math.min(...colorCounts)
   // Once colors repeat, they are assigned in order.
-  const color = min === 0 ? unusedColor(name, colorCounts) : colorCounts.indexOf(min)
+  const color = min === 0 ? pickUnusedColor(name, colorCounts) : colorCounts.indexOf(min)
   colorCounts[color] = min + 1
   return color
 }
 
-function unusedColor(name: string, colorCounts: readonly number[]): number {
+function pickUnusedColor(name: string, colorCounts: readonly number[]): number {
   const start = hash('sha256', name, 'buffer').readUInt32BE(0)
   const free = hues.map((_, step) => (start + step) % hues.length).filter(color => colorCounts[color] === 0)
   const usedHues = hues.filter((_, color) => colorCounts[color] !== 0)

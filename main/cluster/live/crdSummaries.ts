@@ -1,11 +1,11 @@
 import { fieldsOf, type KubeObject, listAt, type ObjectListState } from '#shared/kube/index.ts'
-import { factStores } from './factStore.ts'
+import { createFactStoreFactory } from './factStore.ts'
 import { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 import type { Sources } from './sources.ts'
 
 const group = 'apiextensions.k8s.io'
 const kind = 'CustomResourceDefinition'
-const stores = factStores<KubeObject>('objects', ({ object }) => {
+const storeFactory = createFactStoreFactory<KubeObject>('objects', ({ object }) => {
   if (object === null) return null
   const versions = listAt(object, 'spec', 'versions').map(version => ({ ...fieldsOf(version), schema: null }))
   const annotations = {
@@ -24,7 +24,7 @@ const stores = factStores<KubeObject>('objects', ({ object }) => {
 /** Watches all CRDs but drops their schemas, which can be a megabyte each. */
 export class CrdSummaryWatch extends KindWatch<KubeObject> {
   constructor(options: KindWatchOptions) {
-    super(options, { group, kind, stores })
+    super(options, { group, kind, stores: storeFactory })
   }
 
   /** Wraps `sources` so that unfiltered CRD queries are served from this watch. */

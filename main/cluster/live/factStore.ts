@@ -138,7 +138,7 @@ function cellText(value: unknown): string {
 }
 
 /** Callers that pass the same factory instance to `watches.share` share one store. */
-export function factStores<Fact>(
+export function createFactStoreFactory<Fact>(
   format: WatchFormat,
   extract: FactExtractor<Fact>,
   maxSize?: number,

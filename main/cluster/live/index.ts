@@ -5,7 +5,7 @@
  */
 
 export { CrdSummaryWatch } from './crdSummaries.ts'
-export { FactStore, factStores } from './factStore.ts'
+export { createFactStoreFactory, FactStore } from './factStore.ts'
 export { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 export { getListSource, type ListedObjects } from './listedObjects.ts'
 export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveView.ts'
@@ -16,7 +16,7 @@ export {
   mapState,
   perSession,
   type StreamFactory,
-  sharedState,
+  shareStream,
   streamChanges,
 } from './sharedState.ts'
 export { createSources, type Sources } from './sources.ts'

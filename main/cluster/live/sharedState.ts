@@ -10,7 +10,7 @@ interface SharedStream<Update, Value> {
 }
 
 /** Shares one stream per context among all subscribers. Closes it when the last subscriber leaves. */
-export function sharedState<Update, Value>(open: StreamFactory<Update, Value>): StreamFactory<Update, Value> {
+export function shareStream<Update, Value>(open: StreamFactory<Update, Value>): StreamFactory<Update, Value> {
   const streams = new WeakMap<ApiClient, SharedStream<Update, Value>>()
   const start = (api: ApiClient): SharedStream<Update, Value> => {
     const listeners = new Set<() => void>()

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { commandCandidates, normalizeEnvironment, spawnArguments } from './command.ts'
+import { getCommandCandidates, getSpawnArguments, normalizeEnvironment } from './command.ts'
 import { runProcess } from './process.ts'
 
 test('Windows lookup uses Path and PATHEXT', () => {
   const env = { Path: '"C:\\My Tools";.;', PathExt: '.EXE;.CMD' }
-  expect(commandCandidates('az', env, 'win32')).toEqual(['C:\\My Tools\\az.exe', 'C:\\My Tools\\az.cmd'])
-  expect(commandCandidates('D:\\az.cmd', env, 'win32')[0]).toBe('D:\\az.cmd')
+  expect(getCommandCandidates('az', env, 'win32')).toEqual(['C:\\My Tools\\az.exe', 'C:\\My Tools\\az.cmd'])
+  expect(getCommandCandidates('D:\\az.cmd', env, 'win32')[0]).toBe('D:\\az.cmd')
   expect(normalizeEnvironment({ PATH: 'a', Path: 'b' }, 'win32')).toEqual({ PATH: 'b' })
 })
 
 test('lookup ignores relative PATH entries', () => {
-  expect(commandCandidates('aws', { PATH: '.::bin:/usr/bin' }, 'linux')).toEqual(['/usr/bin/aws'])
+  expect(getCommandCandidates('aws', { PATH: '.::bin:/usr/bin' }, 'linux')).toEqual(['/usr/bin/aws'])
 })
 
 test.each([
@@ -22,7 +22,7 @@ test.each([
   ['C:\\dir\\', '"C:\\dir\\\\"'],
 ])('quotes the batch file argument %j', (argument, quoted) => {
   expect(
-    spawnArguments(
+    getSpawnArguments(
       { command: 'C:\\My Tools\\az.CMD', args: [argument], env: { SystemRoot: 'D:\\Win' } },
       'win32',
     ),
@@ -35,9 +35,9 @@ test.each([
 
 test('only Windows batch files go through cmd.exe, which cannot pass line breaks', () => {
   const batch = { command: 'a.bat', args: ['a\nb'], env: {} }
-  expect(() => spawnArguments(batch, 'win32')).toThrow('line break')
-  expect(spawnArguments(batch, 'linux').file).toBe('a.bat')
-  expect(spawnArguments({ ...batch, command: 'a.exe' }, 'win32').args).toEqual(batch.args)
+  expect(() => getSpawnArguments(batch, 'win32')).toThrow('line break')
+  expect(getSpawnArguments(batch, 'linux').file).toBe('a.bat')
+  expect(getSpawnArguments({ ...batch, command: 'a.exe' }, 'win32').args).toEqual(batch.args)
 })
 
 test('returns a failed outcome if spawn throws', async () => {

@@ -17,7 +17,7 @@ export function normalizeEnvironment(env: Environment, platform: NodeJS.Platform
 }
 
 /** Files that a command may refer to, in order. As in Go, relative PATH entries are never used. */
-export function commandCandidates(
+export function getCommandCandidates(
   command: string,
   env: Environment,
   platform: NodeJS.Platform,
@@ -36,7 +36,7 @@ export function commandCandidates(
 
 /** Path of the executable for a command name or path, or null. */
 export async function findCommand(command: string, env: Environment): Promise<string | null> {
-  for (const file of commandCandidates(command, env, process.platform)) {
+  for (const file of getCommandCandidates(command, env, process.platform)) {
     if (await isExecutable(file)) return file
   }
   return null
@@ -55,7 +55,7 @@ async function isExecutable(file: string): Promise<boolean> {
  * Node refuses to spawn batch files (CVE-2024-27980), so they run through cmd.exe.
  * @throws Error for an argument that cmd.exe cannot pass on
  */
-export function spawnArguments(
+export function getSpawnArguments(
   { command, args, env }: Command,
   platform: NodeJS.Platform,
 ): { readonly file: string; readonly args: readonly string[]; readonly windowsVerbatimArguments: boolean } {
@@ -82,6 +82,6 @@ function quoteForBatch(argument: string): string {
 }
 
 /** A command line for display in messages. */
-export function commandLine(command: string, args: readonly string[]): string {
+export function formatCommandLine(command: string, args: readonly string[]): string {
   return [command, ...args].map(part => (/[\s"']/.test(part) ? JSON.stringify(part) : part)).join(' ')
 }

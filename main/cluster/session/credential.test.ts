@@ -15,7 +15,7 @@ import {
   TestServer,
   waitForState,
 } from '#test/support/session/index.ts'
-import { createPluginPath, launcherEnvironment } from './loginShell.ts'
+import { createPluginPathLoader, loadShellEnvironment } from './loginShell.ts'
 import { SignIns } from './signIns.ts'
 import type { OpenedSession } from './types.ts'
 
@@ -367,7 +367,10 @@ test.skipIf(process.platform === 'win32')(
   "finds a plugin that is only on the login shell's PATH",
   async () => {
     writeFileSync(tempPath('.profile'), `PATH=${folder}:/bin`)
-    const pluginPath = await createPluginPath({ PATH: '/bin', SHELL: '/bin/sh', HOME: folder }, systemClock)()
+    const pluginPath = await createPluginPathLoader(
+      { PATH: '/bin', SHELL: '/bin/sh', HOME: folder },
+      systemClock,
+    )()
     expect(pluginPath).toBe(`/bin:${folder}`)
     symlinkSync(process.execPath, tempPath('plugin'))
     const session = open(plugin(credential('{"token":"t"}'), { command: 'plugin' }), { pluginPath })
@@ -380,13 +383,13 @@ test.skipIf(process.platform === 'win32')(
   async () => {
     const env = { PATH: '/usr/bin:/bin', SHELL: '/bin/sh', HOME: folder }
     writeFileSync(tempPath('.profile'), 'echo Welcome; export KUBECONFIG=/a:/b NOTE="x\nKUBECONFIG=y"')
-    expect(await launcherEnvironment(env, 'darwin', systemClock)).toMatchObject({
+    expect(await loadShellEnvironment(env, 'darwin', systemClock)).toMatchObject({
       KUBECONFIG: '/a:/b',
       NOTE: 'x\nKUBECONFIG=y',
     })
-    expect(await launcherEnvironment({ ...env, TERM: 'xterm' }, 'darwin', systemClock)).toEqual({})
-    expect(await launcherEnvironment(env, 'win32', systemClock)).toEqual({})
+    expect(await loadShellEnvironment({ ...env, TERM: 'xterm' }, 'darwin', systemClock)).toEqual({})
+    expect(await loadShellEnvironment(env, 'win32', systemClock)).toEqual({})
     writeFileSync(tempPath('.profile'), 'sleep 100')
-    expect(await launcherEnvironment(env, 'linux', new TestClock(20))).toBeNull()
+    expect(await loadShellEnvironment(env, 'linux', new TestClock(20))).toBeNull()
   },
 )

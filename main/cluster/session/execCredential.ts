@@ -5,7 +5,7 @@ import { redactText } from '#main/platform/diagnostics/redact.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { textAt } from '#shared/kube/index.ts'
-import { commandLine, type Environment, findCommand, normalizeEnvironment } from './command.ts'
+import { type Environment, findCommand, formatCommandLine, normalizeEnvironment } from './command.ts'
 import type { Credential, Grant } from './grant.ts'
 import type { PluginOutcome, SignIns } from './signIns.ts'
 import { readMaterial } from './tls.ts'
@@ -143,7 +143,7 @@ export class ExecCredential implements Credential {
   }
 
   #toGrant(outcome: PluginOutcome): CachedGrant {
-    const name = commandLine(this.#plugin.command, this.#plugin.args)
+    const name = formatCommandLine(this.#plugin.command, this.#plugin.args)
     if (this.#closed.signal.aborted) {
       throw new AppError({ kind: 'cancelled', context: this.#context.id, message: 'The context was closed.' })
     }

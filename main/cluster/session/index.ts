@@ -3,12 +3,12 @@
  * exec plugins, OIDC and impersonation).
  */
 export { type ConsentedRequest, consentTo } from './consent.ts'
-export { createPluginPath, launcherEnvironment } from './loginShell.ts'
+export { createPluginPathLoader, loadShellEnvironment } from './loginShell.ts'
 export { orAborted } from './orAborted.ts'
 export { parseJson } from './response.ts'
 export { openSession } from './session.ts'
 export { SignIns } from './signIns.ts'
-export { signatureOptions, trustExtraCas } from './trust.ts'
+export { getSignatureOptions, trustExtraCas } from './trust.ts'
 export {
   accessReviewRequest,
   selfAccessReviewRequest,

@@ -10,7 +10,7 @@ const marker = '__gatehouse_env__'
  * Reads the login shell's environment for an app started from the Dock or a launcher. Returns no variables if
  * started from a terminal, and null if the shell fails.
  */
-export async function launcherEnvironment(
+export async function loadShellEnvironment(
   env: Environment,
   platform: NodeJS.Platform,
   clock: Clock,
@@ -24,7 +24,7 @@ export async function launcherEnvironment(
  * Builds the fallback PATH for exec plugins from the process's PATH and the login shell's. Runs the shell
  * once.
  */
-export function createPluginPath(env: Environment, clock: Clock): () => Promise<string> {
+export function createPluginPathLoader(env: Environment, clock: Clock): () => Promise<string> {
   let login: Promise<Environment | null> | undefined
   return async () => {
     login ??= readLoginShell(env, process.platform, clock)

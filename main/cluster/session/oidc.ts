@@ -92,7 +92,7 @@ export class OidcCredential implements Credential {
       )
     }
     const { signal } = this.#closed
-    const endpoint = await this.#issuer.tokenEndpoint(signal)
+    const endpoint = await this.#issuer.fetchTokenEndpoint(signal)
     this.#tokens = await updateOidcTokens(
       this.#provider,
       { clock: this.#options.clock, signal },

@@ -7,11 +7,11 @@ import { textAt, tryParseJson } from '#shared/kube/index.ts'
 import type { Environment } from './command.ts'
 import { networkFailure } from './failure.ts'
 import { proxyFromEnvironment } from './proxy.ts'
-import { maxRedirects, redirectLocation } from './redirect.ts'
+import { getRedirectUrl, maxRedirects } from './redirect.ts'
 import { readLimitedText } from './response.ts'
 import { readMaterial } from './tls.ts'
 import { createTransport, userAgent } from './transport.ts'
-import { trustOptions, verifyHostname } from './trust.ts'
+import { getTrustOptions, verifyHostname } from './trust.ts'
 
 export interface IssuerOptions {
   readonly env: Environment
@@ -39,7 +39,7 @@ export class OidcIssuer {
     this.#options = options
   }
 
-  async tokenEndpoint(signal: AbortSignal): Promise<string> {
+  async fetchTokenEndpoint(signal: AbortSignal): Promise<string> {
     const address = `${this.#provider.issuer.replace(/\/+$/, '')}/.well-known/openid-configuration`
     const { value, statusCode } = await this.#fetch(address, { method: 'GET', signal })
     this.#checkAvailable(statusCode)
@@ -92,7 +92,7 @@ export class OidcIssuer {
     if (url === null || !protocols.includes(url.protocol))
       throw this.failure(`${address} is not an HTTPS URL`)
     const response = await this.#send(url, request)
-    const next = redirectLocation(response, address)
+    const next = getRedirectUrl(response, address)
     if (next === null || redirects === maxRedirects) return response
     // Only the discovery request, which has no credentials, may be redirected to another origin.
     const isSafe = request.method === 'GET' || (next.origin === url.origin && response.statusCode >= 307)
@@ -107,7 +107,7 @@ export class OidcIssuer {
       caSource && (await readMaterial(caSource, `idp-certificate-authority of the ${userLabel}`, { id }))
     const proxyUrl = proxyFromEnvironment(origin, env)
     const tls = {
-      secureContext: createSecureContext(trustOptions(ca, warn)),
+      secureContext: createSecureContext(getTrustOptions(ca, warn)),
       checkServerIdentity: verifyHostname,
     }
     const transport = createTransport({ origin, socketPath: '', proxyUrl, tls, warn })

@@ -2,7 +2,7 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import type { Socket } from 'node:net'
 import path from 'node:path'
 import type { Readable } from 'node:stream'
-import { type Environment, spawnArguments } from './command.ts'
+import { type Environment, getSpawnArguments } from './command.ts'
 
 export interface ProcessOptions {
   readonly command: string
@@ -11,7 +11,7 @@ export interface ProcessOptions {
   /** Stops the process. */
   readonly signal: AbortSignal
   /** Keeps the controlling terminal, so that the process can open /dev/tty and receives Ctrl+C. */
-  readonly sharesTerminal?: boolean
+  readonly shareTerminal?: boolean
   readonly stdin?: Readable | 'inherit' | 'ignore'
   readonly stderr?: ((text: string) => void) | 'inherit' | 'ignore'
 }
@@ -45,15 +45,15 @@ export async function runProcess(options: ProcessOptions): Promise<ProcessOutcom
 }
 
 function start(options: ProcessOptions): ChildProcess {
-  const { env, stdin = 'ignore', stderr = 'ignore', sharesTerminal = false } = options
-  const { file, args, windowsVerbatimArguments } = spawnArguments(options, process.platform)
+  const { env, stdin = 'ignore', stderr = 'ignore', shareTerminal = false } = options
+  const { file, args, windowsVerbatimArguments } = getSpawnArguments(options, process.platform)
   const child = spawn(file, args, {
     env,
     stdio: [typeof stdin === 'string' ? stdin : 'pipe', 'pipe', typeof stderr === 'string' ? stderr : 'pipe'],
     windowsVerbatimArguments,
-    windowsHide: !sharesTerminal,
+    windowsHide: !shareTerminal,
     // A separate process group lets `stop` end the children too.
-    detached: process.platform !== 'win32' && !sharesTerminal,
+    detached: process.platform !== 'win32' && !shareTerminal,
   })
   // The process may exit without reading its input.
   if (typeof stdin !== 'string' && child.stdin) stdin.pipe(child.stdin.on('error', () => undefined))
@@ -94,7 +94,7 @@ function waitForExit(child: ChildProcess, options: ProcessOptions): Promise<Proc
   })
 }
 
-function stop(child: ChildProcess, { sharesTerminal }: ProcessOptions): void {
+function stop(child: ChildProcess, { shareTerminal }: ProcessOptions): void {
   if (child.pid === undefined) return
   if (process.platform === 'win32') {
     const taskkill = path.join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe')
@@ -103,7 +103,7 @@ function stop(child: ChildProcess, { sharesTerminal }: ProcessOptions): void {
   }
   try {
     // SIGTERM gives a password prompt the chance to restore the terminal.
-    if (sharesTerminal) child.kill('SIGTERM')
+    if (shareTerminal) child.kill('SIGTERM')
     else process.kill(-child.pid, 'SIGKILL')
   } catch {
     child.kill('SIGKILL') // The group is already gone.

@@ -8,7 +8,7 @@ type Response = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'>
 export const maxRedirects = 10
 
 /** Where a response redirects to, or null. */
-export function redirectLocation({ statusCode, headers: { location } }: Response, from: string): URL | null {
+export function getRedirectUrl({ statusCode, headers: { location } }: Response, from: string): URL | null {
   const isRedirect = [301, 302, 303, 307, 308].includes(statusCode)
   return isRedirect && typeof location === 'string' ? URL.parse(location, from) : null
 }
@@ -18,11 +18,11 @@ export function redirectLocation({ statusCode, headers: { location } }: Response
  * protect credentials. For a write, only the path prefix may change, so that it remains the request that was
  * approved.
  */
-export function safeRedirect(request: ApiRequest, response: Response, from: string): string | null {
-  const to = redirectLocation(response, from)
+export function getSafeRedirect(request: ApiRequest, response: Response, from: string): string | null {
+  const to = getRedirectUrl(response, from)
   if (to === null) return null
   const { origin, search } = new URL(from)
-  if (to.origin !== origin || isConnectPath(request.path) || reachesWorkload(to.pathname)) return null
+  if (to.origin !== origin || isConnectPath(request.path) || containsConnectPath(to.pathname)) return null
   const isSameRequest =
     response.statusCode >= 307 && to.pathname.endsWith(request.path) && to.search === search
   return request.method === 'GET' || isSameRequest ? to.pathname + to.search : null
@@ -32,6 +32,6 @@ export function safeRedirect(request: ApiRequest, response: Response, from: stri
  * Detects exec, attach, port-forward and proxy paths. A gateway may add an unknown prefix, so the API path
  * could start at any slash.
  */
-function reachesWorkload(path: string): boolean {
+function containsConnectPath(path: string): boolean {
   return [...path.matchAll(/\//g)].some(({ index }) => isConnectPath(path.slice(index)))
 }

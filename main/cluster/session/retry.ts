@@ -11,7 +11,7 @@ const maxRetriesWithoutHeader = 3
 const maxDelayMs = 30_000
 
 /** Milliseconds to wait before sending a failed request again, or null if it must not be retried. */
-export function retryDelay(
+export function getRetryDelay(
   request: ApiRequest,
   { status = 0, retryAfterSeconds, message }: AppErrorBody,
   retries: number,

@@ -1,7 +1,7 @@
 import type { Dispatcher } from 'undici'
 import { AppError } from '#shared/errors/index.ts'
 import type { Route } from './link.ts'
-import { maxRedirects, safeRedirect } from './redirect.ts'
+import { getSafeRedirect, maxRedirects } from './redirect.ts'
 import { userAgent } from './transport.ts'
 import type { ApiRequest } from './types.ts'
 import { assertRequestAllowed, isReview } from './writeGuard.ts'
@@ -26,7 +26,7 @@ export async function send(
     assertRequestAllowed(request, isReadOnly())
     assertSingleImpersonation(route, request)
     const response = await dispatch(route, request, path)
-    const next = redirects < maxRedirects ? safeRedirect(request, response, route.origin + path) : null
+    const next = redirects < maxRedirects ? getSafeRedirect(request, response, route.origin + path) : null
     if (next === null) return response
     await response.body.dump()
     path = next

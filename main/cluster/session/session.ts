@@ -7,13 +7,13 @@ import { Channels } from './channels.ts'
 import { isConnectionLost, networkFailure, toErrorBody } from './failure.ts'
 import type { Grant } from './grant.ts'
 import { Link, type Route } from './link.ts'
-import { createPluginPath } from './loginShell.ts'
+import { createPluginPathLoader } from './loginShell.ts'
 import type { SessionOptions } from './options.ts'
 import { orAborted } from './orAborted.ts'
 import { isReachable, readUserName, readVersion } from './probe.ts'
 import { isReadOnly } from './readOnly.ts'
 import { flatHeaders, isUnexpectedHtml, readLimitedText, toResponse, webPageError } from './response.ts'
-import { retryDelay, waitToRetry } from './retry.ts'
+import { getRetryDelay, waitToRetry } from './retry.ts'
 import { isSafeToRetry, send } from './send.ts'
 import { ServerErrorTracker } from './serverErrorTracker.ts'
 import { assertProxyAllowed, toProxiedError } from './serviceProxy.ts'
@@ -78,7 +78,7 @@ class Session implements OpenedSession {
   constructor(options: SessionOptions) {
     this.#options = options
     this.context = options.entry.id
-    this.#pluginPath = options.pluginPath ?? createPluginPath(options.env, options.clock)
+    this.#pluginPath = options.pluginPath ?? createPluginPathLoader(options.env, options.clock)
     this.state = new Observable<SessionState>({
       context: this.context,
       phase: 'connecting',
@@ -422,7 +422,7 @@ class Session implements OpenedSession {
         const error = statusError(failed, this.context, request.purpose)
         if (isProxied) throw toProxiedError(error)
         this.#errorTracker.recordError(error.body, request.path)
-        const delay = retryDelay(request, error.body, retries++)
+        const delay = getRetryDelay(request, error.body, retries++)
         const signals = [this.#closing.signal, request.signal, request.retrySignal]
         if (delay !== null && (await waitToRetry(delay, this.#options.clock, signals))) continue
         throw this.#explainRejection(error, route)

@@ -93,7 +93,7 @@ export class SignIns {
     const outcome = this.#terminalQueue.then(() =>
       runProcess({
         ...plugin,
-        sharesTerminal: true,
+        shareTerminal: true,
         stdin: plugin.isInteractive ? 'inherit' : 'ignore',
         stderr: isatty(2) ? 'inherit' : writeMasked,
       }),

@@ -16,7 +16,7 @@ export function statusError(response: ErrorResponse, context: string, purpose: s
   const status = parseStatus(response.text)
   const reason = textAt(status, 'reason')
   const details = at(status, 'details')
-  const causes = status === null ? failedChecks(response.text) : formatCauses(details)
+  const causes = status === null ? parseFailedChecks(response.text) : formatCauses(details)
   const warnings = parseWarnings([response.headers.warning ?? ''])
   const retryAfterSeconds = parseRetryAfter(response.headers, at(details, 'retryAfterSeconds'))
   const flowSchema = response.status === 429 ? response.headers['x-kubernetes-pf-flowschema-uid'] : undefined
@@ -25,7 +25,7 @@ export function statusError(response: ErrorResponse, context: string, purpose: s
     context,
     resource: purpose,
     status: response.status,
-    message: stripEchoedValues(textAt(status, 'message')) || plainMessage(response),
+    message: stripEchoedValues(textAt(status, 'message')) || getFallbackMessage(response),
     ...(reason === '' ? {} : { reason }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(response.headers['audit-id'] ? { auditId: response.headers['audit-id'] } : {}),
@@ -58,7 +58,7 @@ function toErrorKind(status: number): AppErrorKind {
 }
 
 /** Ignores HTML error pages from proxies. */
-function plainMessage({ status, text: body, headers }: ErrorResponse): string {
+function getFallbackMessage({ status, text: body, headers }: ErrorResponse): string {
   const isText = body.trim() !== '' && !/^\s*</.test(body) && body.length < 500
   if (status >= 300 && status < 400 && headers.location) {
     // The query of a login redirect can hold session state.
@@ -70,7 +70,7 @@ function plainMessage({ status, text: body, headers }: ErrorResponse): string {
 }
 
 /** Extracts the failed checks from a verbose health response, such as `/readyz?verbose`. */
-function failedChecks(body: string): readonly string[] {
+function parseFailedChecks(body: string): readonly string[] {
   return body.split('\n').filter(line => line.startsWith('[-]'))
 }
 

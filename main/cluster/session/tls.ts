@@ -5,7 +5,7 @@ import tls from 'node:tls'
 import type { ResolvedContext, TlsMaterial } from '#main/cluster/kubeconfig/index.ts'
 import type { ConnectionCertificates } from '#main/platform/diagnostics/recorder.ts'
 import { AppError } from '#shared/errors/index.ts'
-import { trustOptions, verifyHostname } from './trust.ts'
+import { getTrustOptions, verifyHostname } from './trust.ts'
 
 /** A client certificate and its key as PEM, from the kubeconfig or from an exec plugin. */
 export interface CertificatePair {
@@ -58,7 +58,7 @@ export async function loadTls(
     // Loading the system CAs is slow, and unnecessary for plain HTTP.
     ...(isPlain
       ? {}
-      : { secureContext: tls.createSecureContext({ ...trustOptions(caPem, warn), ...client }) }),
+      : { secureContext: tls.createSecureContext({ ...getTrustOptions(caPem, warn), ...client }) }),
     rejectUnauthorized: !insecure,
     // SNI cannot be an IP address. The address is still verified below.
     ...(isIP(expectedHost) === 0 ? { servername: expectedHost } : {}),

@@ -1,7 +1,7 @@
 import { buildConnector, type Dispatcher, Pool, ProxyAgent, Socks5ProxyAgent } from 'undici'
 import { decodeUrlPart } from '#shared/text/index.ts'
 import type { TrustOptions } from './tls.ts'
-import { trustOptions } from './trust.ts'
+import { getTrustOptions } from './trust.ts'
 
 export interface TransportTarget {
   /** Scheme, host and port. */
@@ -58,7 +58,7 @@ function createDispatcher(target: TransportTarget, signal: AbortSignal): Dispatc
     uri: proxy.origin,
     requestTls,
     proxyTls: {
-      ...(proxy.protocol === 'https:' && trustOptions(undefined, warn)),
+      ...(proxy.protocol === 'https:' && getTrustOptions(undefined, warn)),
       ...connectOptions,
       allowH2: false,
     },

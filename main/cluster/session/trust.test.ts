@@ -8,7 +8,7 @@ import tls from 'node:tls'
 import { promisify } from 'node:util'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { json, type PemPair, singleContext, TestCa, TestServer } from '#test/support/session/index.ts'
-import { trustExtraCas, trustOptions } from './trust.ts'
+import { getTrustOptions, trustExtraCas } from './trust.ts'
 
 /** Only Linux takes the system's CAs from SSL_CERT_FILE. */
 const onLinux = test.runIf(process.platform === 'linux')
@@ -123,7 +123,7 @@ test('warns if the system CAs cannot be loaded, and retries on the next call', a
     .mockImplementation(() => [company.pair.cert])
   const setDefault = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
   const warnings: string[] = []
-  for (let count = 0; count < 3; count++) trustOptions(undefined, message => warnings.push(message))
+  for (let count = 0; count < 3; count++) getTrustOptions(undefined, message => warnings.push(message))
   expect(warnings).toEqual(['Cannot load the system CA certificates: no store'])
   expect(getCertificates).toHaveBeenCalledTimes(3)
   expect(setDefault.mock.calls).toEqual([[[company.pair.cert]]])
@@ -155,7 +155,7 @@ test('trusts the CAs of an extra file, and keeps the system CAs if the file is i
   const load = (text: string): unknown => {
     writeFileSync(file, text)
     trustExtraCas(file)
-    trustOptions(undefined, message => warnings.push(message))
+    getTrustOptions(undefined, message => warnings.push(message))
     return setDefault.mock.lastCall?.[0]
   }
   const certificates = [company.pair.cert, cluster.pair.cert].map(pem => pem.replaceAll('\r', ''))

@@ -22,7 +22,7 @@ const sigalgs = [
 ].join(':')
 
 /** TLS options for Go's signature algorithms. Empty if the TLS library rejects the list. */
-export const signatureOptions = once((): tls.SecureContextOptions => {
+export const getSignatureOptions = once((): tls.SecureContextOptions => {
   try {
     tls.createSecureContext({ sigalgs, ca: [] })
     return { sigalgs }
@@ -35,12 +35,12 @@ export const signatureOptions = once((): tls.SecureContextOptions => {
  * TLS options that trust a CA bundle, or the system's CAs without one. As in Go, every certificate
  * in a bundle is a trust anchor, whether or not it is self-signed.
  */
-export function trustOptions(
+export function getTrustOptions(
   ca: string | undefined,
   warn: (message: string) => void,
 ): tls.SecureContextOptions {
-  const anchors = ca === undefined ? trustSystem(warn) : { ca, allowPartialTrustChain: true }
-  return { ...anchors, ...signatureOptions(), minVersion: 'TLSv1.2' }
+  const anchors = ca === undefined ? loadSystemTrust(warn) : { ca, allowPartialTrustChain: true }
+  return { ...anchors, ...getSignatureOptions(), minVersion: 'TLSv1.2' }
 }
 
 /**
@@ -52,7 +52,7 @@ export function trustExtraCas(file: string | undefined): void {
   systemTrust = undefined
 }
 
-function extraCas(warn: (message: string) => void): readonly string[] {
+function readExtraCas(warn: (message: string) => void): readonly string[] {
   if (!extraCaFile) return []
   try {
     const blocks = readFileSync(extraCaFile, 'utf8').match(
@@ -70,14 +70,14 @@ function extraCas(warn: (message: string) => void): readonly string[] {
  * Adds the system's CAs to Node's. Setting the process default saves 20 to 50 ms per TLS context.
  * Node 24.0 to 24.4 cannot do that, so the certificates are returned as an option there.
  */
-function trustSystem(warn: (message: string) => void): tls.SecureContextOptions {
+function loadSystemTrust(warn: (message: string) => void): tls.SecureContextOptions {
   if (systemTrust !== undefined) return systemTrust
   try {
     const ca = [
       ...new Set([
         ...tls.getCACertificates('default'),
         ...tls.getCACertificates('system'),
-        ...extraCas(warn),
+        ...readExtraCas(warn),
       ]),
     ]
     const canSetDefault = typeof tls.setDefaultCACertificates === 'function'

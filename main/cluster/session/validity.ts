@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import tls from 'node:tls'
 import type { Destination } from './failure.ts'
-import { signatureOptions } from './trust.ts'
+import { getSignatureOptions } from './trust.ts'
 
 const timeoutMs = 3000
 
@@ -45,7 +45,7 @@ function fetchPeerCertificate(
   const servername = tlsServerName || host
   return new Promise(resolve => {
     const socket = tls.connect({
-      ...signatureOptions(),
+      ...getSignatureOptions(),
       host,
       port: Number(url.port) || 443,
       rejectUnauthorized: false,

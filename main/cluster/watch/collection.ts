@@ -72,15 +72,15 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   constructor(
     api: ApiClient,
     target: WatchTarget,
-    kind: StoreFactory<WatchStore>,
+    factory: StoreFactory<WatchStore>,
     store: WatchStore,
     phases: PhaseTracker,
     environment: WatchEnvironment,
   ) {
     this.#api = api
     this.#target = target
-    this.#factory = kind
-    this.isBackground = kind.isBackground === true
+    this.#factory = factory
+    this.isBackground = factory.isBackground === true
     this.#store = store
     this.#phases = phases
     this.#environment = environment
@@ -100,8 +100,8 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     if (sample === null) return false
     this.#probeAbort = new AbortController()
     const combinedSignal = AbortSignal.any([signal, this.#probeAbort.signal])
-    return this.#open(requestTimeoutMs, combinedSignal, linked =>
-      probeRequest(this.#requestOptions(linked), sample),
+    return this.#open(requestTimeoutMs, combinedSignal, requestSignal =>
+      probeRequest(this.#requestOptions(requestSignal), sample),
     )
       .then(connection => deliversEvents(connection, this.#environment.clock))
       .catch(() => false)
@@ -132,9 +132,9 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     }
   }
 
-  deliveryChanged(): void {
+  onDeliveryChange(): void {
     if (this.isWatching && this.#environment.delivery.state.get() === 'direct')
-      this.#showLive(this.#fallback())
+      this.#markLive(this.#getFallback())
   }
 
   async check(timeoutMs: number): Promise<'alive' | 'silent'> {
@@ -163,7 +163,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     }
   }
 
-  stalled(error: AppErrorBody, lostAt?: number): void {
+  onStall(error: AppErrorBody, lostAt?: number): void {
     this.#phases.setStalled(error, lostAt)
     this.#connection?.interrupt({ type: 'stalled', error })
   }
@@ -196,9 +196,9 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       }
     } catch (error) {
       if (this.#interruption !== null) return this.#interruption
-      if (error instanceof LineTooLong) return this.#malformed(error.message)
+      if (error instanceof LineTooLong) return this.#malformedOutcome(error.message)
       // Do not use the parser's message, which quotes untrusted response content.
-      if (error instanceof SyntaxError) return this.#malformed('invalid JSON')
+      if (error instanceof SyntaxError) return this.#malformedOutcome('invalid JSON')
       if (!isAppError(error)) throw error
       if (error.body.reason === headerTimeout) {
         if (step === 'stream') return { type: 'incompleteStream' }
@@ -219,7 +219,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     if (this.#factory.format === 'table') void this.#count(countController.signal)
     try {
       const connection = await this.#open(this.#streamTimeoutMs(), this.#stepController.signal, signal =>
-        streamRequest(this.#requestOptions(signal), this.#watchSeconds()),
+        streamRequest(this.#requestOptions(signal), this.#randomTimeoutSeconds()),
       )
       this.#store.begin()
       return await this.#consume(connection)
@@ -231,10 +231,10 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   async #watch(): Promise<Outcome> {
     const { version } = this
     const connection = await this.#open(this.#headerTimeoutMs, this.#stepController.signal, signal =>
-      watchRequest(this.#requestOptions(signal), version, this.#watchSeconds()),
+      watchRequest(this.#requestOptions(signal), version, this.#randomTimeoutSeconds()),
     )
     this.#headerTimeoutMs = watchHeaderTimeoutMs
-    this.#showLive(this.#fallback())
+    this.#markLive(this.#getFallback())
     // Delay the version check so that reconnecting watches finish their TLS handshakes first.
     const { clock, random } = this.#environment
     const delayMs = this.#now() - this.#startedAt + random() * verifyJitterMs
@@ -259,7 +259,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     // Later polls refresh silently. Only the first list shows progress.
     const isQuiet = step === 'poll' && this.#phases.isSynced
     if (!isQuiet) this.#phases.startList()
-    const decoder = this.#decoder()
+    const decoder = this.#createDecoder()
     let token = ''
     let received = 0
     let version = ''
@@ -271,8 +271,8 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       const response = await this.#api.session.request(this.#pageRequest(token))
       this.#openedAt ??= this.#now()
       const page = decoder.page(decoder.parseJson(await response.text()))
-      if (page === null) return this.#malformed('not a list')
-      if (page.unnamedCount > 0) return this.#malformed('the list has items without metadata')
+      if (page === null) return this.#malformedOutcome('not a list')
+      if (page.unnamedCount > 0) return this.#malformedOutcome('the list has items without metadata')
       if (page.columns !== null) this.#store.setColumns(page.columns)
       for (const item of page.items) {
         this.#store.put(item)
@@ -287,13 +287,13 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     } while (token !== '')
     this.version = version
     this.#store.commit()
-    this.#showLive(step === 'poll' ? 'polling' : this.#fallback())
+    this.#markLive(step === 'poll' ? 'polling' : this.#getFallback())
     return { type: 'listed' }
   }
 
   /** Reads a watch to its end. Without a version, it begins with the initial events. */
   async #consume(connection: Connection): Promise<Outcome> {
-    const decoder = this.#decoder()
+    const decoder = this.#createDecoder()
     const lines = new LineSplitter()
     this.#connection = connection
     this.lastByteAt = this.#now()
@@ -320,9 +320,9 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
         if (this.version === '') continue
         if (isStreaming && !lines.hasPartialLine) {
           isStreaming = false
-          this.#environment.delivery.streamCompleted()
+          this.#environment.delivery.recordStreamSuccess()
         }
-        this.#showLive(this.#fallback())
+        this.#markLive(this.#getFallback())
       }
     } catch (error) {
       if (error instanceof LineTooLong) throw error
@@ -369,11 +369,11 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
         this.#store.remove(event.item.namespace, event.item.name)
         return this.#advance(event.item.version)
       case 'bookmark':
-        return this.#bookmark(event.version, event.endsInitialEvents)
+        return this.#handleBookmark(event.version, event.endsInitialEvents)
       case 'error':
         return { type: 'failed', error: this.#withContext(event.error) }
       case 'malformed':
-        return this.#malformed(event.reason)
+        return this.#malformedOutcome(event.reason)
     }
   }
 
@@ -384,8 +384,8 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     return null
   }
 
-  #bookmark(version: string, endsInitialEvents: boolean): Outcome | null {
-    if (version === '') return this.#malformed('a bookmark has no resourceVersion')
+  #handleBookmark(version: string, endsInitialEvents: boolean): Outcome | null {
+    if (version === '') return this.#malformedOutcome('a bookmark has no resourceVersion')
     if (this.version === '') {
       if (!endsInitialEvents) return null
       this.#store.commit()
@@ -403,12 +403,12 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     }
   }
 
-  #fallback(): WatchFallback | undefined {
+  #getFallback(): WatchFallback | undefined {
     if (this.#environment.delivery.state.get() !== 'direct') return 'unconfirmed'
     return this.#isStreamed ? undefined : 'listWatch'
   }
 
-  #showLive(fallback: WatchFallback | undefined): void {
+  #markLive(fallback: WatchFallback | undefined): void {
     if (this.#isClosed) return
     const { heartbeat, delivery } = this.#environment
     heartbeat.add(this)
@@ -424,7 +424,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   async #count(signal: AbortSignal): Promise<void> {
     try {
       const response = await this.#api.session.request(countRequest(this.#requestOptions(signal)))
-      const page = this.#decoder().page(await response.json())
+      const page = this.#createDecoder().page(await response.json())
       // `remainingItemCount` is omitted with selectors, and when there is only one page.
       if (page?.remaining == null || signal.aborted || this.version !== '') return
       this.#phases.progress(this.#received, page.remaining + 1)
@@ -453,16 +453,16 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   /** 30 to 60 minutes, like the server's own default, so that renewals are rare and spread out. */
-  #watchSeconds(): number {
+  #randomTimeoutSeconds(): number {
     return Math.round(1800 + 1800 * this.#environment.random())
   }
 
-  #decoder(): Decoder {
+  #createDecoder(): Decoder {
     const { resource, namespace } = this.#target
     return new Decoder(this.#factory.format, this.#target, this.#api.find(resource)?.kind ?? '', {
-      ...(this.#factory.needsRowObjects?.(resource) ? { keepsRowObjects: true } : this.#factory),
+      ...(this.#factory.needsRowObjects?.(resource) ? { keepRowObjects: true } : this.#factory),
       // Across namespaces, a name alone does not identify an object.
-      allowsBareRows: namespace !== '' || !this.#isNamespaced(),
+      allowBareRows: namespace !== '' || !this.#isNamespaced(),
     })
   }
 
@@ -478,7 +478,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     return `watch ${this.#describeTarget()}`
   }
 
-  #malformed(reason: string): Outcome {
+  #malformedOutcome(reason: string): Outcome {
     const message = `Invalid response from the API server (${reason}). Reloading the list.`
     return { type: 'malformed', error: this.#withContext({ kind: 'serverFault', message }) }
   }
@@ -486,7 +486,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   /** @param rest the bytes after the last newline */
   #getEndOutcome(rest: Buffer): Outcome {
     if (rest.length === 0) return { type: this.version === '' ? 'incompleteStream' : 'ended' }
-    if (rest[0] !== openingBrace) return this.#malformed('invalid JSON at the end of the stream')
+    if (rest[0] !== openingBrace) return this.#malformedOutcome('invalid JSON at the end of the stream')
     const message = 'The connection was lost in the middle of a watch event.'
     return { type: 'cut', error: this.#withContext({ kind: 'unreachable', message }) }
   }

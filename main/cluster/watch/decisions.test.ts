@@ -3,7 +3,7 @@ import type { AppErrorBody, AppErrorKind } from '#shared/errors/index.ts'
 import {
   type Decision,
   decideNextStep,
-  firstStep,
+  getFirstStep,
   type Outcome,
   type ReflectorState,
   type Step,
@@ -36,7 +36,7 @@ test.each([
   [{ ...fresh, canWatch: false }, 'poll'],
   [{ ...fresh, canList: false }, null],
 ] as const)('chooses the first step from the supported verbs (%#)', (state, step) => {
-  expect(firstStep(state)).toBe(step)
+  expect(getFirstStep(state)).toBe(step)
 })
 
 const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [

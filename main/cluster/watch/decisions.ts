@@ -82,7 +82,7 @@ const keepStatus: StatusUpdate = { type: 'keep' }
 const noWait = { type: 'none' } as const
 
 /** Returns null if the resource cannot be listed. */
-export function firstStep(state: ReflectorState): Step | null {
+export function getFirstStep(state: ReflectorState): Step | null {
   if (!state.canList) return null
   return state.canWatch && state.canStream ? 'stream' : state.canWatch ? 'pages' : 'poll'
 }
@@ -104,7 +104,7 @@ export function decideNextStep(
   const state = resetCounters(previous, openMs)
   switch (outcome.type) {
     case 'listed':
-      return afterList(state, step)
+      return handleListed(state, step)
     case 'ended':
       return reconnect(state, openMs, keepStatus)
     case 'cut':
@@ -114,18 +114,23 @@ export function decideNextStep(
       return {
         state: { ...state, failures: 0 },
         status: keepStatus,
-        step: resumeStep(state),
+        step: getResumeStep(state),
         // Add jitter, because all watches of a context wake at the same time.
         wait: outcome.type === 'woken' ? { type: 'backoff', failures: 0 } : noWait,
       }
     case 'stalled':
-      return { state, status: { type: 'stale', error: outcome.error }, step: resumeStep(state), wait: noWait }
+      return {
+        state,
+        status: { type: 'stale', error: outcome.error },
+        step: getResumeStep(state),
+        wait: noWait,
+      }
     case 'incompleteStream':
       return fallBackTo('pages', state)
     case 'malformed':
       return relist(state, step, outcome.error)
     case 'failed':
-      return afterFailure(state, step, outcome.error)
+      return handleFailure(state, step, outcome.error)
     default:
       return assertNever(outcome)
   }
@@ -160,49 +165,49 @@ function reconnect(state: ReflectorState, openMs: number, status: StatusUpdate):
   return {
     state: { ...state, failures },
     status,
-    step: resumeStep(state),
+    step: getResumeStep(state),
     wait: { type: 'backoff', failures: Math.max(0, failures - 1) },
   }
 }
 
-function afterList(state: ReflectorState, step: Step): Decision {
+function handleListed(state: ReflectorState, step: Step): Decision {
   const next = { ...state, failures: 0, hasVersion: state.canWatch }
   return {
     state: next,
     status: keepStatus,
-    step: resumeStep(next),
+    step: getResumeStep(next),
     wait: step === 'poll' ? { type: 'poll' } : noWait,
   }
 }
 
-function resumeStep(state: ReflectorState): Step {
+function getResumeStep(state: ReflectorState): Step {
   if (!state.canWatch) return 'poll'
   return state.hasVersion ? 'watch' : state.canStream ? 'stream' : 'pages'
 }
 
 /** Relists while keeping the current rows. Repeated relists back off. */
 function relist(state: ReflectorState, step: Step, reason: AppErrorBody): Decision {
-  const isUnreadable = reason.kind === 'serverFault'
+  const isMalformed = reason.kind === 'serverFault'
   const next = { ...state, hasVersion: false, relists: state.relists + 1 }
   return {
     state: next,
     // One malformed response may be a fluke. Show an error after two in a row.
     status:
-      isUnreadable && state.relists > 0 ? { type: 'stale', error: reason } : { type: 'relisting', reason },
-    step: step === 'pages' && state.canWatch ? 'pages' : resumeStep(next),
+      isMalformed && state.relists > 0 ? { type: 'stale', error: reason } : { type: 'relisting', reason },
+    step: step === 'pages' && state.canWatch ? 'pages' : getResumeStep(next),
     wait: { type: 'backoff', failures: state.relists },
   }
 }
 
-function afterFailure(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
+function handleFailure(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   switch (error.kind) {
     case 'denied':
-      return afterDenial(state, step, error)
+      return handleForbidden(state, step, error)
     case 'gone':
       if (error.status === 410) return relist(state, step, error)
       return hold({ ...state, hasVersion: false }, { type: 'kindGone', error }, goneRecheckMs)
     case 'invalid':
-      return afterUnsupported(state, step, error)
+      return handleUnsupported(state, step, error)
     case 'loginNeeded':
       return hold(state, { type: 'loginNeeded', error })
     case 'throttled':
@@ -210,7 +215,7 @@ function afterFailure(state: ReflectorState, step: Step, error: AppErrorBody): D
     case 'serverFault':
     case 'conflict':
       if (step === 'watch' && isVersionAhead(error)) return relist(state, step, versionRollbackError(error))
-      return error.status === 405 ? afterUnsupported(state, step, error) : retry(state, step, error)
+      return error.status === 405 ? handleUnsupported(state, step, error) : retry(state, step, error)
     case 'badConfig':
     case 'notOpen':
     case 'cancelled':
@@ -235,7 +240,7 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
   return {
     state: next,
     status: isStarting ? keepStatus : { type: 'stale', error },
-    step: tryPages ? 'pages' : resumeStep(next),
+    step: tryPages ? 'pages' : getResumeStep(next),
     wait:
       seconds === undefined
         ? {
@@ -248,14 +253,14 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
 }
 
 /** Watch and list are separate permissions, so fall back to polling if only watch is forbidden. */
-function afterDenial(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
+function handleForbidden(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   if (step === 'stream') return fallBackTo('pages', state)
   if (step === 'watch') return fallBackTo('poll', state)
   return { ...hold({ ...state, hasVersion: false }, { type: 'denied', error }), step }
 }
 
 /** Handles 400, 405 and 422 by falling back to a simpler step. */
-function afterUnsupported(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
+function handleUnsupported(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   if (step === 'stream') return fallBackTo('pages', state)
   if (step === 'watch' && error.status === 405) return fallBackTo('poll', state)
   if (step === 'watch') return relist(state, step, error)
@@ -264,7 +269,7 @@ function afterUnsupported(state: ReflectorState, step: Step, error: AppErrorBody
 
 function hold(state: ReflectorState, status: StatusUpdate, recheckMs = deniedRecheckMs): Decision {
   const next = { ...state, failures: 0 }
-  return { state: next, status, step: resumeStep(next), wait: { type: 'hold', recheckMs } }
+  return { state: next, status, step: getResumeStep(next), wait: { type: 'hold', recheckMs } }
 }
 
 function fallBackTo(step: 'pages' | 'poll', state: ReflectorState): Decision {

@@ -11,7 +11,7 @@ import {
 import { defaultPrinter, type Printer } from '#shared/printing/printer.ts'
 import { statusToError } from './status.ts'
 import type { DecodeOptions, ReceivedColumn, ReceivedItem, WatchFormat, WatchTarget } from './types.ts'
-import { withoutManagedFields } from './withoutManagedFields.ts'
+import { parseWithoutManagedFields } from './withoutManagedFields.ts'
 
 export type WatchEvent =
   | { readonly type: 'columns'; readonly columns: readonly ReceivedColumn[] }
@@ -40,9 +40,9 @@ export class Decoder {
   readonly #format: WatchFormat
   readonly #apiVersion: string
   readonly #kind: string
-  readonly #keepsRowObjects: boolean
+  readonly #keepRowObjects: boolean
   /** The namespace of Table rows without an object. Null if such rows are not accepted. */
-  readonly #bareNamespace: string | null
+  readonly #fallbackNamespace: string | null
   #nameColumn = -1
   readonly parseJson: (text: string) => unknown
   /** True after a MODIFIED or DELETED event. Initial events are all ADDED. */
@@ -52,10 +52,10 @@ export class Decoder {
 
   /** @param kind fallback for list items that omit their kind; may be empty */
   constructor(format: WatchFormat, target: WatchTarget, kind: string, options: DecodeOptions = {}) {
-    this.#keepsRowObjects = options.keepsRowObjects === true
+    this.#keepRowObjects = options.keepRowObjects === true
     this.parseJson = options.isExact ? parseExact : JSON.parse
     this.#format = format
-    this.#bareNamespace = format === 'table' && options.allowsBareRows ? target.namespace : null
+    this.#fallbackNamespace = format === 'table' && options.allowBareRows ? target.namespace : null
     this.#apiVersion = apiVersionOf(target.resource)
     this.#kind = kind
   }
@@ -76,7 +76,7 @@ export class Decoder {
         return
       case 'BOOKMARK':
         // The first event carries the columns. For an empty list, that is the bookmark.
-        yield* this.#tableColumns(object)
+        yield* this.#decodeColumns(object)
         yield toBookmark(object)
         return
       case 'ERROR':
@@ -95,7 +95,7 @@ export class Decoder {
     // Some servers encode an empty list as `null`.
     if (!Array.isArray(entries) && entries !== null && !(hasRows && entries === undefined)) return null
     const metadata = isMapping(response.metadata) ? response.metadata : {}
-    const columns = hasRows ? this.#readColumns(response) : this.#printedColumns()
+    const columns = hasRows ? this.#readColumns(response) : this.#getFallbackColumns()
     const items: ReceivedItem[] = []
     for (const entry of entries ?? []) {
       const item = hasRows ? this.#decodeRow(entry) : this.#decodeObject(entry)
@@ -113,8 +113,8 @@ export class Decoder {
 
   #parse(line: Buffer): unknown {
     try {
-      const isFull = this.#format === 'objects' || this.#keepsRowObjects
-      return isFull ? this.parseJson(line.toString('utf8')) : withoutManagedFields(line)
+      const isFull = this.#format === 'objects' || this.#keepRowObjects
+      return isFull ? this.parseJson(line.toString('utf8')) : parseWithoutManagedFields(line)
     } catch {
       return null
     }
@@ -122,19 +122,19 @@ export class Decoder {
 
   *#decodeChanges(type: 'put' | 'remove', object: Fields): Generator<WatchEvent> {
     if (isTable(object)) {
-      yield* this.#tableColumns(object)
+      yield* this.#decodeColumns(object)
       for (const row of Array.isArray(object.rows) ? object.rows : [])
         yield toChangeEvent(type, this.#decodeRow(row))
       return
     }
     if (this.#format === 'table' && this.#printer === null) {
-      const columns = this.#printedColumns()
+      const columns = this.#getFallbackColumns()
       if (columns !== null) yield { type: 'columns', columns }
     }
     yield toChangeEvent(type, this.#decodeObject(object))
   }
 
-  *#tableColumns(object: Fields): Generator<WatchEvent> {
+  *#decodeColumns(object: Fields): Generator<WatchEvent> {
     const columns = isTable(object) ? this.#readColumns(object) : null
     if (columns !== null) yield { type: 'columns', columns }
   }
@@ -150,15 +150,15 @@ export class Decoder {
     if (!isMapping(row)) return null
     const { object, conditions } = row
     const cells: readonly unknown[] = Array.isArray(row.cells) ? row.cells : []
-    const namespace = this.#bareNamespace
+    const namespace = this.#fallbackNamespace
     let item: ReceivedItem | null = null
     if (isMapping(object) && isMapping(object.metadata))
-      item = toItem(object.metadata, cells, this.#keepsRowObjects ? (object as KubeObject) : null)
+      item = toItem(object.metadata, cells, this.#keepRowObjects ? (object as KubeObject) : null)
     else if (namespace !== null) item = toItem({ namespace, name: cells[this.#nameColumn] }, cells, null)
     return item && Array.isArray(conditions) ? { ...item, finalPhase: stringOf(conditions[0]?.reason) } : item
   }
 
-  #printedColumns(): readonly ReceivedColumn[] | null {
+  #getFallbackColumns(): readonly ReceivedColumn[] | null {
     if (this.#format !== 'table') return null
     this.#printer ??= defaultPrinter()
     return this.#printer.columns
@@ -176,7 +176,7 @@ export class Decoder {
       metadata: this.#trimMetadata(value.metadata),
     } as KubeObject
     return this.#format === 'table'
-      ? { ...item, cells: this.#printer?.cells(object) ?? [], object: this.#keepsRowObjects ? object : null }
+      ? { ...item, cells: this.#printer?.cells(object) ?? [], object: this.#keepRowObjects ? object : null }
       : { ...item, object }
   }
 

@@ -54,12 +54,12 @@ export class DeliveryMonitor {
     if (this.#sources.size === 0) this.stop()
   }
 
-  streamCompleted(): void {
+  recordStreamSuccess(): void {
     this.#hasStreamed = true
     this.#markDirect()
   }
 
-  streamHung(): void {
+  recordStreamTimeout(): void {
     this.#streamFailedAt = this.#clock.elapsed()
   }
 

@@ -53,7 +53,7 @@ class FakeStream implements MonitoredStream {
     this.checks.push(this.#clock.elapsed())
     return this.result
   }
-  stalled(error: AppErrorBody, lostAt?: number): void {
+  onStall(error: AppErrorBody, lostAt?: number): void {
     this.lostAt = lostAt
     this.stalledWith = error
   }

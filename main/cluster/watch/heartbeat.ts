@@ -13,7 +13,7 @@ export interface MonitoredStream {
   /** Checks whether the watch has missed an event. Returns `silent` if the request times out. */
   check(timeoutMs: number): Promise<'alive' | 'silent'>
   /** Called when this watch stops responding, or with `lostAt` when the whole server does. */
-  stalled(error: AppErrorBody, lostAt?: number): void
+  onStall(error: AppErrorBody, lostAt?: number): void
 }
 
 /** `maxSilenceMs` plus `responseTimeoutMs` bounds the time to detect an unresponsive server at 12 seconds. */
@@ -74,10 +74,10 @@ export class Heartbeat {
   #schedule(): void {
     const clock = this.#clock
     const delayMs = Math.max(0, Math.min(tickMs, this.#heartbeatDelayMs))
-    const [elapsed, date] = [clock.elapsed(), clock.now()]
+    const [elapsed, wallTime] = [clock.elapsed(), clock.now()]
     this.#timer = clock.after(delayMs, () => {
       // On some systems the monotonic clock stops during sleep, so compare wall-clock time too.
-      const lateMs = Math.max(clock.elapsed() - elapsed, clock.now() - date) - delayMs
+      const lateMs = Math.max(clock.elapsed() - elapsed, clock.now() - wallTime) - delayMs
       if (lateMs > sleepThresholdMs) this.#wake()
       else this.#tick()
     })
@@ -120,12 +120,12 @@ export class Heartbeat {
       context: this.#session.context,
     }
     if (this.#lastTrafficAt > sentAt) {
-      stream?.stalled(error)
+      stream?.onStall(error)
       return
     }
     // Idle watches were still current at the server's last response, so use that as `lostAt`.
     const lostAt = Math.round(this.#clock.now() - (this.#clock.elapsed() - this.#lastTrafficAt))
-    for (const affected of this.#streams) affected.stalled(error, lostAt)
+    for (const affected of this.#streams) affected.onStall(error, lostAt)
     this.#session.reportUnresponsive(error, lostAt)
   }
 

@@ -2,7 +2,7 @@ import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { type Clock, Observable, observeState } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf, NamespaceList } from '#shared/ipc/index.ts'
-import { backgroundStores, ObjectWatchHandle } from './objectStore.ts'
+import { backgroundStoreFactory, ObjectWatchHandle } from './objectStore.ts'
 import type { ObjectWatch, Watches } from './types.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
@@ -22,7 +22,7 @@ export function namespaceHandlers(
   return {
     'resources.namespaces': ({ context }, notify) => {
       const api = contexts.get(context)
-      const watch = new ObjectWatchHandle(watches.share(api, target, backgroundStores), clock)
+      const watch = new ObjectWatchHandle(watches.share(api, target, backgroundStoreFactory), clock)
       const list = new Observable<NamespaceList>({ names: [], complete: false })
       let latestRunId = 0
       const update = async (): Promise<void> => {

@@ -67,14 +67,17 @@ export class ObjectStore implements WatchStore {
   }
 }
 
-export const objectStores: StoreFactory<ObjectStore> = { format: 'objects', create: () => new ObjectStore() }
+export const objectStoreFactory: StoreFactory<ObjectStore> = {
+  format: 'objects',
+  create: () => new ObjectStore(),
+}
 /** For watches that are only used to detect changes. */
-export const backgroundStores: StoreFactory<ObjectStore> = {
+export const backgroundStoreFactory: StoreFactory<ObjectStore> = {
   format: 'metadata',
   isBackground: true,
   create: () => new ObjectStore(),
 }
-export const metadataStores: StoreFactory<ObjectStore> = {
+export const metadataStoreFactory: StoreFactory<ObjectStore> = {
   format: 'metadata',
   create: () => new ObjectStore(),
 }

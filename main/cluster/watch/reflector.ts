@@ -5,7 +5,7 @@ import { CollectionReader } from './collection.ts'
 import {
   type Decision,
   decideNextStep,
-  firstStep,
+  getFirstStep,
   type Outcome,
   type ReflectorState,
   type Step,
@@ -25,7 +25,7 @@ const maxPollIntervalMs = 30_000
 /** Number of quick retries for a forbidden or missing collection before rate limiting applies. */
 const quickRechecks = 2
 const maxRecheckMs = 300_000
-const reconnect = { initial: 300, factor: 2, maximum: 30_000, jitter: 0.5 } as const
+const reconnectBackoff = { initial: 300, factor: 2, maximum: 30_000, jitter: 0.5 } as const
 
 /**
  * Keeps a store in sync with a server collection. Each iteration runs a step, passes its outcome to
@@ -73,10 +73,10 @@ export class Reflector {
     this.#verbs = this.#getVerbs()
     environment.delivery.add(this.#reader)
     this.#subscriptions = [
-      environment.delivery.state.subscribe(() => this.#deliveryChanged()),
+      environment.delivery.state.subscribe(() => this.#onDeliveryChange()),
       api.session.wakeups.subscribe(() => this.#wake()),
-      api.session.state.subscribe(({ phase }) => this.#sessionChanged(phase)),
-      api.session.onKnownNamespacesChange(added => void this.#findReadable(added)),
+      api.session.state.subscribe(({ phase }) => this.#onSessionChange(phase)),
+      api.session.onKnownNamespacesChange(added => void this.#findReadableNamespaces(added)),
       api.discovery.subscribe(() => this.#handleDiscovery()),
     ]
     this.#run().catch(error => this.#handleInternalError(error))
@@ -102,7 +102,7 @@ export class Reflector {
 
   async #run(): Promise<void> {
     let state = this.#initialState()
-    let step = firstStep(state)
+    let step = getFirstStep(state)
     while (!this.#isClosed) {
       await this.#waitForSession()
       if (this.#isClosed) return
@@ -128,7 +128,7 @@ export class Reflector {
       }
       // Supported verbs and permissions may have changed during a long wait.
       state = this.#initialState()
-      step = firstStep(state)
+      step = getFirstStep(state)
     }
   }
 
@@ -146,18 +146,18 @@ export class Reflector {
     const result = await this.#reader.perform(step)
     this.#stepDurationMs = clock.elapsed() - startedAt
     if (this.#reader.version !== '') this.#rechecks = 0
-    if (result.outcome.type === 'incompleteStream') delivery.streamHung()
+    if (result.outcome.type === 'incompleteStream') delivery.recordStreamTimeout()
     if (result.outcome.type === 'ended' && !this.#isClosed)
       getRequestBudget(this.#api.session, clock).spend(1)
     return result
   }
 
-  #deliveryChanged(): void {
+  #onDeliveryChange(): void {
     const isBuffered = this.#environment.delivery.state.get() === 'buffered'
     if (isBuffered && (this.#step === 'watch' || this.#step === 'stream'))
       this.#reader.interrupt({ type: 'renewed' }, 0)
     if (this.#step === 'poll') this.#retrySignal.notify()
-    this.#reader.deliveryChanged()
+    this.#reader.onDeliveryChange()
   }
 
   /** Updates the phase, then waits for the delay or an earlier notification. */
@@ -166,7 +166,7 @@ export class Reflector {
     const delay = this.#getDelay(wait)
     this.#phases.apply(status, Number.isFinite(delay) ? this.#environment.clock.now() + delay : null)
     if (status.type === 'kindGone') this.#store.clear()
-    if (status.type === 'denied') void this.#findReadable(this.#api.session.knownNamespaces())
+    if (status.type === 'denied') void this.#findReadableNamespaces(this.#api.session.knownNamespaces())
     if (wait.type === 'hold') await this.#waitForRecheck(delay)
     else if (delay > 0) await this.#retrySignal.wait(delay)
   }
@@ -204,11 +204,11 @@ export class Reflector {
         const { random } = this.#environment
         // Retry quickly, with jitter so that many watches do not reconnect at once.
         if (wait.failures === 0) return random() * 100
-        const delays = backoffDelays(reconnect, random)
+        const delays = backoffDelays(reconnectBackoff, random)
         let delay = 0
         for (let count = 0; count < Math.min(wait.failures, 20); count++) delay = delays.next().value
-        const { maxDelayMs = reconnect.maximum } = wait
-        return delay <= maxDelayMs ? delay : maxDelayMs * (1 - reconnect.jitter * random())
+        const { maxDelayMs = reconnectBackoff.maximum } = wait
+        return delay <= maxDelayMs ? delay : maxDelayMs * (1 - reconnectBackoff.jitter * random())
       }
     }
   }
@@ -258,7 +258,7 @@ export class Reflector {
    * Retry only on settled phases. A reconnecting session changes phase on every attempt, and retrying each
    * time would create a feedback loop.
    */
-  #sessionChanged(phase: SessionPhase): void {
+  #onSessionChange(phase: SessionPhase): void {
     const isNew = phase !== this.#sessionPhase
     if (phase === 'unreachable' || phase === 'connecting') this.#reader.requireVersionCheck()
     if (phase !== 'ready') this.#environment.delivery.stop()
@@ -280,7 +280,7 @@ export class Reflector {
   }
 
   /** If the cluster-wide list is forbidden, checks which of these namespaces can be listed. */
-  async #findReadable(namespaces: readonly string[]): Promise<void> {
+  async #findReadableNamespaces(namespaces: readonly string[]): Promise<void> {
     if (this.#target.namespace !== '' || namespaces.length === 0 || this.phase.get().phase !== 'denied')
       return
     try {

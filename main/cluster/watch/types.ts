@@ -39,7 +39,7 @@ export interface Watches {
   /** @param format `objects` for full objects, or `metadata` for PartialObjectMetadata */
   objects(api: ApiClient, target: WatchTarget, format: 'objects' | 'metadata'): ObjectWatch
   /** Returns a custom store, backed by a watch that equal targets share. */
-  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, kind: StoreFactory<S>): SharedWatch<S>
+  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, factory: StoreFactory<S>): SharedWatch<S>
   /** Number of open watches, for diagnostics and leak tests. */
   readonly openCount: number
   /** The fallback that a context's watches use, or undefined if all use streaming lists. */
@@ -93,9 +93,9 @@ export interface DecodeOptions {
   /** Parses integers beyond 2^53 as bigints. Needed for objects that are printed or written back. */
   readonly isExact?: boolean
   /** Keeps the object or metadata that comes with each Table row. */
-  readonly keepsRowObjects?: boolean
+  readonly keepRowObjects?: boolean
   /** Accepts Table rows without an object. Their name comes from a cell, and their namespace from the target. */
-  readonly allowsBareRows?: boolean
+  readonly allowBareRows?: boolean
 }
 
 /** A store factory. Watches are shared only between users of the same factory instance. */

@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
-import { backgroundStores, ObjectWatchHandle } from './objectStore.ts'
+import { backgroundStoreFactory, ObjectWatchHandle } from './objectStore.ts'
 import type { Watches } from './types.ts'
 
 /** Resources that add or remove kinds. */
@@ -25,7 +25,7 @@ export function watchApiExtensions(api: ApiClient, watches: Watches, clock: Cloc
   }
   const handles = extensionResources.map(resource => {
     const target = { resource, namespace: '', labelSelector: '', fieldSelector: '' }
-    const watch = new ObjectWatchHandle(watches.share(api, target, backgroundStores), clock)
+    const watch = new ObjectWatchHandle(watches.share(api, target, backgroundStoreFactory), clock)
     let syncedVersion: number | null = null
     watch.subscribe(() => {
       if (syncedVersion !== null && syncedVersion !== watch.changes.version) scheduleRefresh()

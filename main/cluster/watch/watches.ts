@@ -4,7 +4,7 @@ import { resourceKey } from '#shared/kube/index.ts'
 import { DeliveryMonitor } from './delivery.ts'
 import type { WatchEnvironment } from './environment.ts'
 import { Heartbeat } from './heartbeat.ts'
-import { metadataStores, ObjectWatchHandle, objectStores } from './objectStore.ts'
+import { metadataStoreFactory, ObjectWatchHandle, objectStoreFactory } from './objectStore.ts'
 import { Reflector } from './reflector.ts'
 import { Slicer } from './slicer.ts'
 import type { SharedWatch, StoreFactory, Watches, WatchStore, WatchTarget } from './types.ts'
@@ -32,7 +32,7 @@ class Registry implements Watches {
   }
 
   objects(api: ApiClient, target: WatchTarget, format: 'objects' | 'metadata'): ObjectWatchHandle {
-    const factory = format === 'objects' ? objectStores : metadataStores
+    const factory = format === 'objects' ? objectStoreFactory : metadataStoreFactory
     return new ObjectWatchHandle(this.share(api, target, factory), this.#environment.clock)
   }
 

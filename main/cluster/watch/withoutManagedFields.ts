@@ -16,7 +16,7 @@ const endOfOtherArray = Buffer.from('],"')
  * parsed instead.
  * @throws SyntaxError if the line is not valid JSON
  */
-export function withoutManagedFields(line: Buffer): unknown {
+export function parseWithoutManagedFields(line: Buffer): unknown {
   const from = line.indexOf(key)
   if (from >= 0 && endsWith(line, end) && line.indexOf(endOfOtherArray, from) < 0) {
     const parsed = tryParseJson(

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalGrant } from '#shared/rbac/permissions.ts'
 import { accessRequest, identityOfSubject, userSubject } from '#shared/rbac/subjects.ts'
-import { accessEffects } from './changes.ts'
+import { computeAccessEffects } from './changes.ts'
 
 const ada = userSubject('ada')
 const grant = (verb: string, resource: string) =>
-  minimalGrant(ada, accessRequest(verb, resource, 'shop')) as [KubeObject, KubeObject]
+  createMinimalGrant(ada, accessRequest(verb, resource, 'shop')) as [KubeObject, KubeObject]
 const [role, binding] = grant('get', 'secrets')
 const canCreate = grant('create', 'rolebindings.rbac.authorization.k8s.io')
 const canBind = grant('bind', 'roles.rbac.authorization.k8s.io')
 const deleteBinding = (others: readonly KubeObject[]) =>
-  accessEffects([role, binding, ...others], [{ before: binding, after: null }], identityOfSubject(ada))
+  computeAccessEffects([role, binding, ...others], [{ before: binding, after: null }], identityOfSubject(ada))
     .effects
 
 it('lists gained permissions by subject', () => {
-  expect(accessEffects([role], [{ before: null, after: binding }], null).effects).toMatchObject([
+  expect(computeAccessEffects([role], [{ before: null, after: binding }], null).effects).toMatchObject([
     { id: 'permissionsGained', causes: [{ source: 'User ada', message: 'get secrets in namespace shop' }] },
   ])
 })
@@ -47,7 +47,7 @@ it("reports lost permissions when an aggregated role's last source role is delet
   const source = rbac('ClusterRole', 'source', { rules }, { team: 'a' })
   const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { team: 'a' } }] }
   const stored = [source, rbac('ClusterRole', 'all', { rules, aggregationRule }), bindingTo('all', ['ada'])]
-  expect(accessEffects(stored, [{ before: source, after: null }], null).effects).toMatchObject([
+  expect(computeAccessEffects(stored, [{ before: source, after: null }], null).effects).toMatchObject([
     { id: 'permissionsLost', causes: [{ source: 'User ada', message: 'get pods' }] },
   ])
 })
@@ -59,14 +59,18 @@ it('handles a binding with 5,000 subjects and skips one that already has the per
     verbs: names('v', 8),
   }))
   const stored = [...['a', 'b'].map(name => rbac('ClusterRole', name, { rules })), bindingTo('b', ['u7'])]
-  const { effects } = accessEffects(stored, [{ before: null, after: bindingTo('a', names('u', 5000)) }], null)
+  const { effects } = computeAccessEffects(
+    stored,
+    [{ before: null, after: bindingTo('a', names('u', 5000)) }],
+    null,
+  )
   expect(effects).toMatchObject([{ id: 'permissionsGained', count: 4999, omittedCauses: 4949 }])
 })
 
 it('reports a gap for a role with too many permissions to compare', () => {
   const [apiGroups, resources, verbs] = ['g', 'r', 'v'].map(prefix => names(prefix, 1000))
   const huge = rbac('ClusterRole', 'huge', { rules: [{ apiGroups, resources, verbs }] })
-  expect(accessEffects([huge], [{ before: null, after: bindingTo('huge', ['ada']) }], null)).toEqual({
+  expect(computeAccessEffects([huge], [{ before: null, after: bindingTo('huge', ['ada']) }], null)).toEqual({
     effects: [],
     gaps: [expect.stringContaining('too many permissions')],
   })
@@ -81,7 +85,7 @@ it('summarizes the edit of a role that is bound in many namespaces', () => {
     metadata: { name: 'team', namespace },
   }))
   const change = { before: team(['get', 'list']), after: team(['list']) }
-  const [lost, ...rest] = accessEffects([role, binding, ...bindings], [change], null).effects
+  const [lost, ...rest] = computeAccessEffects([role, binding, ...bindings], [change], null).effects
   expect([lost?.id, lost?.count, rest]).toEqual(['permissionsLost', 12, []])
   const expected = names('get secrets in namespace team-', 8)
   expect(lost?.causes.slice(0, 2)).toMatchObject([
@@ -103,7 +107,7 @@ describe('a binding whose role cannot be read', () => {
     after: KubeObject | null,
     others: readonly KubeObject[] = [],
     kinds = ['ClusterRole'],
-  ) => accessEffects([before, ...others], [{ before, after }], identityOfSubject(ada), kinds).effects
+  ) => computeAccessEffects([before, ...others], [{ before, after }], identityOfSubject(ada), kinds).effects
   const ids = (...args: Parameters<typeof review>) => review(...args).map(({ id }) => id)
 
   it('lists who gains and loses the role, and warns of a lockout', () => {
@@ -135,11 +139,14 @@ describe('a binding whose role cannot be read', () => {
 describe('escalation paths', () => {
   const account = (name: string) => userSubject(`system:serviceaccount:${name}`)
   const stored = [
-    ...minimalGrant(account('data:boss'), accessRequest('*', '*.*')),
-    ...minimalGrant(account('shop:hop'), accessRequest('create', 'serviceaccounts/token', 'data', 'boss')),
+    ...createMinimalGrant(account('data:boss'), accessRequest('*', '*.*')),
+    ...createMinimalGrant(
+      account('shop:hop'),
+      accessRequest('create', 'serviceaccounts/token', 'data', 'boss'),
+    ),
   ]
   const addObjects = (added: readonly KubeObject[], others: readonly KubeObject[] = []) =>
-    accessEffects(
+    computeAccessEffects(
       [...stored, ...others],
       added.map(after => ({ before: null, after })),
       null,
@@ -156,8 +163,8 @@ describe('escalation paths', () => {
   })
 
   it('reports subjects that can escalate through a newly added administrator', () => {
-    const added = minimalGrant(account('ci:runner'), accessRequest('*', '*.*'))
-    const { effects } = addObjects(added, minimalGrant(ada, accessRequest('create', 'pods', 'ci')))
+    const added = createMinimalGrant(account('ci:runner'), accessRequest('*', '*.*'))
+    const { effects } = addObjects(added, createMinimalGrant(ada, accessRequest('create', 'pods', 'ci')))
     expect(effects[0]?.causes.map(({ source }) => source)).toEqual(['ServiceAccount ci/runner', 'User ada'])
   })
 

@@ -1,16 +1,16 @@
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
-import { changedPermissions, createGapFinder, TooManyPermissions } from '#shared/rbac/changes.ts'
+import { createPermissionDiffer, diffPermissions, TooManyPermissions } from '#shared/rbac/changes.ts'
 import { AccessModel, type Binding } from '#shared/rbac/model.ts'
-import { expandPermissions, scopedRules } from '#shared/rbac/permissions.ts'
+import { expandPermissions, toScopedRules } from '#shared/rbac/permissions.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { accessRequest, rbacLabel, requestText } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { cause, effect, maxCauses } from './effects.ts'
+import { createCause, createEffect, maxCauses } from './effects.ts'
 import { malformedMessages, rbacGroup } from './inputs.ts'
-import { escalationEffect } from './newPaths.ts'
-import { unknownRoleEffects } from './unknownRoles.ts'
+import { getEscalationEffect } from './newPaths.ts'
+import { getUnknownRoleEffects } from './unknownRoles.ts'
 
 type Change = PlannedChanges['changes'][number]
 
@@ -27,7 +27,7 @@ const labelOf = (object: KubeObject): string =>
  * result may be incomplete.
  * @param unreadableKinds kinds whose objects may be missing from `stored`
  */
-export function accessEffects(
+export function computeAccessEffects(
   stored: readonly KubeObject[],
   changes: readonly Change[],
   self: Subject | null,
@@ -54,12 +54,12 @@ export function accessEffects(
       (role.kind === 'ClusterRole' && [before, after].some(model => model.absentDefaultRoles.has(role.name))))
   const isAffected = (binding: Binding): boolean =>
     hasUnknownRole(binding) && changed.has(rbacLabel(binding.ref))
-  const unresolvedEffects = unknownRoleEffects(before, after, isAffected, self)
+  const unresolvedEffects = getUnknownRoleEffects(before, after, isAffected, self)
   try {
     const effects = computeEffects(before, after, changes, self, hasUnknownRole)
     const hasGains = effects.some(({ id, count }) => id === 'permissionsGained' && count > 0)
-    const paths = hasGains ? [escalationEffect(before, after)] : []
-    return { effects: sortBySeverity([...unresolvedEffects, ...effects, ...paths]), gaps }
+    const escalationEffects = hasGains ? [getEscalationEffect(before, after)] : []
+    return { effects: sortBySeverity([...unresolvedEffects, ...effects, ...escalationEffects]), gaps }
   } catch (error) {
     if (!(error instanceof TooManyPermissions)) throw error
     return {
@@ -83,48 +83,48 @@ function computeEffects(
   self: Subject | null,
   hasUnknownRole: (binding: Binding) => boolean,
 ): readonly ImpactEffect[] {
-  const subjects = changedPermissions(before, after)
+  const subjects = diffPermissions(before, after)
   const [lost = [], gained = []] = (['lost', 'gained'] as const).map(side =>
     subjects
       .filter(entry => entry[side].length > 0)
       // Skip the summary beyond `maxCauses`, since those causes are not displayed.
       .map((entry, index) =>
-        cause(rbacLabel(entry.subject), index < maxCauses ? summarizePermissions(entry[side]) : ''),
+        createCause(rbacLabel(entry.subject), index < maxCauses ? summarizePermissions(entry[side]) : ''),
       ),
   )
-  const ownLosses = self === null ? [] : createGapFinder(after)(self, before.bindingsOf(self))
-  const sources = sourceLabels(ownLosses)
-  const blocked = changes.flatMap(change =>
-    self === null || ownLosses.length === 0 ? [] : findUndoBlocker(change, after, self, sources),
+  const lostOwnBindings = self === null ? [] : createPermissionDiffer(after)(self, before.bindingsOf(self))
+  const sources = getSourceLabels(lostOwnBindings)
+  const undoBlockers = changes.flatMap(change =>
+    self === null || lostOwnBindings.length === 0 ? [] : findUndoBlocker(change, after, self, sources),
   )
   const ownCause =
-    ownLosses.length === 0
+    lostOwnBindings.length === 0
       ? []
-      : [cause(`You (${self?.username}) would lose`, summarizePermissions(ownLosses))]
+      : [createCause(`You (${self?.username}) would lose`, summarizePermissions(lostOwnBindings))]
   // If the user remains bound to a role that could not be read, it might let them undo the change. Built-in
   // bindings are ignored, because they grant too little for that.
   const keepsUnknownRole =
     self !== null &&
-    blocked.length > 0 &&
+    undoBlockers.length > 0 &&
     changes
       .flatMap(change => change.before ?? change.after ?? [])
       .some(object =>
         after.bindingsOf(self, namespaceOf(object)).some(entry => !entry.isDefault && hasUnknownRole(entry)),
       )
-  const lockout = keepsUnknownRole
+  const lockoutHeadline = keepsUnknownRole
     ? 'May lock you out: the roles that you can read would not let you undo this change'
     : 'Would lock you out: you could not undo this change'
   return [
-    blocked.length > 0
-      ? effect('lockout', 'danger', lockout, [...blocked, ...ownCause])
-      : effect('ownPermissionsLost', 'warning', 'Would revoke some of your own permissions', ownCause),
-    effect(
+    undoBlockers.length > 0
+      ? createEffect('lockout', 'danger', lockoutHeadline, [...undoBlockers, ...ownCause])
+      : createEffect('ownPermissionsLost', 'warning', 'Would revoke some of your own permissions', ownCause),
+    createEffect(
       'permissionsLost',
       'warning',
       `Would revoke permissions from ${pluralize(lost.length, 'subject')}`,
       lost,
     ),
-    effect(
+    createEffect(
       'permissionsGained',
       'warning',
       `Would grant permissions to ${pluralize(gained.length, 'subject')}`,
@@ -134,7 +134,7 @@ function computeEffects(
 }
 
 /** The bindings and roles that the permissions come from. */
-function sourceLabels(bindings: readonly Binding[]): ReadonlySet<string> {
+function getSourceLabels(bindings: readonly Binding[]): ReadonlySet<string> {
   const rules = [...new Set(bindings.map(({ rules }) => rules ?? []))].flat()
   return new Set([
     ...bindings.flatMap(({ ref, role }) => [rbacLabel(ref), rbacLabel(role)]),
@@ -156,13 +156,13 @@ function findUndoBlocker(
     model.can(self, accessRequest(verb, `${kind.toLowerCase()}s.${rbacGroup}`, namespaceOf(object), name))
   const verbs = before === null ? ['delete'] : after === null ? ['create'] : ['update', 'patch']
   if (!verbs.some(verb => can(verb, object.kind, verb === 'create' ? '' : object.metadata.name)))
-    return cause(label, `You would have no permission to ${verbs[0]} it.`)
+    return createCause(label, `You would have no permission to ${verbs[0]} it.`)
   // The API server lets users grant only permissions they have, unless they can `bind` or `escalate`.
   const canGrant = object.kind.endsWith('Binding')
     ? can('bind', textAt(object, 'roleRef', 'kind'), textAt(object, 'roleRef', 'name'))
     : can('escalate')
   return lostSources.has(label) && !canGrant
-    ? cause(
+    ? createCause(
         label,
         'Restoring it would grant permissions that you no longer hold, which the API server forbids.',
       )
@@ -175,7 +175,7 @@ function summarizePermissions(bindings: readonly Binding[]): string {
   const namespaces = [...byNamespace.keys()].sort()
   const permissions = namespaces.slice(0, maxNamespaces).flatMap(namespace => {
     const distinct = new Map(byNamespace.get(namespace)?.map(entry => [entry.rules, entry]))
-    return expandPermissions(scopedRules([...distinct.values()]))
+    return expandPermissions(toScopedRules([...distinct.values()]))
   })
   const groups = [
     ...Map.groupBy(permissions, entry =>

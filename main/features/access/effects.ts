@@ -2,14 +2,14 @@ import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 
 export const maxCauses = 50
 
-export const cause = (source: string, message: string): ImpactCause => ({
+export const createCause = (source: string, message: string): ImpactCause => ({
   source,
   message,
   count: 0,
   examples: [],
 })
 
-export function effect(
+export function createEffect(
   id: string,
   severity: ImpactEffect['severity'],
   headline: string,

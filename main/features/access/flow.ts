@@ -18,14 +18,14 @@ export function evaluateFlowControl(
   sources: Sources,
   input: AccessQueryInput,
 ): { readonly notes: readonly SourceNote[]; readonly result: FlowResult | null } {
-  const schemas = sources.readKind(flowGroup, 'FlowSchema')
-  const levels = sources.readKind(flowGroup, 'PriorityLevelConfiguration')
+  const flowSchemas = sources.readKind(flowGroup, 'FlowSchema')
+  const priorityLevels = sources.readKind(flowGroup, 'PriorityLevelConfiguration')
   const notes = [
-    toStrictSourceNote('FlowSchema', schemas),
-    toStrictSourceNote('PriorityLevelConfiguration', levels),
+    toStrictSourceNote('FlowSchema', flowSchemas),
+    toStrictSourceNote('PriorityLevelConfiguration', priorityLevels),
   ]
   if (isLoading(notes)) return { notes, result: null }
-  const ordered = orderFlowSchemas(itemsOf(schemas), itemsOf(levels))
+  const ordered = orderFlowSchemas(itemsOf(flowSchemas), itemsOf(priorityLevels))
   const isLoaded = notes.every(({ state }) => state === 'live' || state === 'stale')
   const identity = resolveIdentity(input)
   const classification = identity && classifyRequest(ordered, identity, input.request)
@@ -38,7 +38,7 @@ export function evaluateFlowControl(
     result: {
       type: 'flow',
       schemas: ordered.map(({ rules: _rules, ...schema }) => {
-        const level = itemsOf(levels).find(({ metadata }) => metadata.name === schema.priorityLevel)
+        const level = itemsOf(priorityLevels).find(({ metadata }) => metadata.name === schema.priorityLevel)
         return {
           ...schema,
           limit: level ? formatLimit(level) : isLoaded ? 'Ignored: no such priority level' : 'Unknown',

@@ -1,9 +1,9 @@
 import { Reviews } from '#main/cluster/api/index.ts'
 import { LiveView } from '#main/cluster/live/index.ts'
 import type { Impact, OpenState } from '#shared/ipc/index.ts'
-import { isEqual, type KubeObject, parseApiVersion, sourceGaps, textAt } from '#shared/kube/index.ts'
+import { getSourceWarnings, isEqual, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
-import type { accessEffects } from './changes.ts'
+import type { computeAccessEffects } from './changes.ts'
 import {
   type AccessDependencies,
   createAccessWorker,
@@ -19,11 +19,18 @@ const isRbac = (object: KubeObject | null): boolean =>
   rbacKinds.includes(object.kind) &&
   parseApiVersion(textAt(object, 'apiVersion')).group === rbacGroup
 
-type ImpactJob = Parameters<typeof accessEffects>
-const running: Impact = { state: 'running', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
+type ImpactJob = Parameters<typeof computeAccessEffects>
+const pendingImpact: Impact = {
+  state: 'running',
+  checked: 0,
+  total: 0,
+  effects: [],
+  gaps: [],
+  assumptions: [],
+}
 
 /** The permissions that a plan grants and revokes. Null if it changes no role or binding. */
-export function accessImpact(
+export function watchAccessImpact(
   { contexts, watches, clock, sourcesFor, fromSnapshot }: AccessDependencies,
   planned: PlannedChanges,
   notify: () => void,
@@ -41,24 +48,24 @@ export function accessImpact(
     new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }),
   )
   const reader = new RbacReader()
-  const worker = view.register(createAccessWorker<ImpactJob, ReturnType<typeof accessEffects>>())
+  const worker = view.register(createAccessWorker<ImpactJob, ReturnType<typeof computeAccessEffects>>())
   return view.start((sources): Impact => {
     const { notes, objects } = reader.read(sourcesFor(context, sources))
     const self = currentUser(reviews)
     reviews.flush()
-    if (isLoading(notes) || self === undefined) return running
+    if (isLoading(notes) || self === undefined) return pendingImpact
     const unreadable = notes.filter(({ state }) => state === 'unreadable')
     const forbidden = unreadable.filter(({ error }) => error?.reason === 'Forbidden')
     const job: ImpactJob = [objects, changes, self, unreadable.map(note => note.kind)]
     if (!isEqual(worker.last?.job, job)) void worker.start(job, onChange)
-    if (worker.last === undefined) return running
+    if (worker.last === undefined) return pendingImpact
     const { effects, gaps: analysisGaps } = worker.last.result
     const gaps = [
       ...dryRunGaps,
       ...(forbidden.length > 0
         ? ['You cannot read all roles and bindings, so some effects may be missing.']
         : []),
-      ...sourceGaps(notes.filter(note => !forbidden.includes(note))),
+      ...getSourceWarnings(notes.filter(note => !forbidden.includes(note))),
       ...analysisGaps,
       ...(self === null && !fromSnapshot(context)
         ? ['The current user is unknown, so a lockout was not checked.']

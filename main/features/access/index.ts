@@ -11,16 +11,16 @@ import { RiskReader } from './risks.ts'
 import { checkAccess, listPermissions } from './subject.ts'
 import { whoCan } from './whoCan.ts'
 
-export { accessImpact } from './impact.ts'
+export { watchAccessImpact } from './impact.ts'
 
-export function createAccess(
-  setup: AccessDependencies,
+export function createAccessHandlers(
+  deps: AccessDependencies,
   namespaceOf: (context: ContextId) => string,
 ): HandlersOf<'access'> {
-  const { contexts, watches, clock } = setup
+  const { contexts, watches, clock } = deps
   return {
     'access.view': ({ context, query }, notify) =>
-      openAccess(setup, context, namespaceOf(context) || 'default', query, notify),
+      openAccessView(deps, context, namespaceOf(context) || 'default', query, notify),
     'access.flowSchemaName': ({ context, uid }, notify) =>
       new LiveView({ api: contexts.get(context), watches, clock, notify }).start(
         sources =>
@@ -31,7 +31,7 @@ export function createAccess(
   }
 }
 
-function openAccess(
+function openAccessView(
   { contexts, watches, clock, sourcesFor, fromSnapshot }: AccessDependencies,
   context: ContextId,
   defaultNamespace: string,
@@ -45,7 +45,7 @@ function openAccess(
     new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }),
   )
   const reader = new RbacReader()
-  let risks: RiskReader | undefined
+  let riskReader: RiskReader | undefined
   let query = initialQuery
   const evaluateQuery = (
     sources: Sources,
@@ -53,12 +53,12 @@ function openAccess(
   ): Pick<AccessState, 'sources' | 'result'> => {
     const { notes } = input.rbac
     if (query.type === 'risks') {
-      risks ??= new RiskReader(view, fromSnapshot(context))
-      const evaluation = risks.read(sources, input.rbac)
+      riskReader ??= new RiskReader(view, fromSnapshot(context))
+      const evaluation = riskReader.read(sources, input.rbac)
       return { sources: [...notes, ...evaluation.notes], result: evaluation.result }
     }
-    risks?.close()
-    risks = undefined
+    riskReader?.close()
+    riskReader = undefined
     if (query.type === 'flow') {
       const evaluation = evaluateFlowControl(sources, input)
       return { sources: evaluation.notes, result: evaluation.result }
@@ -72,19 +72,19 @@ function openAccess(
       return { sources: notes, result: `Choose at most ${maxVerbs} verbs.` }
     return { sources: notes, result: query.type === 'check' ? checkAccess(input) : whoCan(input) }
   }
-  view.register({ close: () => risks?.close() })
+  view.register({ close: () => riskReader?.close() })
   const compute = (live: Sources): AccessState => {
     const sources = sourcesFor(context, live)
     const resolved = buildRequests(query, sources.served.resources)
     const namespace = resolved.requests.map(({ request }) => request.namespace).find(Boolean) ?? '*'
-    const scope = {
+    const namespaceByQueryType = {
       risks: '',
       flow: '*',
       permissions: query.namespace,
       check: namespace,
       whoCan: resolved.requests.some(({ inAnyNamespace }) => inAnyNamespace) ? '' : namespace,
     }
-    const rbac = reader.read(sources, scope[query.type])
+    const rbac = reader.read(sources, namespaceByQueryType[query.type])
     const self = currentUser(reviews)
     const evaluation =
       self === undefined

@@ -1,9 +1,9 @@
 import type { ImpactEffect } from '#shared/ipc/index.ts'
-import { type EscalationPath, escalationPaths } from '#shared/rbac/escalation.ts'
+import { type EscalationPath, findEscalationPaths } from '#shared/rbac/escalation.ts'
 import type { AccessModel } from '#shared/rbac/model.ts'
 import { identityOfSubject, rbacLabel, subjectKey, subjectKeysOf } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { cause, effect } from './effects.ts'
+import { createCause, createEffect } from './effects.ts'
 
 /** Passing no Pods or token Secrets limits the search to escalations that RBAC alone allows. */
 const rbacOnly = { pods: [], tokens: [] }
@@ -14,16 +14,16 @@ function formatPath({ steps }: EscalationPath): string {
   return `Could ${texts.join(', then ')}${steps.at(-1)?.to ? ', which is a cluster administrator' : ''}.`
 }
 
-export function escalationEffect(before: AccessModel, after: AccessModel): ImpactEffect {
+export function getEscalationEffect(before: AccessModel, after: AccessModel): ImpactEffect {
   const existingSubjects = new Set(
-    escalationPaths(before, rbacOnly).map(({ subject }) => subjectKey(subject)),
+    findEscalationPaths(before, rbacOnly).map(({ subject }) => subjectKey(subject)),
   )
-  const causes = escalationPaths(after, rbacOnly)
+  const causes = findEscalationPaths(after, rbacOnly)
     // A previously unbound subject may already have had a path through an implicit group.
     .filter(
       ({ subject }) => !subjectKeysOf(identityOfSubject(subject)).some(key => existingSubjects.has(key)),
     )
-    .map(path => cause(rbacLabel(path.subject), formatPath(path)))
+    .map(path => createCause(rbacLabel(path.subject), formatPath(path)))
   const headline = `Would give ${pluralize(causes.length, 'subject')} a path to cluster-admin`
-  return effect('escalation', 'danger', headline, causes)
+  return createEffect('escalation', 'danger', headline, causes)
 }

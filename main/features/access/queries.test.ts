@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import type { AccessQuery, AccessReview } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo, SourceNote } from '#shared/kube/index.ts'
-import { createGapFinder } from '#shared/rbac/changes.ts'
+import { createPermissionDiffer } from '#shared/rbac/changes.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
-import { expandPermissions, minimalGrant, scopedRules } from '#shared/rbac/permissions.ts'
+import { createMinimalGrant, expandPermissions, toScopedRules } from '#shared/rbac/permissions.ts'
 import { accessRequest, identityOfSubject, requestText, userSubject } from '#shared/rbac/subjects.ts'
 import { type AccessQueryInput, buildRequests } from './queryInput.ts'
 import { listPermissions } from './subject.ts'
 import { whoCan } from './whoCan.ts'
 
 const grant = (user: string, verb: string, resource: string, namespace = 'shop') =>
-  minimalGrant(userSubject(user), accessRequest(verb, resource, namespace))
+  createMinimalGrant(userSubject(user), accessRequest(verb, resource, namespace))
 const unreadable: readonly SourceNote[] = [{ kind: 'RoleBinding', state: 'unreadable' }]
 const resources = [
   { group: '', resource: 'secrets', namespaced: true },
@@ -181,7 +181,7 @@ describe('comparing permissions', () => {
     const [ada, bob] = [identityOfSubject(userSubject('ada')), identityOfSubject(userSubject('bob'))]
     const model = new AccessModel(objects)
     const difference = (subject: typeof ada, other: typeof ada) =>
-      expandPermissions(scopedRules(createGapFinder(model)(other, model.bindingsOf(subject))))
+      expandPermissions(toScopedRules(createPermissionDiffer(model)(other, model.bindingsOf(subject))))
     expect(difference(ada, bob).map(requestText)).toEqual(['delete secrets in namespace shop'])
     expect(difference(bob, ada).map(requestText)).toEqual(['* pods'])
     expect(difference(ada, ada)).toEqual([])

@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest'
 import type { KindWatchOptions, Sources } from '#main/cluster/live/index.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
-import { escalationPaths } from '#shared/rbac/escalation.ts'
+import { findEscalationPaths } from '#shared/rbac/escalation.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
-import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalGrant } from '#shared/rbac/permissions.ts'
 import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { RiskReader } from './risks.ts'
 import type { EscalationJob } from './worker.ts'
@@ -22,7 +22,7 @@ vi.mock('#main/cluster/live/index.ts', () => ({
 
 vi.mock('#main/platform/workers/jobWorker.ts', () => ({
   JobWorker: class {
-    run = async (job: () => EscalationJob) => escalationPaths(new AccessModel(job().objects), job().uses)
+    run = async (job: () => EscalationJob) => findEscalationPaths(new AccessModel(job().objects), job().uses)
   },
 }))
 
@@ -32,8 +32,8 @@ const setup = {
 } as unknown as KindWatchOptions
 
 const objects = [
-  ...minimalGrant(userSubject('system:serviceaccount:ops:admin'), accessRequest('*', '*.*')),
-  ...minimalGrant(userSubject('ada'), accessRequest('create', 'pods/exec', 'ops')),
+  ...createMinimalGrant(userSubject('system:serviceaccount:ops:admin'), accessRequest('*', '*.*')),
+  ...createMinimalGrant(userSubject('ada'), accessRequest('create', 'pods/exec', 'ops')),
 ]
 const emptyList = { state: 'known', items: [], staleSince: null } as const
 

@@ -1,4 +1,9 @@
-import { factStores, KindWatch, type KindWatchOptions, type Sources } from '#main/cluster/live/index.ts'
+import {
+  createFactStoreFactory,
+  KindWatch,
+  type KindWatchOptions,
+  type Sources,
+} from '#main/cluster/live/index.ts'
 import type { RisksResult } from '#shared/ipc/index.ts'
 import {
   getListError,
@@ -9,33 +14,41 @@ import {
   textAt,
   toStrictSourceNote,
 } from '#shared/kube/index.ts'
-import { bindingProblems } from '#shared/rbac/bindingChecks.ts'
-import type { AccountUses, EscalationPath } from '#shared/rbac/escalation.ts'
-import type { AccountUse } from '#shared/rbac/escalationRules.ts'
+import { findBindingProblems } from '#shared/rbac/bindingChecks.ts'
+import type { EscalationPath, ServiceAccountUsages } from '#shared/rbac/escalation.ts'
+import type { ServiceAccountUsage } from '#shared/rbac/escalationRules.ts'
 import { createAccessWorker, isLoading, type Rbac } from './inputs.ts'
 import { isSystemComponent } from './queryInput.ts'
 import type { EscalationJob } from './worker.ts'
 
-const podStores = factStores('objects', ({ namespace, name, object }): AccountUse | null =>
-  !object || ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase'))
-    ? null
-    : { namespace, name, serviceAccount: textAt(object, 'spec', 'serviceAccountName') || 'default' },
+const podStoreFactory = createFactStoreFactory(
+  'objects',
+  ({ namespace, name, object }): ServiceAccountUsage | null =>
+    !object || ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase'))
+      ? null
+      : { namespace, name, serviceAccount: textAt(object, 'spec', 'serviceAccountName') || 'default' },
 )
 
 /**
  * Compares only the Pods and tokens of ServiceAccounts that have an escalation path, so that unrelated Pod
  * changes do not rerun the search.
  */
-function hasSameRelevantUses(paths: readonly EscalationPath[], a: AccountUses, b: AccountUses): boolean {
-  const accounts = new Set(paths.map(({ subject }) => `${subject.namespace}/${subject.name}`))
-  const relevant = ({ pods, tokens }: AccountUses) =>
-    [pods, tokens].map(list => list?.filter(use => accounts.has(`${use.namespace}/${use.serviceAccount}`)))
-  return isEqual(relevant(a), relevant(b))
+function hasSameUsage(
+  paths: readonly EscalationPath[],
+  a: ServiceAccountUsages,
+  b: ServiceAccountUsages,
+): boolean {
+  const serviceAccounts = new Set(paths.map(({ subject }) => `${subject.namespace}/${subject.name}`))
+  const filterRelevant = ({ pods, tokens }: ServiceAccountUsages) =>
+    [pods, tokens].map(list =>
+      list?.filter(use => serviceAccounts.has(`${use.namespace}/${use.serviceAccount}`)),
+    )
+  return isEqual(filterRelevant(a), filterRelevant(b))
 }
 
 /** Finds privilege escalation paths and broken bindings. Reads only the metadata of Secrets. */
 export class RiskReader {
-  readonly #pods: KindWatch<AccountUse>
+  readonly #pods: KindWatch<ServiceAccountUsage>
   readonly #isSnapshot: boolean
   readonly #options: KindWatchOptions
   readonly #worker = createAccessWorker<EscalationJob, readonly EscalationPath[]>()
@@ -43,7 +56,7 @@ export class RiskReader {
   constructor(options: KindWatchOptions, isSnapshot: boolean) {
     this.#options = options
     this.#isSnapshot = isSnapshot
-    this.#pods = new KindWatch(options, { group: '', kind: 'Pod', stores: podStores })
+    this.#pods = new KindWatch(options, { group: '', kind: 'Pod', stores: podStoreFactory })
   }
 
   read(
@@ -51,7 +64,7 @@ export class RiskReader {
     rbac: Rbac,
   ): { readonly notes: readonly SourceNote[]; readonly result: RisksResult | null } {
     const { model, objects } = rbac
-    const accounts = sources.readKind('', 'ServiceAccount', { format: 'metadata' })
+    const serviceAccounts = sources.readKind('', 'ServiceAccount', { format: 'metadata' })
     const secrets = sources.readKind('', 'Secret', {
       format: 'metadata',
       fieldSelector: 'type=kubernetes.io/service-account-token',
@@ -60,7 +73,7 @@ export class RiskReader {
     // The Pod watch cannot detect that a snapshot is incomplete, so also read Pods through `sources`.
     const snapshotPods = this.#isSnapshot ? sources.readKind('', 'Pod', { format: 'metadata' }) : null
     const notes: readonly SourceNote[] = [
-      toStrictSourceNote('ServiceAccount', accounts),
+      toStrictSourceNote('ServiceAccount', serviceAccounts),
       toStrictSourceNote('Secret', secrets),
       snapshotPods !== null && (snapshotPods.state === 'loading' || getListError(snapshotPods) !== null)
         ? toStrictSourceNote('Pod', snapshotPods)
@@ -83,16 +96,18 @@ export class RiskReader {
       tokens: isLoaded('Secret') ? tokens : null,
     }
     const { last } = this.#worker
-    const minor = knownMinor(this.#options.api.session.state.get().serverVersion)
-    if (last?.job.objects !== objects || !hasSameRelevantUses(last.result, last.job.uses, uses))
-      void this.#worker.start({ objects, uses, minor }, this.#options.onChange)
+    const minorVersion = knownMinor(this.#options.api.session.state.get().serverVersion)
+    if (last?.job.objects !== objects || !hasSameUsage(last.result, last.job.uses, uses))
+      void this.#worker.start({ objects, uses, minor: minorVersion }, this.#options.onChange)
     if (last === undefined) return { notes, result: null }
-    const names = new Set(itemsOf(accounts).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`))
-    const problems = bindingProblems(model, {
-      hasReadRole: ({ kind, name }) =>
+    const names = new Set(
+      itemsOf(serviceAccounts).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+    )
+    const problems = findBindingProblems(model, {
+      isRoleListLoaded: ({ kind, name }) =>
         isLoaded(kind) && !(kind === 'ClusterRole' && model.absentDefaultRoles.has(name)),
-      accountExists: (namespace, name) =>
-        accounts.state === 'known' && getListError(accounts) === null
+      serviceAccountExists: (namespace, name) =>
+        serviceAccounts.state === 'known' && getListError(serviceAccounts) === null
           ? names.has(`${namespace}/${name}`)
           : null,
     })

@@ -3,10 +3,10 @@ import type { AccessCheckResult, PermissionsResult } from '#shared/ipc/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import { findGrant } from '#shared/rbac/model.ts'
 import {
+  createMinimalGrant,
+  findNearestGrants,
   getSubjectRules,
   maxPermissions,
-  minimalGrant,
-  nearestGrants,
   permissionCount,
 } from '#shared/rbac/permissions.ts'
 import type { Subject } from '#shared/rbac/request.ts'
@@ -24,7 +24,7 @@ const maxRules = 5000
 const maxNearest = 10
 
 /** Returns a warning if the subject has no bindings, which often indicates a typo. Otherwise returns ''. */
-function unboundNote({ query, rbac }: AccessQueryInput): string {
+function getUnboundWarning({ query, rbac }: AccessQueryInput): string {
   const subject = parseSubject(query.subject)
   const key = subjectKey(subject)
   // The group system:masters needs no binding.
@@ -56,7 +56,7 @@ export function listPermissions(
   })
   const authorizer = detectAuthorizer(input)
   if (authorizer === 'pending') return null
-  const note = authorizer === 'webhook' ? webhookNote : unboundNote(input)
+  const note = authorizer === 'webhook' ? webhookNote : getUnboundWarning(input)
   const isTruncated = visibleRules.length < rules.length
   return {
     type: 'permissions',
@@ -80,9 +80,11 @@ function listOwnPermissions(
   const outcomes = [reviews.ownRules('*'), reviews.ownRules(namespace)]
   const failed = outcomes.find(item => item.state === 'failed')
   if (failed !== undefined) return `Could not load your permissions: ${failed.reason}`
-  const [cluster, local] = outcomes.map(item => (item.state === 'done' ? item.value : undefined))
-  if (cluster === undefined || local === undefined) return null
-  const isComplete = cluster.isComplete && local.isComplete
+  const [clusterReview, namespaceReview] = outcomes.map(item =>
+    item.state === 'done' ? item.value : undefined,
+  )
+  if (clusterReview === undefined || namespaceReview === undefined) return null
+  const isComplete = clusterReview.isComplete && namespaceReview.isComplete
   const notes = [
     'You cannot read all roles and bindings, so these are the rules that the API server reports for you.',
     query.namespace === '' &&
@@ -93,9 +95,9 @@ function listOwnPermissions(
     type: 'permissions',
     identity,
     rules: [
-      ...cluster.rules.map(rule => ({ namespace: '', rule, grant: null })),
-      ...local.rules
-        .filter(rule => !cluster.rules.some(item => isEqual(item, rule)))
+      ...clusterReview.rules.map(rule => ({ namespace: '', rule, grant: null })),
+      ...namespaceReview.rules
+        .filter(rule => !clusterReview.rules.some(item => isEqual(item, rule)))
         .map(rule => ({ namespace, rule, grant: null })),
     ],
     isComplete,
@@ -117,9 +119,9 @@ export function checkAccess(input: AccessQueryInput): AccessCheckResult | string
     isAllowed,
     grant: findGrant(rbac.model.bindingsOf(identity), request),
     review: reviewAccess(input, identity, request, isAllowed),
-    nearestGrants: isAllowed ? [] : nearestGrants(rbac.model, identity, request).slice(0, maxNearest),
-    note: unboundNote(input),
-    draft: minimalGrant(subject, request)
+    nearestGrants: isAllowed ? [] : findNearestGrants(rbac.model, identity, request).slice(0, maxNearest),
+    note: getUnboundWarning(input),
+    draft: createMinimalGrant(subject, request)
       .map(object => printYaml(object).trimEnd())
       .join('\n---\n')
       .concat('\n'),

@@ -3,7 +3,7 @@ import type { AccessModel, Binding } from '#shared/rbac/model.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { accessRequest, identityOfSubject, rbacLabel } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { cause, effect } from './effects.ts'
+import { createCause, createEffect } from './effects.ts'
 
 const formatRole = ({ ref, role }: Binding): string =>
   ref.namespace === ''
@@ -22,7 +22,7 @@ function findSubjectsWithoutRole(other: AccessModel, bindings: readonly Binding[
       .map(subject => ({ subject: rbacLabel(subject), role: formatRole(binding) })),
   )
   return [...Map.groupBy(pairs, ({ subject }) => subject)].map(([subject, group]) =>
-    cause(subject, [...new Set(group.map(({ role }) => role))].join('; ')),
+    createCause(subject, [...new Set(group.map(({ role }) => role))].join('; ')),
   )
 }
 
@@ -30,7 +30,7 @@ function findSubjectsWithoutRole(other: AccessModel, bindings: readonly Binding[
  * Reports changes to bindings whose role is unreadable, which is common for namespace admins.
  * @param isAffected true for a changed binding whose role may exist but was not read
  */
-export function unknownRoleEffects(
+export function getUnknownRoleEffects(
   before: AccessModel,
   after: AccessModel,
   isAffected: (binding: Binding) => boolean,
@@ -46,14 +46,24 @@ export function unknownRoleEffects(
           .filter(binding => isAffected(binding) && !hasRole(after, self, binding))
           .filter(({ ref }) => !after.can(self, accessRequest('*', '*.*', ref.namespace)))
           .map(binding =>
-            cause(
+            createCause(
               rbacLabel(binding.ref),
               `You (${self.username}) would lose ${formatRole(binding)}, and might not be able to undo this change.`,
             ),
           )
   return [
-    effect('possibleLockout', 'danger', 'May lock you out', ownLosses),
-    effect('rolesLost', 'warning', `Would remove a role from ${pluralize(lost.length, 'subject')}`, lost),
-    effect('rolesGained', 'warning', `Would grant a role to ${pluralize(gained.length, 'subject')}`, gained),
+    createEffect('possibleLockout', 'danger', 'May lock you out', ownLosses),
+    createEffect(
+      'rolesLost',
+      'warning',
+      `Would remove a role from ${pluralize(lost.length, 'subject')}`,
+      lost,
+    ),
+    createEffect(
+      'rolesGained',
+      'warning',
+      `Would grant a role to ${pluralize(gained.length, 'subject')}`,
+      gained,
+    ),
   ]
 }

@@ -28,7 +28,7 @@ interface Match extends RbacSubject {
 }
 
 /** The subjects that have at least one of the verbs. Kubernetes' own components come last. */
-function allowedSubjects({
+function findAllowedSubjects({
   requests,
   rbac,
 }: AccessQueryInput): readonly (Match & { readonly isDefault: boolean })[] {
@@ -70,7 +70,7 @@ function groupScopes(
 }
 
 /** Explains which RoleBindings count for a cluster-scoped resource. */
-function scopeNotes({ query, request, requests }: AccessQueryInput): readonly string[] {
+function getScopeNotes({ query, request, requests }: AccessQueryInput): readonly string[] {
   const clusterVerbs = requests.filter(({ scope }) => scope === 'cluster').map(item => item.request.verb)
   const isMixed = clusterVerbs.length > 0 && clusterVerbs.length < requests.length
   const isClusterWide = query.namespace === '*' && request.name === ''
@@ -87,7 +87,7 @@ function scopeNotes({ query, request, requests }: AccessQueryInput): readonly st
 }
 
 /** `list` and `watch` also return Secret contents, so a query for `get` alone can miss readers. */
-function secretReaderNotes(
+function getSecretReaderNotes(
   input: AccessQueryInput,
   shownSubjects: readonly RbacSubject[],
 ): readonly string[] {
@@ -97,7 +97,7 @@ function secretReaderNotes(
     .filter(verb => !input.requests.some(({ request }) => request.verb === verb))
     .map(verb => ({ ...getRequest, request: { ...getRequest.request, verb } }))
   const keys = new Set(shownSubjects.map(subjectKey))
-  const others = allowedSubjects({ ...input, requests }).filter(
+  const others = findAllowedSubjects({ ...input, requests }).filter(
     entry => !entry.isDefault && !keys.has(subjectKey(entry)),
   )
   return others.length === 0
@@ -109,7 +109,7 @@ function secretReaderNotes(
 
 export function whoCan(input: AccessQueryInput): WhoCanResult {
   const { request, requests, isUnknownResource, rbac, self } = input
-  const subjects = allowedSubjects(input).map(({ byVerb, ...subject }, index): AllowedSubject => {
+  const subjects = findAllowedSubjects(input).map(({ byVerb, ...subject }, index): AllowedSubject => {
     const scopes = groupScopes(byVerb, entry =>
       index < maxReviews ? reviewAccess(input, identityOfSubject(subject), entry, true) : skipped,
     )
@@ -145,7 +145,7 @@ export function whoCan(input: AccessQueryInput): WhoCanResult {
         .map(verb => `"${verb}" is not a standard verb. It is used as typed.`),
       ...(failed ? [`Could not confirm the subjects with access reviews: ${failed.review.reason}`] : []),
     ],
-    notes: [...scopeNotes(input), ...secretReaderNotes(input, subjects)],
+    notes: [...getScopeNotes(input), ...getSecretReaderNotes(input, subjects)],
     isUnknownResource,
     isReviewing:
       authorizer === 'pending' ||

@@ -3,13 +3,13 @@ import { buildWebhookInventory } from '#shared/admission/inventory/webhookInvent
 import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
 import { createEngineCluster } from '#shared/policy/catalog/engines/problems.ts'
 import { withEnginePolicies } from '#shared/policy/catalog/engines/source.ts'
-import { nativePolicies } from '#shared/policy/catalog/native.ts'
+import { buildNativeCatalog } from '#shared/policy/catalog/native.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import type { BundleDecoder } from './bundle.ts'
-import { engineSnapshot } from './engines.ts'
+import { readEngineSnapshot } from './engines.ts'
 import { policySnapshot } from './policies.ts'
-import { webhookSnapshot } from './webhooks.ts'
+import { readWebhookSnapshot } from './webhooks.ts'
 
 /** The policies of all engines. Webhooks are read only if Kyverno or Gatekeeper has policies. */
 export function readCatalog(
@@ -18,13 +18,13 @@ export function readCatalog(
   getFindings: () => FindingsView | undefined,
 ): PolicyCatalog {
   const snapshot = policySnapshot(sources)
-  const { policies, ...rest } = nativePolicies(snapshot)
+  const { policies, ...rest } = buildNativeCatalog(snapshot)
   const id = 'expression-fails' as const
-  const errors = getFindings()?.findings.filter(
+  const expressionFindings = getFindings()?.findings.filter(
     finding => /^(expression|mutation)-/.test(finding.id) && finding.severity === 'high',
   )
   const withErrors = policies.map(policy => {
-    const failure = errors?.find(
+    const failure = expressionFindings?.find(
       ({ objects: [subject] }) => subject?.kind === policy.kind && subject.ref.name === policy.name,
     )
     const problem = failure && {
@@ -36,18 +36,18 @@ export function readCatalog(
     return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy
   })
   const native = { ...rest, policies: withErrors }
-  const { state, notes } = engineSnapshot(sources)
+  const { state, notes } = readEngineSnapshot(sources)
   const isPartial = sources.served.isPartial === true && sources.served.isComplete !== true
   if (state.policies.length === 0)
     return {
       ...buildPolicyCatalog(snapshot.namespaces, [native, { sources: notes, policies: [] }]),
       isPartial,
     }
-  const hooks = webhookSnapshot(sources, decode)
+  const webhookState = readWebhookSnapshot(sources, decode)
   const cluster = createEngineCluster(
     state,
-    { ...snapshot, ...hooks },
-    buildWebhookInventory(hooks).webhooks,
+    { ...snapshot, ...webhookState },
+    buildWebhookInventory(webhookState).webhooks,
     getFindings()?.webhooks,
   )
   const hasMetrics = (getFindings()?.metrics.state ?? 'notRead') !== 'notRead'

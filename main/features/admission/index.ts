@@ -11,7 +11,7 @@ import {
   mapState,
   type Sources,
   type StreamFactory,
-  sharedState,
+  shareStream,
   type ViewDependencies,
 } from '#main/cluster/live/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
@@ -37,7 +37,7 @@ import { readBackend, readWebhooks } from './webhooks.ts'
 
 export { AuditSession } from './audit/auditSession.ts'
 export { notFoundReason } from './audit/validateRequest.ts'
-export { admissionImpact } from './impact/index.ts'
+export { createAdmissionImpact } from './impact/index.ts'
 export { OwnerIndex } from './owners.ts'
 export type { TraceBatch } from './trace/batch.ts'
 export { findAdmissionChanges } from './trace/changedBy.ts'
@@ -75,7 +75,7 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
     new LiveView({ api: contexts.get(context), watches, clock, notify })
   const view = <Value>(context: ContextId, notify: () => void, read: (sources: Sources) => Value) =>
     createView(context, notify).start(sources => read(sourcesFor(context, sources)))
-  const findings = sharedState((api, notify) =>
+  const watchFindings = shareStream((api, notify) =>
     openFindings({
       ...{ api, watches, clock, worker, notify, decode, secretReadOptIns, serverProbeOptIns, openPort },
       wrapSources: sources => sourcesFor(api.context, sources),
@@ -87,24 +87,24 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
     ...violationHandlers({ contexts, watches, clock, audits }),
     'admission.policies': ({ context }, notify) => view(context, notify, readPolicies),
     'admission.catalog': ({ context }, notify) => {
-      const live = createView(context, notify)
-      let state: ReturnType<typeof findings> | undefined
+      const liveView = createView(context, notify)
+      let state: ReturnType<typeof watchFindings> | undefined
       let latest: FindingsView | undefined
       const getFindings = (): typeof latest => {
-        state ??= live.register(findings(live.api, () => queueMicrotask(live.onChange)))
+        state ??= liveView.register(watchFindings(liveView.api, () => queueMicrotask(liveView.onChange)))
         latest = state.take()?.view ?? latest
         return latest
       }
-      return live.start(sources => readCatalog(sourcesFor(context, sources), decode, getFindings))
+      return liveView.start(sources => readCatalog(sourcesFor(context, sources), decode, getFindings))
     },
     'admission.webhooks': ({ context }, notify) =>
       view(context, notify, sources => readWebhooks(sources, decode)),
     'admission.backend': ({ context, backend }, notify) =>
       view(context, notify, sources => readBackend(sources, decode, backend)),
     'admission.backends': ({ context }, notify) => {
-      const live = createView(context, notify)
-      const crds = live.register(new CrdSummaryWatch(live))
-      return live.start(sources => readBackends(sourcesFor(context, crds.apply(sources)), decode))
+      const liveView = createView(context, notify)
+      const crds = liveView.register(new CrdSummaryWatch(liveView))
+      return liveView.start(sources => readBackends(sourcesFor(context, crds.apply(sources)), decode))
     },
     'admission.causes': ({ contexts: ids, text, namespace }, notify) => {
       const read = createCauseReader(text, namespace)
@@ -112,14 +112,14 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       const clients = ids.map(context => ({ context, api: contexts.get(context) }))
       const views = clients.map(({ context, api }) => {
         ObservedCalls.recheck(api, text)
-        const live = createView(context, notify)
-        const releases = releaseReader(live)
-        return live.start(sources => ({ context, causes: read(sourcesFor(context, sources), releases) }))
+        const liveView = createView(context, notify)
+        const releases = releaseReader(liveView)
+        return liveView.start(sources => ({ context, causes: read(sourcesFor(context, sources), releases) }))
       })
       return combineStates(views, values => values.filter(value => value !== undefined))
     },
     'admission.findings': ({ context, ...options }, notify) => {
-      const state = findings(contexts.get(context), notify)
+      const state = watchFindings(contexts.get(context), notify)
       state.update(options)
       return mapState(state, ({ view }) => view)
     },
@@ -127,6 +127,6 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
   return {
     handlers,
     traceStalled: (...args) => traceStalledRequest(traces, ...args),
-    failures: (api, notify) => mapState(findings(api, notify), ({ report }) => report),
+    failures: (api, notify) => mapState(watchFindings(api, notify), ({ report }) => report),
   }
 }

@@ -1,4 +1,4 @@
-import { factStores, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
+import { createFactStoreFactory, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
@@ -14,7 +14,7 @@ const isOwnedKind = ({ apiVersion, kind }: AuditedObject): boolean =>
   ownedKinds.has(kind) && (apiVersion === '' || parseApiVersion(apiVersion).group === ownedKinds.get(kind))
 
 /** Stores the owner as a string, so that unrelated updates compare equal. */
-const stores = factStores('metadata', ({ object }) => {
+const storeFactory = createFactStoreFactory('metadata', ({ object }) => {
   const owner = object && mainOwner(object)
   return owner?.isController ? `${owner.kind.group}/${owner.kind.kind}/${owner.name}` : null
 })
@@ -32,8 +32,8 @@ export class OwnerIndex {
   readonly #loaded = Promise.withResolvers<void>()
   #isClosed = false
 
-  constructor(setup: OwnerIndexOptions) {
-    this.#options = setup
+  constructor(options: OwnerIndexOptions) {
+    this.#options = options
   }
 
   /** Starts the metadata watches if any of the objects can have an owner, and waits for the first lists. */
@@ -48,7 +48,7 @@ export class OwnerIndex {
       if (!isLoading && this.#kinds.size === ownedKinds.size) this.#loaded.resolve()
       this.#options.onChange?.()
     }
-    const query = { stores, ...(namespace && { namespace }) }
+    const query = { stores: storeFactory, ...(namespace && { namespace }) }
     for (const [kind, group] of ownedKinds)
       this.#kinds.set(kind, new KindWatch({ ...this.#options, onChange }, { ...query, group, kind }))
     onChange()

@@ -5,7 +5,7 @@ import {
   type PolicySnapshot,
 } from '#shared/admission/inventory/policyInventory.ts'
 import type { ParamLookup } from '#shared/admission/model/params.ts'
-import { selectorQuery } from '#shared/admission/model/selectors.ts'
+import { formatSelectorQuery } from '#shared/admission/model/selectors.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
 
 const group = 'admissionregistration.k8s.io'
@@ -43,7 +43,7 @@ function readParameters(sources: Sources, lookup: ParamLookup): ObjectListState 
   return sources.read({
     info: lookup.resource,
     namespace: lookup.namespace,
-    labelSelector: lookup.selector === null ? '' : (selectorQuery(lookup.selector) ?? ''),
+    labelSelector: lookup.selector === null ? '' : (formatSelectorQuery(lookup.selector) ?? ''),
     fieldSelector: lookup.name === '' ? '' : `metadata.name=${lookup.name}`,
     format: 'metadata',
   })

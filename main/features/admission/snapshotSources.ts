@@ -1,5 +1,5 @@
 import type { LiveQuery, Sources } from '#main/cluster/live/index.ts'
-import { bareNamespace, defaultServiceAccount } from '#shared/admission/trace/reconciled.ts'
+import { createDefaultNamespace, createDefaultServiceAccount } from '#shared/admission/trace/reconciled.ts'
 import { type AppErrorBody, notInSnapshot } from '#shared/errors/index.ts'
 import {
   itemsOf,
@@ -64,9 +64,9 @@ function toCompleteSnapshotSources(sources: Sources): Sources {
     const name = /^metadata\.name=(.+)$/.exec(fieldSelector)?.[1]
     switch (`${group}/${kind}`) {
       case '/Namespace':
-        return name === undefined ? list : { ...list, items: [bareNamespace(name)] }
+        return name === undefined ? list : { ...list, items: [createDefaultNamespace(name)] }
       case '/ServiceAccount':
-        return name === 'default' ? { ...list, items: [defaultServiceAccount(namespace)] } : list
+        return name === 'default' ? { ...list, items: [createDefaultServiceAccount(namespace)] } : list
       case 'discovery.k8s.io/EndpointSlice': {
         // Manifests never include EndpointSlices, so their absence does not mean that a Service is down.
         const services = sources.readKind('', 'Service', { namespace })

@@ -14,7 +14,7 @@ const noTrace: StalledTrace = { denial: '', matches: [] }
  * Maps finalizers to the kube-system ServiceAccount that removes them. Others default to the garbage
  * collector.
  */
-const controllers: ReadonlyMap<string, string> = new Map([
+const controllersByFinalizer: ReadonlyMap<string, string> = new Map([
   ['batch.kubernetes.io/job-tracking', 'job-controller'],
   ['kubernetes.io/pvc-protection', 'pvc-protection-controller'],
   ['kubernetes.io/pv-protection', 'pv-protection-controller'],
@@ -64,7 +64,7 @@ export function traceStalledRequest(
 
 function toTraceQuery({ type, ref }: StalledRequest, object: KubeObject): TraceQuery {
   if (type === 'pod') return { ...createQuery(ref, object), assumeWebhooks: 'allow' }
-  const controller = controllers.get(finalizersOf(object)[0] ?? '') ?? 'generic-garbage-collector'
+  const controller = controllersByFinalizer.get(finalizersOf(object)[0] ?? '') ?? 'generic-garbage-collector'
   return {
     ...createQuery(ref, { ...object, metadata: { ...object.metadata, finalizers: [] } }),
     assumeWebhooks: 'allow',

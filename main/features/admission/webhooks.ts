@@ -15,25 +15,25 @@ const group = 'admissionregistration.k8s.io'
 
 /** Builds the webhook inventory. Reads Services and EndpointSlices only in the webhooks' namespaces. */
 export function readWebhooks(sources: Sources, decode: BundleDecoder): WebhookInventory {
-  return buildWebhookInventory(webhookSnapshot(sources, decode))
+  return buildWebhookInventory(readWebhookSnapshot(sources, decode))
 }
 
-export function webhookSnapshot(sources: Sources, decode: BundleDecoder): WebhookSnapshot {
+export function readWebhookSnapshot(sources: Sources, decode: BundleDecoder): WebhookSnapshot {
   return {
     configurations: {
       mutating: sources.readKind(group, 'MutatingWebhookConfiguration'),
       validating: sources.readKind(group, 'ValidatingWebhookConfiguration'),
     },
     namespaces: sources.readKind('', 'Namespace', { format: 'metadata' }),
-    ...backendSources(sources, decode),
+    ...createBackendSources(sources, decode),
   }
 }
 
 export function readBackend(sources: Sources, decode: BundleDecoder, backend: Backend): BackendHealth {
-  return checkBackendHealth(backend, backendSources(sources, decode))
+  return checkBackendHealth(backend, createBackendSources(sources, decode))
 }
 
-function backendSources(
+function createBackendSources(
   sources: Sources,
   decode: BundleDecoder,
 ): Omit<WebhookSnapshot, 'configurations' | 'namespaces'> {

@@ -21,7 +21,7 @@ export interface CompareDependencies extends DriftDependencies {
   readonly onBug: (error: unknown) => void
 }
 
-export function createCompare(deps: CompareDependencies): HandlersOf<'compare'> {
+export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'compare'> {
   const { contexts, maskSecret, onBug } = deps
   const drifts = new Map<string, DriftRun>()
   const getDrift = (id: string): DriftRun => {

@@ -10,7 +10,7 @@ import type { EventSummary } from './record.ts'
 const debounceMs = 600
 const maxObjectEvents = 500
 
-export function createEvents({ contexts, watches, clock }: ViewDependencies): HandlersOf<'events'> {
+export function createEventHandlers({ contexts, watches, clock }: ViewDependencies): HandlersOf<'events'> {
   const createView = (context: string, notify: () => void) =>
     new LiveView({ api: contexts.get(context), watches, clock, notify, debounceMs, isLazy: true })
   return {

@@ -1,4 +1,4 @@
-import { factStores } from '#main/cluster/live/index.ts'
+import { createFactStoreFactory } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { EventRecord } from '#shared/ipc/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
@@ -69,4 +69,4 @@ function countOf(event: unknown): number {
   return counts.find(count => count !== null && count > 0) ?? 1
 }
 
-export const eventStores = factStores('objects', readEvent, maxEvents)
+export const eventStores = createFactStoreFactory('objects', readEvent, maxEvents)

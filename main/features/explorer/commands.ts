@@ -54,14 +54,14 @@ function getBodyArgs(request: BuiltRequest): { readonly option: string; readonly
 
 /** Formats the equivalent kubectl command, preferring a verb over `--raw`. Returns '' if there is none. */
 export function toKubectlCommand(request: BuiltRequest, contextName: string): string {
-  const args = verbArgs(request) ?? rawArgs(request)
+  const args = getVerbArgs(request) ?? getRawArgs(request)
   if (args === null) return ''
   const context = contextName === '' ? [] : ['--context', contextName]
   return ['kubectl', ...context, ...args].map(shellQuote).join(' ')
 }
 
 /** Arguments for `--raw`, which does not support PATCH. */
-function rawArgs(request: BuiltRequest): readonly string[] | null {
+function getRawArgs(request: BuiltRequest): readonly string[] | null {
   const path = `${request.path}${formatQuery(request.query)}`
   // `--raw` sends no content type, so the server assumes JSON.
   if (request.body !== null && request.contentType !== 'application/json') return null
@@ -74,7 +74,7 @@ function rawArgs(request: BuiltRequest): readonly string[] | null {
       return ['replace', '--raw', path, '-f', 'body.yaml']
     case 'DELETE':
       // A body would override the query parameters, including dryRun.
-      return isAllInQuery(request) ? ['delete', '--raw', path] : null
+      return isBodyRedundant(request) ? ['delete', '--raw', path] : null
     default:
       return null
   }
@@ -83,7 +83,7 @@ function rawArgs(request: BuiltRequest): readonly string[] | null {
 type FlagMapper = (value: string) => readonly string[] | null
 
 const flagIfTrue = (flag: string) => (value: string) => (value === 'true' ? [flag] : null)
-const dryRun: FlagMapper = value => (value === 'All' ? ['--dry-run=server'] : null)
+const dryRunFlag: FlagMapper = value => (value === 'All' ? ['--dry-run=server'] : null)
 
 /** Maps query parameters to flags for each kubectl verb. `null` means that the value has no equivalent. */
 const flagsByVerb: Readonly<Record<string, Readonly<Record<string, FlagMapper>>>> = {
@@ -96,17 +96,17 @@ const flagsByVerb: Readonly<Record<string, Readonly<Record<string, FlagMapper>>>
   delete: {
     gracePeriodSeconds: value => [`--grace-period=${value}`, ...(value === '0' ? ['--force'] : [])],
     propagationPolicy: value => [`--cascade=${value.toLowerCase()}`],
-    dryRun,
+    dryRun: dryRunFlag,
   },
   patch: {
     fieldManager: value => [`--field-manager=${value}`],
-    dryRun,
+    dryRun: dryRunFlag,
   },
   apply: {
     fieldManager: value => [`--field-manager=${value}`],
     force: flagIfTrue('--force-conflicts'),
     fieldValidation: value => [`--validate=${value.toLowerCase()}`],
-    dryRun,
+    dryRun: dryRunFlag,
   },
   log: {
     container: value => ['-c', value],
@@ -126,7 +126,7 @@ const flagsByVerb: Readonly<Record<string, Readonly<Record<string, FlagMapper>>>
   },
 }
 
-function verbArgs(request: BuiltRequest): readonly string[] | null {
+function getVerbArgs(request: BuiltRequest): readonly string[] | null {
   const { operation, contentType, query, accept } = request
   const { action, subresource, resource, version, group } = operation
   if (resource === '' || !/json|yaml|\*/.test(accept)) return null
@@ -155,7 +155,7 @@ function verbArgs(request: BuiltRequest): readonly string[] | null {
     case 'list':
       return withOptions('list', ['get', resourceArg, ...(target.namespace === '' ? ['-A'] : []), ...output])
     case 'delete':
-      return isAllInQuery(request) && subresource === ''
+      return isBodyRedundant(request) && subresource === ''
         ? withOptions('delete', ['delete', resourceArg, target.name])
         : null
     case 'create':
@@ -172,19 +172,19 @@ function verbArgs(request: BuiltRequest): readonly string[] | null {
       return withOptions('patch', ['patch', resourceArg, target.name, ...subresourceArgs, ...patchArgs])
     }
     case 'connect':
-      return connectArgs(request, name, withOptions)
+      return getConnectArgs(request, name, withOptions)
     default:
       return null
   }
 }
 
 /** Whether a DELETE body only repeats the query parameters. */
-function isAllInQuery({ body, query, problems }: BuiltRequest): boolean {
+function isBodyRedundant({ body, query, problems }: BuiltRequest): boolean {
   if (problems.some(({ parameter }) => parameter === 'body')) return false
   return Object.keys(JSON.parse(String(body)) ?? {}).every(name => query.some(([param]) => param === name))
 }
 
-function connectArgs(
+function getConnectArgs(
   { operation: { subresource, resource }, query }: BuiltRequest,
   name: string,
   withOptions: (verb: string, args: readonly string[], skip?: readonly string[]) => readonly string[] | null,

@@ -1,6 +1,6 @@
 import type { ApiAction, ApiMethod, ApiOperation } from '#shared/ipc/index.ts'
 import type { GroupVersion, ResourceInfo } from '#shared/kube/index.ts'
-import { defaultAcceptTypes, httpMethods, parsePathTemplate } from './operations.ts'
+import { getDefaultAcceptTypes, httpMethods, parsePathTemplate } from './operations.ts'
 import { getStandardParameters, pathParameters } from './parameters.ts'
 
 const patchTypes = [
@@ -23,8 +23,8 @@ const verbs: readonly (readonly [verb: string, ApiMethod, ApiAction, isCollectio
 const connectSubresources = new Set(['attach', 'exec', 'portforward', 'proxy'])
 
 /** Derives a kind's operations from discovery, with the standard parameters from the API reference. */
-export function discoveredOperations(info: ResourceInfo): readonly ApiOperation[] {
-  const root = rootOf(info)
+export function getDiscoveredOperations(info: ResourceInfo): readonly ApiOperation[] {
+  const root = getApiRoot(info)
   const collectionPath = info.namespaced
     ? `${root}/namespaces/{namespace}/${info.resource}`
     : `${root}/${info.resource}`
@@ -39,12 +39,12 @@ export function discoveredOperations(info: ResourceInfo): readonly ApiOperation[
   return [
     ...operations,
     ...info.subresources.flatMap(subresource =>
-      subresourceOperations(info, `${collectionPath}/{name}`, subresource),
+      getSubresourceOperations(info, `${collectionPath}/{name}`, subresource),
     ),
   ]
 }
 
-function subresourceOperations(
+function getSubresourceOperations(
   info: ResourceInfo,
   objectPath: string,
   { name, kind, verbs: supportedVerbs }: ResourceInfo['subresources'][number],
@@ -91,7 +91,7 @@ function createOperation(
     documentation: '',
     parameters: [...pathParameters(path), ...getStandardParameters(action)],
     body,
-    accepts: defaultAcceptTypes(action, subresource),
+    accepts: getDefaultAcceptTypes(action, subresource),
     isDeprecated: false,
   }
 }
@@ -120,7 +120,7 @@ const healthCheckPattern = /^\/(?:healthz|livez|readyz)(?:\/|$)/
  * GET operations for non-resource paths.
  * @param serverPaths the paths that the server lists at `/`
  */
-export function nonResourceOperations(serverPaths: readonly string[]): readonly ApiOperation[] {
+export function getNonResourceOperations(serverPaths: readonly string[]): readonly ApiOperation[] {
   const paths = new Set([
     ...Object.keys(nonResourcePaths),
     ...serverPaths.filter(path => /^\/[\w./-]*$/.test(path)),
@@ -133,7 +133,7 @@ export function nonResourceOperations(serverPaths: readonly string[]): readonly 
     ...parsePathTemplate(path),
     ...{ resource: '', subresource: '', kind: '' },
     documentation: nonResourcePaths[path] ?? '',
-    parameters: [...pathParameters(path), ...(healthCheckPattern.test(path) ? checkParameters : [])],
+    parameters: [...pathParameters(path), ...(healthCheckPattern.test(path) ? healthCheckParameters : [])],
     body: null,
     accepts: isText(path) ? ['text/plain', '*/*'] : ['application/json', '*/*'],
     isDeprecated: false,
@@ -145,16 +145,16 @@ function isText(path: string): boolean {
   return /^\/(?:statusz|flagz|metrics|healthz|livez|readyz|logs|debug)(?:\/|$)/.test(path)
 }
 
-function rootOf({ group, version }: GroupVersion): string {
+function getApiRoot({ group, version }: GroupVersion): string {
   return group === '' ? `/api/${version}` : `/apis/${group}/${version}`
 }
 
-const checkParameter = { in: 'query', type: 'string', isRequired: false, isRepeated: false } as const
-const checkParameters: ApiOperation['parameters'] = [
-  { name: 'verbose', ...checkParameter, choices: ['true'], documentation: 'Show the result of each check.' },
+const baseParameter = { in: 'query', type: 'string', isRequired: false, isRepeated: false } as const
+const healthCheckParameters: ApiOperation['parameters'] = [
+  { name: 'verbose', ...baseParameter, choices: ['true'], documentation: 'Show the result of each check.' },
   {
     name: 'exclude',
-    ...checkParameter,
+    ...baseParameter,
     isRepeated: true,
     choices: [],
     documentation: 'Name of a check to skip.',

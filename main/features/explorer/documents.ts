@@ -4,7 +4,7 @@ import { mapConcurrent, Observable, type ReadonlyObservable } from '#shared/asyn
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { ApiCatalog, ApiOperation, ApiOperationSummary } from '#shared/ipc/index.ts'
 import { compareNames, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
-import { discoveredOperations, nonResourceOperations } from './discoveryOperations.ts'
+import { getDiscoveredOperations, getNonResourceOperations } from './discoveryOperations.ts'
 import { httpMethods, parseOperations } from './operations.ts'
 
 /** Each document is several MB, and the server generates them on demand. */
@@ -138,8 +138,8 @@ export class ApiDocuments {
     }
     for (const { operations } of this.#documents.values()) for (const entry of operations) add(entry)
     for (const info of this.#api.discovery.get().resources)
-      for (const entry of discoveredOperations(info)) add(entry)
-    for (const entry of nonResourceOperations(this.#listedPaths)) add(entry)
+      for (const entry of getDiscoveredOperations(info)) add(entry)
+    for (const entry of getNonResourceOperations(this.#listedPaths)) add(entry)
     const operations = [...byKey.values()].sort(compareOperations)
     this.#operations = new Map(operations.map(entry => [entry.id, entry]))
     this.#catalog.set({

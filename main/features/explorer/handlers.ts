@@ -26,9 +26,9 @@ export interface ExplorerDependencies {
 }
 
 /** IPC handlers for browsing and calling API operations, and for browsing schemas. */
-export function createExplorer(deps: ExplorerDependencies): HandlersOf<'explorer'> {
-  const documentsOf = perSession(api => new ApiDocuments(api))
-  const getDocuments = (context: ContextId): ApiDocuments => documentsOf(deps.contexts.get(context))
+export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'explorer'> {
+  const getSessionDocuments = perSession(api => new ApiDocuments(api))
+  const getDocuments = (context: ContextId): ApiDocuments => getSessionDocuments(deps.contexts.get(context))
   const build = async (call: ApiCall) =>
     buildRequest(await getDocuments(call.context).operation(call.operation), call)
   const buildValid = async (call: ApiCall) => {
@@ -81,7 +81,7 @@ export function createExplorer(deps: ExplorerDependencies): HandlersOf<'explorer
       const api = deps.contexts.get(context)
       return createBodyTemplate(
         resolved,
-        version === '' ? null : await schemaOrNull(api, group, version, kind),
+        version === '' ? null : await tryLoadSchema(api, group, version, kind),
       )
     },
     ...schemaHandlers(deps),
@@ -98,7 +98,7 @@ function schemaHandlers({ contexts }: ExplorerDependencies) {
       const api = contexts.get(context)
       return Promise.all(
         versionsOf(api, group, kind).map(async version =>
-          getFieldVersion(version, await schemaOrNull(api, group, version, kind), path),
+          getFieldVersion(version, await tryLoadSchema(api, group, version, kind), path),
         ),
       )
     },
@@ -116,7 +116,7 @@ function versionsOf(api: ApiClient, group: string, kind: string): readonly strin
   return [...new Set(served.map(({ version }) => version))]
 }
 
-function schemaOrNull(api: ApiClient, group: string, version: string, kind: string) {
+function tryLoadSchema(api: ApiClient, group: string, version: string, kind: string) {
   return api.schema(group, version, kind).catch(ignoreErrors('gone'))
 }
 

@@ -119,7 +119,7 @@ function parseRequestBody(
       method === 'DELETE'
         ? [json]
         : acceptsAnyType
-          ? requestTypes(responseTypes)
+          ? getRequestTypes(responseTypes)
           : sortPatchTypes(declaredTypes),
     isRequired: declared.required === true && method !== 'DELETE',
     group: stringOf(kind.group),
@@ -129,7 +129,7 @@ function parseRequestBody(
 }
 
 /** A server accepts requests in the same media types that it responds with. */
-function requestTypes(responseTypes: readonly string[]): readonly string[] {
+function getRequestTypes(responseTypes: readonly string[]): readonly string[] {
   const mediaTypes = responseTypes.filter(type => !type.includes(';'))
   return ['application/yaml', json, ...mediaTypes.filter(type => ![json, 'application/yaml'].includes(type))]
 }
@@ -153,15 +153,15 @@ function getAcceptTypes(
   const otherTypes = mediaTypes.filter(type => type !== json)
   if (subresource !== '' || !['get', 'list', 'watch'].includes(action))
     return mediaTypes.length === 0 ? ['*/*'] : [...first, ...otherTypes]
-  const views = [
+  const alternateTypes = [
     table,
     partialMediaType(action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata'),
   ]
-  return [...first, ...views, ...otherTypes]
+  return [...first, ...alternateTypes, ...otherTypes]
 }
 
 /** Media types for a resource that is known only from discovery. */
-export function defaultAcceptTypes(action: ApiAction, subresource: string): readonly string[] {
+export function getDefaultAcceptTypes(action: ApiAction, subresource: string): readonly string[] {
   return getAcceptTypes(action, subresource, [json, 'application/yaml'])
 }
 

@@ -21,7 +21,7 @@ export function toPlanRequest(request: BuiltRequest, api: ApiClient): PlanReques
     ...(body === null ? {} : { body, contentType, ...parseIntent(body, contentType) }),
     ...(isConnection ? { accept: request.accept } : {}),
     dryRun: !isConnection && checkDryRunSupport(request) ? 'query' : 'none',
-    keepsResponse: true,
+    keepResponse: true,
     isAlwaysSent: true,
     undo: target.ref === null ? 'none' : 'default',
     ...(target.ref === null

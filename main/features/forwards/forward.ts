@@ -13,7 +13,7 @@ import { getForwardPhase, podTerminatedError, podTimeoutError } from './phase.ts
 import type { Target } from './target.ts'
 import { TargetPods } from './targetPods.ts'
 
-export interface ForwardSetup {
+export interface ForwardOptions {
   readonly id: string
   readonly api: ApiClient
   readonly target: Target
@@ -38,7 +38,7 @@ const retryPodTimeoutMs = 3000
 /** An active port forward, with its listeners, target Pods and connections. */
 export class RunningForward {
   readonly id: string
-  readonly #setup: ForwardSetup
+  readonly #options: ForwardOptions
   readonly #pods: TargetPods
   readonly #connections: Connections
   readonly #unsubscribe: Unsubscribe
@@ -46,14 +46,14 @@ export class RunningForward {
   #listeners: readonly Listener[] = []
   #pod: Candidate | null = null
   /** UID of the last selected Pod, kept even while no Pod is ready. */
-  #lastPod = ''
+  #lastPodUid = ''
   #podSwitches = -1
   #isClosed = false
 
-  constructor(setup: ForwardSetup) {
-    const { id, api, watches, target, clock, onChange, onBug } = setup
+  constructor(options: ForwardOptions) {
+    const { id, api, watches, target, clock, onChange, onBug } = options
     this.id = id
-    this.#setup = setup
+    this.#options = options
     this.#startedAt = clock.now()
     this.#pods = new TargetPods(api, watches, target)
     this.#connections = new Connections({
@@ -72,7 +72,7 @@ export class RunningForward {
    * @throws AppError
    */
   async listen(): Promise<void> {
-    const { address, ports, describeForwardOnPort } = this.#setup
+    const { address, ports, describeForwardOnPort } = this.#options
     const opened: Listener[] = []
     try {
       for (const { asked, local } of ports) {
@@ -92,7 +92,7 @@ export class RunningForward {
   }
 
   state(): Forward {
-    const { id, api, target, address } = this.#setup
+    const { id, api, target, address } = this.#options
     const { phase, reason } = getForwardPhase(
       this.#pods.watchStatus,
       this.#pod,
@@ -105,7 +105,7 @@ export class RunningForward {
       ref: target.ref,
       kind: target.kind,
       address,
-      ports: this.#ports(),
+      ports: this.#resolvePorts(),
       phase,
       ...(reason === undefined ? {} : { reason }),
       pod: this.#pod?.name ?? '',
@@ -116,15 +116,15 @@ export class RunningForward {
   }
 
   get target(): Target {
-    return this.#setup.target
+    return this.#options.target
   }
 
   get context(): ContextId {
-    return this.#setup.api.context
+    return this.#options.api.context
   }
 
   get isReadOnly(): boolean {
-    return this.#setup.api.session.isReadOnly
+    return this.#options.api.session.isReadOnly
   }
 
   listensOn(port: number): boolean {
@@ -143,8 +143,8 @@ export class RunningForward {
     for (const listener of this.#listeners) listener.close()
   }
 
-  #ports(): readonly ForwardedPort[] {
-    return this.#setup.ports.map(({ asked, local, remote, scheme }, index) => ({
+  #resolvePorts(): readonly ForwardedPort[] {
+    return this.#options.ports.map(({ asked, local, remote, scheme }, index) => ({
       asked,
       scheme,
       remote: this.#pod?.resolvePort(asked) ?? remote,
@@ -157,22 +157,22 @@ export class RunningForward {
     const { candidates } = this.#pods
     const previous = this.#pod
     this.#pod = selectPod(candidates, previous?.uid ?? '')
-    if (this.#pod !== null && this.#pod.uid !== previous?.uid && this.#pod.uid !== this.#lastPod) {
-      this.#lastPod = this.#pod.uid
+    if (this.#pod !== null && this.#pod.uid !== previous?.uid && this.#pod.uid !== this.#lastPodUid) {
+      this.#lastPodUid = this.#pod.uid
       this.#podSwitches += 1
     }
     if (this.#pods.watchStatus.state === 'current') this.#closeDeadConnections(candidates)
-    this.#setup.onChange()
+    this.#options.onChange()
   }
 
   #closeDeadConnections(candidates: readonly Candidate[]): void {
     const alive = new Set(candidates.filter(({ isTerminated }) => !isTerminated).map(({ uid }) => uid))
     for (const uid of this.#connections.pods)
-      if (!alive.has(uid)) this.#connections.closeForPod(uid, podTerminatedError(this.#setup.target))
+      if (!alive.has(uid)) this.#connections.closeForPod(uid, podTerminatedError(this.#options.target))
   }
 
   async #waitForPod(excluded: ReadonlySet<string>, signal: AbortSignal): Promise<Candidate> {
-    const { clock, target } = this.#setup
+    const { clock, target } = this.#options
     const timeoutMs = excluded.size === 0 ? podTimeoutMs : retryPodTimeoutMs
     const deadline = clock.elapsed() + timeoutMs
     for (;;) {

@@ -53,7 +53,7 @@ export function createForwards(options: ForwardsOptions): Forwards {
         return null
       },
       'forwards.remove': async ({ id }) => {
-        registry.forget(id)
+        registry.remove(id)
         return null
       },
     },

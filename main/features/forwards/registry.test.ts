@@ -149,9 +149,9 @@ describe('a running forward', () => {
 describe('while a forward starts', () => {
   const cases = [
     ['stop', 'opens its context'],
-    ['forget', 'opens its context'],
+    ['remove', 'opens its context'],
     ['stop', 'reads its target'],
-    ['forget', 'reads its target'],
+    ['remove', 'reads its target'],
   ] as const
 
   it.each(cases)('%s cancels it while it %s', async (method, stage) => {

@@ -117,7 +117,7 @@ export class ForwardRegistry {
     this.#publish()
   }
 
-  forget(id: string): void {
+  remove(id: string): void {
     this.#abort(id)
     const running = this.#running.get(id)
     if (running !== undefined) this.#dispose(id, running)
@@ -186,7 +186,7 @@ export class ForwardRegistry {
       throw error
     }
     const unsubscribe = api.session.state.subscribe(({ phase }) => {
-      if (phase === 'closed') this.stop(id, contextClosed)
+      if (phase === 'closed') this.stop(id, contextClosedError)
     })
     this.#running.set(id, { forward, unsubscribe })
     this.#lastStates.delete(id)
@@ -270,7 +270,7 @@ export class ForwardRegistry {
   }
 }
 
-const contextClosed: AppErrorBody = {
+const contextClosedError: AppErrorBody = {
   kind: 'notOpen',
   message: 'The context was closed. Start the port forward again to reopen the context.',
 }

@@ -73,16 +73,16 @@ function getDeclaredFields({ status: _status, metadata, ...rest }: KubeObject): 
  * @param decoded the same value as decoded by the API server, with canonical quantities and defaults
  */
 function toStoredForm(declared: unknown, decoded: unknown, field = ''): unknown {
-  const keepsEmpty = meaningfulIfEmpty.test(field)
+  const keepEmpty = meaningfulIfEmpty.test(field)
   if (isMapping(declared)) {
     const entries = Object.entries(declared)
       .map(([key, value]) => [key, toStoredForm(value, at(decoded, key), key)])
       .filter(([, value]) => value !== undefined)
-    return entries.length === 0 && !(keepsEmpty && decoded) ? undefined : Object.fromEntries(entries)
+    return entries.length === 0 && !(keepEmpty && decoded) ? undefined : Object.fromEntries(entries)
   }
   if (Array.isArray(declared)) {
     const items = declared.map((item, index) => toStoredForm(item, listOf(decoded)[index]) ?? {})
-    return items.length === 0 && !keepsEmpty ? undefined : items
+    return items.length === 0 && !keepEmpty ? undefined : items
   }
   if (declared === null) return undefined
   // The API server drops or defaults most zero values. Of those, only `false` is still compared.

@@ -6,7 +6,7 @@
 import {
   type LiveView,
   type StreamFactory,
-  sharedState,
+  shareStream,
   type ViewDependencies,
 } from '#main/cluster/live/index.ts'
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
@@ -65,7 +65,7 @@ export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: He
   }
   return {
     handlers,
-    failures: sharedState(({ context }, notify) => watchFailures(viewOptions(context, notify))),
+    failures: shareStream(({ context }, notify) => watchFailures(viewOptions(context, notify))),
     releaseReader: view => createRevisionReader(viewOptions(view.api.context, view.onChange), view),
   }
 }

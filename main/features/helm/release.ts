@@ -22,10 +22,11 @@ const maxNameLength = 300
 const minSecretLength = 6
 
 export function getReleaseDetails(release: Fields): HelmDetails {
-  const chart = (field: string): string => textAt(release, 'chart', 'metadata', field).slice(0, maxNameLength)
+  const getChartField = (field: string): string =>
+    textAt(release, 'chart', 'metadata', field).slice(0, maxNameLength)
   return {
-    chart: [chart('name'), chart('version')].filter(part => part !== '').join('-'),
-    appVersion: chart('appVersion'),
+    chart: [getChartField('name'), getChartField('version')].filter(part => part !== '').join('-'),
+    appVersion: getChartField('appVersion'),
     description: getMaskedDescription(release).slice(0, maxDescriptionLength),
     updated: Math.max(0, timeAt(release, 'info', 'last_deployed')),
     apis: [...new Set(textAt(release, 'manifest').split(/^---/m).flatMap(extractApi))].slice(0, 500),
@@ -43,14 +44,14 @@ function extractApi(document: string): readonly string[] {
 function getMaskedDescription(release: Fields): string {
   const description = textAt(release, 'info', 'description')
   if (!/fail/i.test(description)) return description
-  return collectSecretValues(parse(release))
+  return collectSecretValues(parseManifests(release))
     .filter(value => value.length >= minSecretLength)
     .sort((a, b) => b.length - a.length)
     .reduce((text, value) => text.replaceAll(value, hidden), description)
 }
 
-const userValues = (release: Fields): Fields => fieldsOf(at(release, 'config'))
-const defaultValues = (release: Fields): Fields => fieldsOf(at(release, 'chart', 'values'))
+const getUserValues = (release: Fields): Fields => fieldsOf(at(release, 'config'))
+const getDefaultValues = (release: Fields): Fields => fieldsOf(at(release, 'chart', 'values'))
 
 /** Helm 4's merge of user-supplied values with the chart's: maps merge, and null removes a default. */
 function mergeValues(user: Fields, defaults: Fields, isRoot = true): Fields {
@@ -71,7 +72,7 @@ function joinHookManifests(release: Fields): string {
     .join('')
 }
 
-const parse = (release: Fields): readonly [manifest: ManifestObjects, hooks: ManifestObjects] => [
+const parseManifests = (release: Fields): readonly [manifest: ManifestObjects, hooks: ManifestObjects] => [
   parseManifestObjects(textAt(release, 'manifest')),
   parseManifestObjects(joinHookManifests(release)),
 ]
@@ -85,15 +86,16 @@ const createMask = (parts: readonly ManifestObjects[]): Mask =>
     : createValueMask(collectSecretValues(parts))
 
 export function getReleaseContent(release: Fields, reveal: boolean): HelmContent {
-  const mask: Mask = reveal ? value => value : createMask(parse(release))
-  const values = (fields: Fields): string => (Object.keys(fields).length === 0 ? '' : printYaml(mask(fields)))
-  const manifest = (text: string): string => (reveal ? text : maskManifest(text))
+  const mask: Mask = reveal ? value => value : createMask(parseManifests(release))
+  const formatValues = (fields: Fields): string =>
+    Object.keys(fields).length === 0 ? '' : printYaml(mask(fields))
+  const formatManifest = (text: string): string => (reveal ? text : maskManifest(text))
   const notes = textAt(release, 'info', 'notes')
   return {
-    values: values(userValues(release)),
-    computedValues: values(mergeValues(userValues(release), defaultValues(release))),
-    manifest: manifest(textAt(release, 'manifest')),
-    hooks: manifest(joinHookManifests(release)),
+    values: formatValues(getUserValues(release)),
+    computedValues: formatValues(mergeValues(getUserValues(release), getDefaultValues(release))),
+    manifest: formatManifest(textAt(release, 'manifest')),
+    hooks: formatManifest(joinHookManifests(release)),
     notes: reveal || notes === '' ? notes : null,
   }
 }
@@ -119,16 +121,16 @@ function indexObjects(release: Fields): {
   readonly parts: readonly ManifestObjects[]
 } {
   const releaseNamespace = textAt(release, 'namespace')
-  const [manifest, hooks] = parse(release)
-  const entry = (object: KubeObject, suffix: string) => {
+  const [manifest, hooks] = parseManifests(release)
+  const toEntry = (object: KubeObject, suffix: string) => {
     const namespace = textAt(object, 'metadata', 'namespace') || releaseNamespace
     const title = `${object.kind} ${namespace === releaseNamespace ? '' : `${namespace}/`}${object.metadata.name}${suffix}`
     return [`${parseApiVersion(object.apiVersion).group} ${title}`, { title, object }] as const
   }
   return {
     byKey: new Map([
-      ...manifest.objects.map(object => entry(object, '')),
-      ...hooks.objects.map(object => entry(object, ' (hook)')),
+      ...manifest.objects.map(object => toEntry(object, '')),
+      ...hooks.objects.map(object => toEntry(object, ' (hook)')),
     ]),
     parts: [manifest, hooks],
   }
@@ -137,7 +139,7 @@ function indexObjects(release: Fields): {
 /** `before` is empty to show a first revision as added. */
 export function diffReleases(before: Fields, after: Fields, reveal: boolean): HelmDiff {
   const maskUnlessRevealed = (mask: Mask): Mask => (reveal ? value => value : mask)
-  const values = (title: string, read: (release: Fields) => Fields): readonly HelmChange[] => {
+  const diffValues = (title: string, read: (release: Fields) => Fields): readonly HelmChange[] => {
     const [old, next] = [before, after]
       .map(read)
       .map(fields => (Object.keys(fields).length > 0 ? fields : undefined))
@@ -156,9 +158,9 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
   )
   return {
     changes: [
-      ...values('User-supplied values', userValues),
+      ...diffValues('User-supplied values', getUserValues),
       ...objects,
-      ...values('Chart default values', defaultValues),
+      ...diffValues('Chart default values', getDefaultValues),
     ],
     unchangedObjects: all.size - objects.length,
     invalidDocuments: parts.reduce((sum, part) => sum + part.invalidDocuments, 0),

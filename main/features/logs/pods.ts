@@ -1,4 +1,4 @@
-import { type FactStore, factStores } from '#main/cluster/live/index.ts'
+import { createFactStoreFactory, type FactStore } from '#main/cluster/live/index.ts'
 import type { StoreFactory } from '#main/cluster/watch/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, isMapping, type KubeObject, objectsAt, stringOf } from '#shared/kube/index.ts'
@@ -33,8 +33,9 @@ export interface PodRecord {
 }
 
 /** A watch store that keeps only the Pod fields needed to follow logs. */
-export const podStores: StoreFactory<FactStore<PodRecord>> = factStores('objects', ({ object }) =>
-  object === null ? null : toPodRecord(object),
+export const podStoreFactory: StoreFactory<FactStore<PodRecord>> = createFactStoreFactory(
+  'objects',
+  ({ object }) => (object === null ? null : toPodRecord(object)),
 )
 
 export function toPodRecord(pod: KubeObject): PodRecord {
@@ -44,7 +45,7 @@ export function toPodRecord(pod: KubeObject): PodRecord {
   const isFinished =
     metadata.deletionTimestamp !== undefined || /^(Succeeded|Failed)$/.test(stringOf(status.phase))
   const policy = isFinished ? 'Never' : stringOf(spec.restartPolicy) || 'Always'
-  const pendingReason = unscheduledText(status)
+  const pendingReason = formatUnscheduledReason(status)
   const toRecords = (
     containers: unknown,
     statuses: unknown,
@@ -98,7 +99,7 @@ function toContainerRecord(
       kind !== 'ephemeral' &&
       willRestart(podPolicy, containerPolicy, kind === 'init' && !isSidecar, termination),
     termination,
-    waitingReason: waitingText(state.waiting) || (hasStarted ? '' : pendingReason),
+    waitingReason: formatWaitingReason(state.waiting) || (hasStarted ? '' : pendingReason),
   }
 }
 
@@ -119,12 +120,12 @@ function parseTermination(value: unknown): Termination | null {
   return { exitCode: Number(value.exitCode) || 0, reason: stringOf(value.reason) }
 }
 
-function waitingText(value: unknown): string {
+function formatWaitingReason(value: unknown): string {
   if (!isMapping(value)) return ''
   return [stringOf(value.reason), stringOf(value.message)].filter(text => text !== '').join(': ')
 }
 
-function unscheduledText(status: Fields): string {
+function formatUnscheduledReason(status: Fields): string {
   const condition = objectsAt(status.conditions).find(({ type }) => type === 'PodScheduled')
   if (condition === undefined || condition.status !== 'False') return ''
   return `the Pod is not scheduled: ${stringOf(condition.message) || stringOf(condition.reason)}`

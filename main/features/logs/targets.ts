@@ -6,7 +6,7 @@ import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { LogTarget, SourcePhase } from '#shared/ipc/index.ts'
 import { podSelectorQuery } from '#shared/kinds/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
-import { type PodRecord, podStores, toPodRecord } from './pods.ts'
+import { type PodRecord, podStoreFactory, toPodRecord } from './pods.ts'
 
 const podResource = { group: '', version: 'v1', resource: 'pods' }
 /** Used if the user can get a Pod but cannot watch Pods. */
@@ -72,7 +72,7 @@ export class TargetPods {
     if (this.#pods?.key === key) return
     this.#releasePods()
     const target = { resource: podResource, namespace, labelSelector, fieldSelector }
-    const share = this.#options.watches.share(this.#options.api, target, podStores)
+    const share = this.#options.watches.share(this.#options.api, target, podStoreFactory)
     const stops = [
       share.store.subscribe(this.#options.onChange),
       share.phase.subscribe(phase => {

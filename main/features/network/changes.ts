@@ -2,15 +2,15 @@
 
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { networkProblems } from '#shared/network/checks.ts'
-import { type ConnectionChange, changedConnections, type PeerRef } from '#shared/network/connections.ts'
+import { findNetworkProblems } from '#shared/network/checks.ts'
+import { type ConnectionChange, diffConnections, type PeerRef } from '#shared/network/connections.ts'
 import { NetworkModel } from '#shared/network/model.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import { type NetworkRef, refId, refOf } from '#shared/network/refs.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
-import type { NetworkInputs } from './inputs.ts'
-import { incompleteReasons } from './queries.ts'
+import type { NetworkSnapshot } from './inputs.ts'
+import { getIncompleteReasons } from './queries.ts'
 
 export type PlannedChange = PlannedChanges['changes'][number]
 
@@ -33,7 +33,7 @@ const formatPeer = (peer: PeerRef): string =>
   'cidr' in peer ? peer.cidr : `${peer.kind} ${peer.namespace}${peer.namespace && '/'}${peer.name}`
 
 export function computeNetworkChanges(
-  inputs: NetworkInputs,
+  inputs: NetworkSnapshot,
   changes: readonly PlannedChange[],
 ): NetworkChanges {
   const changed = changes.flatMap(({ before, after }) => after ?? before ?? [])
@@ -46,12 +46,12 @@ export function computeNetworkChanges(
         objects: [...unchanged, ...changes.flatMap(change => change[side] ?? [])],
       }),
   ) as [NetworkModel, NetworkModel]
-  const connections = [...changedConnections(before, after)]
+  const connections = [...diffConnections(before, after)]
   const namespaces = new Set(changed.map(({ metadata }) => metadata.namespace))
   const existingProblems = new Set(
-    networkProblems(before, inputs.webhooks).map(({ policy, message }) => refId(policy) + message),
+    findNetworkProblems(before, inputs.webhooks).map(({ policy, message }) => refId(policy) + message),
   )
-  const problems = networkProblems(after, inputs.webhooks).filter(
+  const problems = findNetworkProblems(after, inputs.webhooks).filter(
     ({ policy, message }) => !existingProblems.has(refId(policy) + message),
   )
   const problemEffect: NetworkEffect = {
@@ -75,7 +75,7 @@ export function computeNetworkChanges(
       buildEffect('gained', connections, namespaces),
     ].filter(({ count }) => count > 0),
     gaps: [
-      ...incompleteReasons(after),
+      ...getIncompleteReasons(after),
       ...(uncertain === 0
         ? []
         : [

@@ -1,11 +1,11 @@
 import { mapState } from '#main/cluster/live/index.ts'
 import type { Impact, ImpactObject, OpenState } from '#shared/ipc/index.ts'
-import { isEqual, parseApiVersion, sourceGaps, toRef } from '#shared/kube/index.ts'
+import { getSourceWarnings, isEqual, parseApiVersion, toRef } from '#shared/kube/index.ts'
 import { isNetworkPolicy, policyKinds } from '#shared/network/model.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { NetworkChanges, PlannedChange } from './changes.ts'
-import { type NetworkOptions, openNetwork } from './session.ts'
+import { type NetworkOptions, openNetworkStream } from './session.ts'
 
 /** Namespace labels affect reachability, because policies can select peers by them. */
 function isRelabeling({ before, after }: PlannedChange): boolean {
@@ -18,7 +18,7 @@ function isRelabeling({ before, after }: PlannedChange): boolean {
  * Streams the connections that a plan would allow or block. Returns null if the plan changes no network
  * policy or namespace label.
  */
-export function networkImpact(
+export function watchNetworkImpact(
   options: NetworkOptions,
   planned: PlannedChanges,
   notify: () => void,
@@ -37,10 +37,10 @@ export function networkImpact(
     const info = api.findKind(parseApiVersion(apiVersion).group, kind)
     return info === null ? [] : { kind, ref: toRef(info, namespace, name) }
   }
-  const stream = openNetwork<NetworkChanges>(options, context, { changes }, notify)
+  const stream = openNetworkStream<NetworkChanges>(options, context, { changes }, notify)
   return mapState(stream, (state): Impact => {
     const { effects = [], gaps = [], workloads = 0 }: Partial<NetworkChanges> = state.result ?? {}
-    const unreadable = sourceGaps(state.sources.filter(source => source.state !== 'loading'))
+    const unreadable = getSourceWarnings(state.sources.filter(source => source.state !== 'loading'))
     const allGaps = [...dryRunGaps, ...unreadable, ...gaps]
     // Most label changes have nothing to do with the network.
     const isUnrelated = policies.length + effects.length + allGaps.length === 0

@@ -3,13 +3,13 @@
  * model.
  */
 import type { HandlersOf, NetworkResult } from '#shared/ipc/index.ts'
-import { type NetworkOptions, openNetwork } from './session.ts'
+import { type NetworkOptions, openNetworkStream } from './session.ts'
 
-export { networkImpact } from './impact.ts'
+export { watchNetworkImpact } from './impact.ts'
 
-export function createNetwork(options: NetworkOptions): HandlersOf<'network'> {
+export function createNetworkHandlers(options: NetworkOptions): HandlersOf<'network'> {
   return {
     'network.view': ({ context, query }, notify) =>
-      openNetwork<NetworkResult>(options, context, query, notify),
+      openNetworkStream<NetworkResult>(options, context, query, notify),
   }
 }

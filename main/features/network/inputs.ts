@@ -4,7 +4,12 @@
  */
 
 import { LRUCache } from 'lru-cache'
-import { factStores, type KindWatch, type LiveView, type Sources } from '#main/cluster/live/index.ts'
+import {
+  createFactStoreFactory,
+  type KindWatch,
+  type LiveView,
+  type Sources,
+} from '#main/cluster/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import { isBuiltInGroup, type KindName, kindInfo, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import {
@@ -20,9 +25,9 @@ import {
 import type { WebhookService } from '#shared/network/checks.ts'
 import { isUnevaluatedKind, type NetworkInput, policyKinds } from '#shared/network/model.ts'
 import { refId } from '#shared/network/refs.ts'
-import { type WorkloadFacts, workloadFacts } from '#shared/network/workloads.ts'
+import { toWorkloadInfo, type WorkloadInfo } from '#shared/network/workloads.ts'
 
-export interface NetworkInputs extends NetworkInput {
+export interface NetworkSnapshot extends NetworkInput {
   readonly webhooks: readonly WebhookService[]
   /** The kinds that could not be fully read. */
   readonly unreadable: readonly string[]
@@ -38,9 +43,9 @@ const workloadKinds = [
 ].map(kindInfo)
 
 /** Pods with the same owner are nearly identical, so they share common fields to save memory. */
-const lastFactsByOwner = new LRUCache<string, WorkloadFacts>({ max: 5000 })
+const lastFactsByOwner = new LRUCache<string, WorkloadInfo>({ max: 5000 })
 
-function internFacts(facts: WorkloadFacts): WorkloadFacts {
+function internFacts(facts: WorkloadInfo): WorkloadInfo {
   if (facts.owner === null || facts.ref.kind !== 'Pod') return facts
   const key = refId(facts.owner)
   const last = lastFactsByOwner.get(key)
@@ -51,23 +56,28 @@ function internFacts(facts: WorkloadFacts): WorkloadFacts {
   return facts
 }
 
-const stores = factStores('objects', ({ object }) => object && internFacts(workloadFacts(object)))
+const storeFactory = createFactStoreFactory(
+  'objects',
+  ({ object }) => object && internFacts(toWorkloadInfo(object)),
+)
 
 export class NetworkReader {
-  readonly #workloads: readonly KindWatch<WorkloadFacts>[]
+  readonly #workloads: readonly KindWatch<WorkloadInfo>[]
 
   constructor(view: LiveView) {
-    this.#workloads = [...new Set(workloadKinds)].map(kind => view.watchKind({ ...kind, stores }))
+    this.#workloads = [...new Set(workloadKinds)].map(kind =>
+      view.watchKind({ ...kind, stores: storeFactory }),
+    )
   }
 
   /** `inputs` is null while anything is loading. */
-  read(sources: Sources): { readonly notes: readonly SourceNote[]; readonly inputs: NetworkInputs | null } {
+  read(sources: Sources): { readonly notes: readonly SourceNote[]; readonly inputs: NetworkSnapshot | null } {
     const notes: SourceNote[] = []
-    const read = ({ group, kind }: KindName, form: 'objects' | 'metadata'): readonly KubeObject[] => {
-      const result = sources.readKind(group, kind, { format: form, allowPartial: true })
+    const read = ({ group, kind }: KindName, format: 'objects' | 'metadata'): readonly KubeObject[] => {
+      const result = sources.readKind(group, kind, { format, allowPartial: true })
       if (result.state !== 'notServed') notes.push(toStrictSourceNote(kind, result))
       return itemsOf(result).map(({ metadata: { name, namespace = '', labels = {} }, spec, apiVersion }) => ({
-        apiVersion: form === 'objects' ? apiVersion : `${group}/v1`.replace(/^\//, ''),
+        apiVersion: format === 'objects' ? apiVersion : `${group}/v1`.replace(/^\//, ''),
         kind,
         metadata: { name, namespace, labels },
         spec,
@@ -97,14 +107,14 @@ export class NetworkReader {
     )
     const isLoading = [...notes, ...configurations].some(({ state }) => state === 'loading')
     if (isLoading) return { notes, inputs: null }
-    const webhooks = configurations.flatMap(itemsOf).flatMap(webhookServices)
+    const webhooks = configurations.flatMap(itemsOf).flatMap(getWebhookServices)
     const workloads = this.#workloads.flatMap(({ facts }) => facts)
     const unreadable = notes.filter(({ state }) => state === 'unreadable').map(({ kind }) => kind)
     return { notes, inputs: { objects, webhooks, workloads, unreadable } }
   }
 }
 
-function webhookServices(configuration: KubeObject): readonly WebhookService[] {
+function getWebhookServices(configuration: KubeObject): readonly WebhookService[] {
   return listAt(configuration, 'webhooks').flatMap(webhook => {
     const [namespace, name] = ['namespace', 'name'].map(key =>
       textAt(webhook, 'clientConfig', 'service', key),

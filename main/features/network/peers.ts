@@ -1,5 +1,5 @@
 import type { NetworkPeers, PeerGroup } from '#shared/ipc/index.ts'
-import { connections, type PeerRef } from '#shared/network/connections.ts'
+import { listConnections, type PeerRef } from '#shared/network/connections.ts'
 import type { NetworkModel, Workload } from '#shared/network/model.ts'
 import { formatPorts } from '#shared/network/ports.ts'
 import { findTargets } from '#shared/network/reachability.ts'
@@ -11,7 +11,7 @@ export function findPeers(model: NetworkModel, id: string, isComplete: boolean):
   const policy = model.policies.find(({ ref }) => refId(ref) === id)
   const matches = policy === undefined ? findTargets(model, id) : []
   if (typeof matches === 'string') return matches
-  const isSubject = (workload: Workload): boolean =>
+  const isSelected = (workload: Workload): boolean =>
     policy === undefined
       ? matches.some(({ peer }) => peer === workload)
       : workload.endpoints.some(endpoint =>
@@ -19,18 +19,18 @@ export function findPeers(model: NetworkModel, id: string, isComplete: boolean):
             policy,
           ),
         )
-  const subjects = model.workloads.filter(isSubject)
+  const subjects = model.workloads.filter(isSelected)
   if (subjects.length === 0)
     return policy === undefined ? 'Choose a workload or a policy.' : 'The policy selects no Pods.'
-  const groupPeers = (end: 'from' | 'to'): readonly PeerGroup[] => {
-    const links = connections(model, end === 'from' ? { to: subjects } : { from: subjects })
+  const groupPeers = (side: 'from' | 'to'): readonly PeerGroup[] => {
+    const links = listConnections(model, side === 'from' ? { to: subjects } : { from: subjects })
     const byPorts = new Map<string, Set<string>>()
     for (const link of links) {
       const key = JSON.stringify([
         formatPorts(link.ports.length === 0 ? link.uncertain : link.ports),
         !isComplete || link.uncertain.length > 0,
       ])
-      byPorts.set(key, (byPorts.get(key) ?? new Set<string>()).add(idOf(link[end])))
+      byPorts.set(key, (byPorts.get(key) ?? new Set<string>()).add(idOf(link[side])))
     }
     return [...byPorts].flatMap(([key, ids]) => {
       const [ports, isUncertain] = JSON.parse(key) as [string, boolean]

@@ -5,7 +5,7 @@ import { parseAllDocuments } from 'yaml'
 import { kindInfo, kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { isUnevaluatedKind } from '#shared/network/model.ts'
-import { workloadFacts } from '#shared/network/workloads.ts'
+import { toWorkloadInfo } from '#shared/network/workloads.ts'
 import { createQueryHandler } from './queries.ts'
 
 const read = (file: string) =>
@@ -16,7 +16,7 @@ function load(documents: readonly string[], unreadable: readonly string[] = []) 
   const objects = [readCase('base'), ...documents].flatMap(text =>
     parseAllDocuments(text).map(item => item.toJS() as KubeObject),
   )
-  const workloads = objects.filter(item => kindInfo(kindOf(item)).podTemplate).map(workloadFacts)
+  const workloads = objects.filter(item => kindInfo(kindOf(item)).podTemplate).map(toWorkloadInfo)
   const webhooks = [{ webhook: 'guard', namespace: 'guard', name: 'checker', port: 443 }]
   return createQueryHandler({ objects, workloads, webhooks, unreadable })
 }

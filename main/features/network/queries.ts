@@ -1,41 +1,45 @@
 /** Evaluates queries from the Network view and the CLI. Runs in the network worker. */
 import { once } from '#shared/async/index.ts'
 import type { NetworkQuery, NetworkResult, WorkloadMatrix } from '#shared/ipc/index.ts'
-import { networkProblems } from '#shared/network/checks.ts'
+import { findNetworkProblems } from '#shared/network/checks.ts'
 import {
+  buildNamespaceMatrix,
   type Connection,
-  connections,
-  externalPeers,
-  namespaceMatrix,
+  listConnections as connections,
+  getExternalPeers,
   peerId,
   reachOf,
   sharesNode,
 } from '#shared/network/connections.ts'
 import { NetworkModel, type Peer } from '#shared/network/model.ts'
 import { formatPorts, parsePorts, toPorts } from '#shared/network/ports.ts'
-import { explain, findTargets, type ReachabilityResult } from '#shared/network/reachability.ts'
+import {
+  findTargets,
+  type ReachabilityResult,
+  checkReachability as traceConnection,
+} from '#shared/network/reachability.ts'
 import { refOf } from '#shared/network/refs.ts'
 import { pluralize } from '#shared/text/index.ts'
-import type { NetworkInputs } from './inputs.ts'
+import type { NetworkSnapshot } from './inputs.ts'
 import { findPeers } from './peers.ts'
 
 type Query = { readonly [Part in keyof NetworkQuery]-?: NonNullable<NetworkQuery[Part]> }
 
 const maxConnections = 250_000
-const invalidPort = 'Enter a port from 1 to 65535, such as 443 or 53/UDP.'
+const invalidPortMessage = 'Enter a port from 1 to 65535, such as 443 or 53/UDP.'
 
 /** Builds the model once and returns a function that queries it. */
-export function createQueryHandler(inputs: NetworkInputs): (query: NetworkQuery) => NetworkResult {
+export function createQueryHandler(inputs: NetworkSnapshot): (query: NetworkQuery) => NetworkResult {
   const model = new NetworkModel(inputs)
-  const incomplete = incompleteReasons(model)
+  const incomplete = getIncompleteReasons(model)
   const isComplete = incomplete.length + inputs.unreadable.length === 0
   const hasAllPods = inputs.unreadable.every(kind => /(Policy|Service)$/.test(kind))
-  const matrix = once(() => namespaceMatrix(model, isComplete))
+  const getMatrix = once(() => buildNamespaceMatrix(model, isComplete))
   const common = {
     workloads: model.workloads.map(({ ref }) => ref),
     services: model.services.map(refOf),
     policies: model.policies.map(({ ref }) => ref),
-    problems: networkProblems(model, inputs.webhooks).filter(
+    problems: findNetworkProblems(model, inputs.webhooks).filter(
       ({ check }) => hasAllPods || check !== 'selectsNothing',
     ),
     incomplete,
@@ -44,14 +48,14 @@ export function createQueryHandler(inputs: NetworkInputs): (query: NetworkQuery)
   return query => ({
     ...common,
     ...(query.check && { check: checkReachability(model, query.check, isComplete) }),
-    ...(query.matrix && { matrix: matrix() }),
+    ...(query.matrix && { matrix: getMatrix() }),
     ...(query.cell && { cell: buildWorkloadMatrix(model, query.cell, isComplete) }),
     ...(query.peersOf && { peers: findPeers(model, query.peersOf, isComplete) }),
     ...(query.list && { list: listConnections(model, query.list) }),
   })
 }
 
-export function incompleteReasons({ policies, unevaluated }: NetworkModel): readonly string[] {
+export function getIncompleteReasons({ policies, unevaluated }: NetworkModel): readonly string[] {
   const nameOf = ({ namespace, name }: { readonly namespace: string; readonly name: string }): string =>
     namespace === '' ? name : `${namespace}/${name}`
   const byKind = Map.groupBy(unevaluated, ({ apiVersion, kind }) => `${kind} (${apiVersion.split('/')[0]})`)
@@ -72,13 +76,13 @@ function checkReachability(
   isComplete: boolean,
 ): ReachabilityResult | string {
   const ports = parsePorts(port)
-  if (ports === null) return invalidPort
+  if (ports === null) return invalidPortMessage
   const [sources, targets] = [findTargets(model, from), findTargets(model, to, ports)]
   if (typeof sources === 'string') return sources
   if (typeof targets === 'string') return targets
   if ([...sources, ...targets].every(({ peer }) => peer.ref === null))
     return 'Network policies apply only if one end is a workload.'
-  const result = explain(model, sources, targets)
+  const result = traceConnection(model, sources, targets)
   if (isComplete) return result
   return { verdict: 'unknown', paths: result.paths.map(path => ({ ...path, verdict: 'unknown', ports: [] })) }
 }
@@ -86,7 +90,7 @@ function checkReachability(
 function buildWorkloadMatrix(model: NetworkModel, cell: Query['cell'], isComplete: boolean): WorkloadMatrix {
   const [sources = [], targets = []] = [cell.from, cell.to].map((namespace): readonly Peer[] =>
     namespace === ''
-      ? externalPeers(model)
+      ? getExternalPeers(model)
       : model.workloads.filter(({ ref }) => ref.namespace === namespace),
   )
   const outcomes: WorkloadMatrix['outcomes'][number][] = []
@@ -112,23 +116,23 @@ function buildWorkloadMatrix(model: NetworkModel, cell: Query['cell'], isComplet
 
 function listConnections(model: NetworkModel, filter: Query['list']): readonly Connection[] | string {
   const requestedPorts = parsePorts(filter.port)
-  if (requestedPorts === null) return invalidPort
+  if (requestedPorts === null) return invalidPortMessage
   const [sources, targets] = [
     filter.from && findTargets(model, filter.from),
     filter.to && findTargets(model, filter.to, requestedPorts),
   ]
   for (const result of [sources, targets]) if (typeof result === 'string' && result !== '') return result
-  const peers = (matches: typeof sources): readonly Peer[] | undefined =>
+  const toPeers = (matches: typeof sources): readonly Peer[] | undefined =>
     typeof matches === 'string' ? undefined : [...new Set(matches.map(({ peer }) => peer))]
   // A Service maps its port to a `targetPort`, which can differ for each target.
-  const portsTo = (peer: Peer) =>
+  const getPortsTo = (peer: Peer) =>
     typeof targets === 'string' ? requestedPorts : targets.find(target => target.peer === peer)?.ports
   const results: Connection[] = []
-  for (const to of peers(targets)?.map(peer => [peer]) ?? [undefined])
+  for (const to of toPeers(targets)?.map(peer => [peer]) ?? [undefined])
     for (const connection of connections(model, {
-      from: peers(sources),
+      from: toPeers(sources),
       to,
-      ports: to?.[0] === undefined ? requestedPorts : portsTo(to[0]),
+      ports: to?.[0] === undefined ? requestedPorts : getPortsTo(to[0]),
     })) {
       const isInScope =
         filter.namespace === '' ||

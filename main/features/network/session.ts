@@ -4,13 +4,13 @@ import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { NetworkQuery, OpenState } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual, type SourceNote } from '#shared/kube/index.ts'
 import type { PlannedChange } from './changes.ts'
-import { type NetworkInputs, NetworkReader } from './inputs.ts'
+import { NetworkReader, type NetworkSnapshot } from './inputs.ts'
 
 export type NetworkRequest = NetworkQuery | { readonly changes: readonly PlannedChange[] }
 
 export interface NetworkJob {
   /** Null if the worker has the current inputs. */
-  readonly inputs: NetworkInputs | null
+  readonly inputs: NetworkSnapshot | null
   readonly query: NetworkRequest
 }
 
@@ -22,7 +22,7 @@ export interface NetworkOptions extends ViewDependencies {
 const debounceMs = 400
 
 /** Watches the inputs and reruns the query in a dedicated worker whenever the inputs or query change. */
-export function openNetwork<Result>(
+export function openNetworkStream<Result>(
   { contexts, watches, clock, sourcesFor }: NetworkOptions,
   context: ContextId,
   initialQuery: NetworkRequest,
@@ -36,10 +36,10 @@ export function openNetwork<Result>(
     timeoutMs: 120_000,
     idleMs: null,
   })
-  const live = new LiveView({ api, watches, clock, notify, debounceMs })
-  const reader = new NetworkReader(live)
+  const liveView = new LiveView({ api, watches, clock, notify, debounceMs })
+  const reader = new NetworkReader(liveView)
   let [query, isClosed, hasNewResult] = [initialQuery, false, false]
-  let inputs: NetworkInputs | null = null
+  let inputs: NetworkSnapshot | null = null
   const run = (): void => {
     const last = worker.last?.job
     if (inputs === null || (last?.inputs === inputs && last.query === query)) return
@@ -49,7 +49,7 @@ export function openNetwork<Result>(
     hasNewResult = true
     notify()
   }
-  const view = live.start(sources => {
+  const stream = liveView.start(sources => {
     const current = reader.read(sourcesFor(context, sources))
     // Most Pod updates do not affect reachability.
     if (current.inputs !== null && !isEqual(current.inputs, inputs)) inputs = current.inputs
@@ -61,7 +61,7 @@ export function openNetwork<Result>(
     take() {
       if (isClosed) return undefined
       run()
-      const notes = view.take()
+      const notes = stream.take()
       if (notes === undefined && !hasNewResult) return undefined
       sources = notes ?? sources
       hasNewResult = false
@@ -73,7 +73,7 @@ export function openNetwork<Result>(
     },
     close() {
       isClosed = true
-      view.close()
+      stream.close()
       worker.close()
     },
   }

@@ -1,12 +1,12 @@
 import { serveJobs } from '#main/platform/workers/serveJobs.ts'
 import { once } from '#shared/async/index.ts'
 import { computeNetworkChanges } from './changes.ts'
-import type { NetworkInputs } from './inputs.ts'
+import type { NetworkSnapshot } from './inputs.ts'
 import { createQueryHandler } from './queries.ts'
 import type { NetworkJob } from './session.ts'
 
 let current:
-  | { readonly inputs: NetworkInputs; readonly getHandler: () => ReturnType<typeof createQueryHandler> }
+  | { readonly inputs: NetworkSnapshot; readonly getHandler: () => ReturnType<typeof createQueryHandler> }
   | undefined
 
 serveJobs<NetworkJob>(({ inputs, query }) => {

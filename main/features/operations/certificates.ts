@@ -1,6 +1,6 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
-import { actionRequest, consequence, forEachTarget, type Planner } from './requests.ts'
+import { actionRequest, createConsequence, type Planner, planForTargets } from './requests.ts'
 import { operationError, requireOperation, type Target } from './targets.ts'
 
 /** Adds an Approved or Denied condition to CertificateSigningRequests. */
@@ -13,7 +13,7 @@ export const planCsrReview: Planner<'approve' | 'deny'> = async (ctx, targets, r
   )
   const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
   const type = isApproval ? 'Approved' : 'Denied'
-  const plan = forEachTarget(ctx, targets, review.type, (target, name) => {
+  const plan = planForTargets(ctx, targets, review.type, (target, name) => {
     const decision = listAt(target.object, 'status', 'conditions').find(condition =>
       ['Approved', 'Denied'].includes(textAt(condition, 'type')),
     )
@@ -47,5 +47,5 @@ async function approvalWarning(target: Target): Promise<Consequence> {
   const names = identity.join(', ') || 'unknown (the CSR cannot be parsed)'
   const isSuperuser = identity.includes('O=system:masters')
   const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} requests a certificate from signer ${textAt(object, 'spec', 'signerName')}. Key usages: ${usages}. Subject and SANs: ${names}.${isSuperuser ? ' The group system:masters has full access and bypasses RBAC.' : ''} The certificate cannot be revoked before it expires.`
-  return consequence(isSuperuser ? 'danger' : 'warning', text, [target])
+  return createConsequence(isSuperuser ? 'danger' : 'warning', text, [target])
 }

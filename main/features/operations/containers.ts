@@ -2,7 +2,13 @@ import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { kindInfo, nestPodTemplate, podSpecOf } from '#shared/kinds/index.ts'
 import { listAt, ownValue, quantityNumber, textAt } from '#shared/kube/index.ts'
-import { consequence, consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import {
+  consequenceIfAny,
+  createConsequence,
+  type Planner,
+  patchRequest,
+  planForTargets,
+} from './requests.ts'
 import { restartConsequences } from './rollouts.ts'
 import { operationError, requireOperation, type Target } from './targets.ts'
 
@@ -28,8 +34,8 @@ export const planContainers: Planner<'containers'> = async (ctx, targets, { cont
       'Only the container image can be edited on a running Pod. To change CPU or memory, use Resize. To change environment variables, edit the workload that owns the Pod.',
     )
   for (const [name, { requests, limits }] of changed) checkQuantities(name, requests, limits)
-  const plan = forEachTarget(ctx, targets, 'edit containers of', target => {
-    const spec = specPatch(target, Object.fromEntries(changed))
+  const plan = planForTargets(ctx, targets, 'edit containers of', target => {
+    const spec = buildSpecPatch(target, Object.fromEntries(changed))
     const patch = nestPodTemplate(ctx.info, { spec })
     const title = `edit container ${changed.map(([name]) => name).join(', ')} of ${formatObjectName(target.kind, target.ref)}`
     return patchRequest(target, title, 'strategic', patch)
@@ -38,17 +44,17 @@ export const planContainers: Planner<'containers'> = async (ctx, targets, { cont
   return { ...plan, consequences: note ? [note] : restartConsequences(targets.found) }
 }
 
-const newPodsOnly = consequence(
+const newPodsOnly = createConsequence(
   'info',
   'The change applies to new Pods only. If a Deployment owns this ReplicaSet, the Deployment will replace the ReplicaSet.',
 )
 /** The kinds for which a container change does not start a rollout. */
 const consequencesByKind = {
-  Pod: consequence(
+  Pod: createConsequence(
     'warning',
     "The containers will restart with the new image. The Pod template does not change, so replacement Pods will use the template's image.",
   ),
-  CronJob: consequence('info', 'The change applies to new Jobs only.'),
+  CronJob: createConsequence('info', 'The change applies to new Jobs only.'),
   ReplicaSet: newPodsOnly,
   ReplicationController: newPodsOnly,
 }
@@ -57,7 +63,7 @@ const consequencesByKind = {
  * Builds a strategic merge patch keyed by container name.
  * @throws AppError if a container does not exist
  */
-function specPatch(
+function buildSpecPatch(
   target: Target,
   changes: Readonly<Record<string, ContainerChange>>,
 ): Record<string, unknown> {
@@ -74,20 +80,20 @@ function specPatch(
   for (const list of lists) {
     const changed = listAt(podSpecOf(target.object), list).flatMap(container => {
       const change = ownValue(changes, textAt(container, 'name'))
-      return change === undefined ? [] : [containerPatch(container, change)]
+      return change === undefined ? [] : [buildContainerPatch(container, change)]
     })
     if (changed.length > 0) spec[list] = changed
   }
   return spec
 }
 
-function containerPatch(container: unknown, { image, env, requests, limits }: ContainerChange): unknown {
+function buildContainerPatch(container: unknown, { image, env, requests, limits }: ContainerChange): unknown {
   const name = textAt(container, 'name')
-  const resources = resourcesPatch(requests, limits)
+  const resources = buildResourcesPatch(requests, limits)
   return {
     name,
     ...(image === undefined ? {} : { image: validateImage(name, image) }),
-    ...(env === undefined ? {} : environmentPatch(container, env)),
+    ...(env === undefined ? {} : buildEnvPatch(container, env)),
     ...(resources === null ? {} : { resources }),
   }
 }
@@ -97,7 +103,7 @@ function containerPatch(container: unknown, { image, env, requests, limits }: Co
  * Without `$setElementOrder`, the API server puts new variables first.
  * @throws AppError for a duplicate variable, because the patch changes the first but the last takes effect
  */
-function environmentPatch(container: unknown, env: NonNullable<ContainerChange['env']>) {
+function buildEnvPatch(container: unknown, env: NonNullable<ContainerChange['env']>) {
   const existing = listAt(container, 'env').map(variable => textAt(variable, 'name'))
   const duplicate = existing.find(
     (name, index) => existing.indexOf(name) !== index && ownValue(env, name) !== null,
@@ -128,7 +134,7 @@ function validateImage(container: string, image: string): string {
   return image
 }
 
-function resourcesPatch(requests?: Quantities, limits?: Quantities) {
+function buildResourcesPatch(requests?: Quantities, limits?: Quantities) {
   if (requests === undefined && limits === undefined) return null
   return {
     ...(requests === undefined ? {} : { requests: emptyToNull(requests) }),
@@ -166,11 +172,11 @@ export const planResize: Planner<'resize'> = async (ctx, targets, { containers }
   if (names.length === 0) throw operationError('NothingToDo', 'Specify a container to resize.')
   for (const [name, { requests, limits }] of Object.entries(containers))
     checkQuantities(name, requests, limits)
-  const plan = forEachTarget(ctx, targets, 'resize', (target, name) => {
+  const plan = planForTargets(ctx, targets, 'resize', (target, name) => {
     const phase = textAt(target.object, 'status', 'phase')
     if (phase === 'Succeeded' || phase === 'Failed')
       throw operationError('Finished', `Cannot resize ${name} because it has terminated.`)
-    const patch = { metadata: { uid: target.object.metadata.uid }, spec: specPatch(target, containers) }
+    const patch = { metadata: { uid: target.object.metadata.uid }, spec: buildSpecPatch(target, containers) }
     return patchRequest(target, `resize ${name}`, 'strategic', patch, { subresource: 'resize' })
   })
   const restarted = targets.found.filter(target =>
@@ -179,7 +185,7 @@ export const planResize: Planner<'resize'> = async (ctx, targets, { containers }
   return {
     ...plan,
     consequences: [
-      consequence(
+      createConsequence(
         'info',
         "The resize stays pending until the node has enough capacity. The workload's Pod template does not change.",
       ),

@@ -18,11 +18,11 @@ export interface OperationsOptions extends ViewDependencies {
   readonly writes: Pick<Writes, 'plan'>
 }
 
-export function createOperations(options: OperationsOptions): HandlersOf<'operations'> {
+export function createOperationHandlers(options: OperationsOptions): HandlersOf<'operations'> {
   const createContext = (context: ContextId, resource: Resource, signal: AbortSignal): OperationContext => {
     const api = options.contexts.get(context)
     const info = api.find(resource)
-    if (info === null) throw notServed(context, resource)
+    if (info === null) throw notServedError(context, resource)
     return { ...options, api, info, signal }
   }
   const loadTarget = async (context: ContextId, ref: ObjectRef, signal: AbortSignal) => {
@@ -57,7 +57,7 @@ export function createOperations(options: OperationsOptions): HandlersOf<'operat
         context,
         {
           ...(await buildPlanRequest(context, targets, operation, signal)),
-          previewsPods: ['restart', 'rollBack', 'resume', 'containers'].includes(operation.type),
+          previewPods: ['restart', 'rollBack', 'resume', 'containers'].includes(operation.type),
         },
         signal,
       ),
@@ -101,7 +101,7 @@ function getCommonResource(context: ContextId, [first, ...others]: readonly Obje
   throw new AppError({ kind: 'invalid', reason: 'MixedKinds', context, message })
 }
 
-function notServed(context: ContextId, { group, version, resource }: Resource): AppError {
+function notServedError(context: ContextId, { group, version, resource }: Resource): AppError {
   const kind = group === '' ? resource : `${resource}.${group}`
   return new AppError({
     kind: 'gone',

@@ -15,11 +15,11 @@ import {
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import {
-  consequence,
   consequenceIfAny,
-  forEachTarget,
+  createConsequence,
   type Planner,
   patchRequest,
+  planForTargets,
   postRequest,
 } from './requests.ts'
 import {
@@ -34,7 +34,7 @@ import {
 /** Suspends or resumes CronJobs, Jobs and custom resources that have `spec.suspend`. */
 export const planSuspend: Planner<'suspend' | 'unsuspend'> = async (ctx, targets, { type }) => {
   const suspend = type === 'suspend'
-  const plan = forEachTarget(ctx, targets, suspend ? 'suspend' : 'resume', (target, name) => {
+  const plan = planForTargets(ctx, targets, suspend ? 'suspend' : 'resume', (target, name) => {
     const current = at(target.object, 'spec', 'suspend')
     if (!canSuspend(ctx, current))
       throw operationError('WrongKind', `${name} cannot be suspended because it has no spec.suspend field.`)
@@ -62,7 +62,7 @@ function suspendConsequences({ info }: OperationContext, targets: readonly Targe
       if (!suspend || active.length === 0) return []
       const pods = active.reduce((sum, { object }) => sum + (numberAt(object, 'status', 'active') ?? 0), 0)
       return [
-        consequence(
+        createConsequence(
           'danger',
           `${pluralize(pods, 'running Pod')} will be deleted. Unfinished work restarts when the Job is resumed.`,
           active,
@@ -71,9 +71,9 @@ function suspendConsequences({ info }: OperationContext, targets: readonly Targe
     }
     case 'batch/CronJob':
       return suspend
-        ? [consequence('info', 'No new Jobs will start. Running Jobs continue.')]
+        ? [createConsequence('info', 'No new Jobs will start. Running Jobs continue.')]
         : [
-            consequence(
+            createConsequence(
               'warning',
               'If the CronJob missed a scheduled run while suspended, a Job starts immediately, unless startingDeadlineSeconds has passed.',
             ),
@@ -94,7 +94,7 @@ export const planTrigger: Planner<'trigger'> = async (ctx, targets, { jobName })
   const jobs = ctx.api.findKind('batch', 'Job')
   if (jobs === null) throw operationError('NoJobs', 'The API server does not serve Jobs.')
   if (jobName !== '') checkJobName(jobName)
-  const plan = forEachTarget(ctx, targets, 'run', target => {
+  const plan = planForTargets(ctx, targets, 'run', target => {
     const name = jobName || generateJobName(target.ref.name, ctx.clock.now())
     return createJobRequest(target, toRef(jobs, target.ref.namespace, name))
   })
@@ -107,7 +107,7 @@ export const planTrigger: Planner<'trigger'> = async (ctx, targets, { jobName })
         'warning',
         `${pluralize(busy.length, 'CronJob')} already ${busy.length === 1 ? 'has' : 'have'} a running Job. A manual Job ignores concurrencyPolicy and runs in parallel.`,
       ),
-      consequence(
+      createConsequence(
         'info',
         'The CronJob owns the new Job. The Job counts toward successfulJobsHistoryLimit or failedJobsHistoryLimit.',
       ),

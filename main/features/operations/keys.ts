@@ -7,7 +7,7 @@ import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/ind
 import { decodeUtf8, pluralize } from '#shared/text/index.ts'
 import { listInNamespaces } from './listing.ts'
 import { validateDataKeys } from './metadata.ts'
-import { consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { consequenceIfAny, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { type OperationContext, operationError, requireOperation, type Target } from './targets.ts'
 
 /** The total size of all values. Source: MaxSecretSize in kubernetes/pkg/apis/core. */
@@ -63,21 +63,21 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
   const keys = Object.keys(set)
   if (keys.length === 0) throw operationError('NothingToDo', 'Specify at least one key to set or remove.')
   validateDataKeys(keys)
-  const plan = forEachTarget(ctx, targets, 'edit keys of', target => {
+  const plan = planForTargets(ctx, targets, 'edit keys of', target => {
     checkChange(target, set)
     const title = `${describeChange(keys, set)} of ${formatObjectName(target.kind, target.ref)}`
     const values = decodeValues(target)
     const [staleKey] =
       Object.entries(expected).find(
         ([key, bytes]) =>
-          Object.hasOwn(set, key) && base64(bytes) !== base64(values.get(key) ?? new Uint8Array()),
+          Object.hasOwn(set, key) && toBase64(bytes) !== toBase64(values.get(key) ?? new Uint8Array()),
       ) ?? []
     if (staleKey !== undefined)
       throw operationError(
         'ChangedMeanwhile',
         `Another client changed the key ${staleKey} after you opened it. Copy your new value, revert your edit, then open the key again.`,
       )
-    const change = target.kind === 'Secret' ? secretPatch(set) : configPatch(target, set)
+    const change = target.kind === 'Secret' ? buildSecretPatch(set) : buildConfigMapPatch(target, set)
     const buildPatch = ({ metadata: { resourceVersion } }: KubeObject) => ({
       metadata: { resourceVersion },
       ...change,
@@ -122,13 +122,13 @@ function checkChange(target: Target, set: Changes): void {
     )
 }
 
-function secretPatch(set: Changes) {
+function buildSecretPatch(set: Changes) {
   const entries = Object.entries(set)
-  return { data: Object.fromEntries(entries.map(([key, bytes]) => [key, bytes && base64(bytes)])) }
+  return { data: Object.fromEntries(entries.map(([key, bytes]) => [key, bytes && toBase64(bytes)])) }
 }
 
 /** UTF-8 text goes in `data` and everything else in `binaryData`. A key cannot be in both. */
-function configPatch({ object }: Target, set: Changes) {
+function buildConfigMapPatch({ object }: Target, set: Changes) {
   // Without a prototype, `__proto__` is an ordinary key.
   const data: Record<string, string | null> = Object.create(null)
   const binaryData: Record<string, string | null> = Object.create(null)
@@ -136,7 +136,7 @@ function configPatch({ object }: Target, set: Changes) {
   for (const [key, bytes] of Object.entries(set)) {
     const text = bytes === null ? null : decodeUtf8(bytes)
     if (text !== null || hasKey('data', key)) data[key] = text
-    if (bytes !== null && text === null) binaryData[key] = base64(bytes)
+    if (bytes !== null && text === null) binaryData[key] = toBase64(bytes)
     else if (hasKey('binaryData', key)) binaryData[key] = null
   }
   return {
@@ -145,7 +145,7 @@ function configPatch({ object }: Target, set: Changes) {
   }
 }
 
-function base64(bytes: Uint8Array): string {
+function toBase64(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64')
 }
 

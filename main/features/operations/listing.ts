@@ -129,13 +129,13 @@ export async function listConsumers(
   )
 }
 
-export const usesClaim = ({ object }: Target, claim: Target): boolean =>
+export const usesPvc = ({ object }: Target, pvc: Target): boolean =>
   listAt(object, 'spec', 'volumes').some(
-    volume => textAt(volume, 'persistentVolumeClaim', 'claimName') === claim.ref.name,
+    volume => textAt(volume, 'persistentVolumeClaim', 'claimName') === pvc.ref.name,
   )
 
 /** The kinds that can be listed and deleted, except Events. */
-export function deletableKinds({ api }: OperationContext): readonly ResourceInfo[] {
+export function getDeletableKinds({ api }: OperationContext): readonly ResourceInfo[] {
   const { resources } = api.discovery.get()
   return resources.filter(
     ({ preferred, resource, verbs }) =>

@@ -12,7 +12,7 @@ import {
   textsAt,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { consequenceIfAny, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { type OperationContext, operationError, type Target } from './targets.ts'
 
 type MetadataOperation = Extract<Operation, { readonly type: 'labels' | 'annotations' }>
@@ -27,7 +27,7 @@ export const planMetadata: Planner<'labels' | 'annotations'> = async (ctx, targe
   if (names.length === 0) throw operationError('NothingToDo', `Specify the ${type} to set or remove.`)
   validateMetadataChanges(type, changes)
   const summary = names.map(name => formatChange(name, changes[name] ?? null)).join(', ')
-  const plan = forEachTarget(ctx, targets, type === 'labels' ? 'label' : 'annotate', (target, name) => {
+  const plan = planForTargets(ctx, targets, type === 'labels' ? 'label' : 'annotate', (target, name) => {
     const current = textsAt(target.object, 'metadata', type) ?? {}
     if (names.every(key => (Object.hasOwn(current, key) ? current[key] : null) === changes[key]))
       throw operationError('NothingToDo', `${name} already has these ${type}.`)

@@ -4,14 +4,14 @@ import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/ind
 import { pluralize } from '#shared/text/index.ts'
 import { listNodePods } from './listing.ts'
 import { validateMetadataChanges } from './metadata.ts'
-import { consequence, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { createConsequence, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { type OperationContext, operationError, requireOperation, type Target } from './targets.ts'
 
 export const planCordon: Planner<'cordon' | 'uncordon'> = async (ctx, targets, { type }) => {
   const cordon = type === 'cordon'
   const verb = cordon ? 'cordon' : 'uncordon'
   requireOperation(ctx, verb, `Only Nodes can be ${verb}ed.`)
-  const plan = forEachTarget(ctx, targets, verb, (target, name) => {
+  const plan = planForTargets(ctx, targets, verb, (target, name) => {
     if (isCordoned(target) === cordon)
       throw operationError('NothingToDo', `${name} is ${cordon ? 'already cordoned' : 'not cordoned'}.`)
     return cordonRequest(target, cordon)
@@ -19,7 +19,7 @@ export const planCordon: Planner<'cordon' | 'uncordon'> = async (ctx, targets, {
   const text = cordon
     ? 'No new Pods will be scheduled on the node, except Pods that tolerate cordoning, such as DaemonSet Pods. Existing Pods keep running.'
     : 'New Pods can be scheduled on the node again. Evicted Pods do not move back automatically.'
-  return { ...plan, consequences: [consequence('info', text)] }
+  return { ...plan, consequences: [createConsequence('info', text)] }
 }
 
 export function isCordoned({ object }: Target): boolean {
@@ -47,7 +47,7 @@ export const planTaints: Planner<'taints'> = async (ctx, targets, operation) => 
     ...operation.set.map(formatTaint),
     ...operation.remove.map(({ key, effect }) => `${key}${effect === '' ? '' : `:${effect}`} removed`),
   ].join(', ')
-  const plan = forEachTarget(ctx, targets, 'taint', (target, name) => {
+  const plan = planForTargets(ctx, targets, 'taint', (target, name) => {
     const before = listAt(target.object, 'spec', 'taints')
     const after = applyTaintChanges(before, operation)
     if (JSON.stringify(after) === JSON.stringify(before))
@@ -110,7 +110,7 @@ async function describeTaintEvictions(
     evicted.length === 0
       ? `The taint ${summary} will not evict any existing Pods.${caveat}`
       : `The taint ${summary} will evict ${pluralize(evicted.length, 'Pod')}, immediately or after tolerationSeconds. PodDisruptionBudgets are ignored.${caveat}`
-  return [consequence(evicted.length === 0 && !isIncomplete ? 'info' : 'danger', text, evicted)]
+  return [createConsequence(evicted.length === 0 && !isIncomplete ? 'info' : 'danger', text, evicted)]
 }
 
 /**

@@ -10,7 +10,7 @@ import { validateDataKeys, validateMetadataChanges } from './metadata.ts'
 import { applyTaintChanges, tolerates } from './nodes.ts'
 import { getPatchIntent, replaceIfUnchanged } from './patches.ts'
 import { restartConsequences } from './rollouts.ts'
-import { scaleSideEffects } from './scale.ts'
+import { getScaleSideEffects } from './scale.ts'
 
 describe('replaceIfUnchanged', () => {
   const object = { spec: { a: { 'x/y~z': 1 }, none: null } }
@@ -246,7 +246,7 @@ it.each([
       persistentVolumeClaimRetentionPolicy: { whenScaled },
     }
     expect(
-      scaleSideEffects([targetFixture('StatefulSet', { spec })], replicas).map(({ severity }) => severity),
+      getScaleSideEffects([targetFixture('StatefulSet', { spec })], replicas).map(({ severity }) => severity),
     ).toEqual(severities)
   },
 )

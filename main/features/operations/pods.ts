@@ -7,10 +7,10 @@ import { pluralize } from '#shared/text/index.ts'
 import { type EvictionVerdict, evaluateEviction, loadPdbs } from './drain/pdb.ts'
 import {
   actionRequest,
-  consequence,
   consequenceIfAny,
-  forEachTarget,
+  createConsequence,
   type Planner,
+  planForTargets,
   warningIf,
 } from './requests.ts'
 import { operationError, requireOperation, type Target } from './targets.ts'
@@ -18,7 +18,7 @@ import { operationError, requireOperation, type Target } from './targets.ts'
 /** Evicts Pods through the Eviction API, which respects PodDisruptionBudgets. */
 export const planEvict: Planner<'evict'> = async (ctx, targets, { grace: graceSeconds }) => {
   requireOperation(ctx, 'evict', 'Only Pods can be evicted.')
-  const plan = forEachTarget(ctx, targets, 'evict', target => createEvictionRequest(target, graceSeconds))
+  const plan = planForTargets(ctx, targets, 'evict', target => createEvictionRequest(target, graceSeconds))
   const pdbs = await loadPdbs(ctx, targets.found)
   const evaluated = targets.found.map(target => ({ target, verdict: evaluateEviction(target, pdbs) }))
   return {
@@ -35,7 +35,7 @@ function pdbWarnings(target: Target, verdict: EvictionVerdict) {
   if (verdict.type === 'allowed') return []
   const severity = verdict.type === 'blocked' ? 'danger' : 'warning'
   return [
-    consequence(severity, `${formatObjectName('Pod', target.ref)}: ${verdict.text}`, [
+    createConsequence(severity, `${formatObjectName('Pod', target.ref)}: ${verdict.text}`, [
       target,
       ...verdict.pdbs,
     ]),
@@ -43,7 +43,7 @@ function pdbWarnings(target: Target, verdict: EvictionVerdict) {
 }
 
 export function zeroGracePeriodWarning() {
-  return consequence(
+  return createConsequence(
     'danger',
     'A grace period of 0 deletes the Pod object immediately, but its containers may keep running on the node. Two copies of a StatefulSet Pod could then run at the same time.',
   )
@@ -74,7 +74,7 @@ export const planBind: Planner<'bind'> = async (ctx, targets, { node }) => {
   const nodes = ctx.api.findKind('', 'Node')
   if (node === '' || nodes === null) throw operationError('NoNode', 'Specify a node to bind the Pod to.')
   const nodeObject = await ctx.api.get({ resource: nodes, namespace: '', name: node }, ctx.signal)
-  const plan = forEachTarget(ctx, targets, 'bind', (target, name) => {
+  const plan = planForTargets(ctx, targets, 'bind', (target, name) => {
     const currentNode = textAt(target.object, 'spec', 'nodeName')
     if (currentNode !== '')
       throw operationError('Bound', `${name} is already bound to node ${currentNode} and cannot be moved.`)
@@ -101,7 +101,7 @@ export const planBind: Planner<'bind'> = async (ctx, targets, { node }) => {
     ...plan,
     title: `${plan.title} to node ${node}`,
     consequences: [
-      consequence(
+      createConsequence(
         'warning',
         "Binding bypasses the scheduler's capacity, affinity and taint checks. If the Pod does not fit, the kubelet rejects it and the Pod fails.",
       ),

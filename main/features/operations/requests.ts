@@ -80,7 +80,7 @@ export function actionRequest(
  * Plans one request per target. A rejected target stays in the plan with its error.
  * @throws AppError if the only target is rejected
  */
-export function forEachTarget<T extends Target>(
+export function planForTargets<T extends Target>(
   { info }: OperationContext,
   { found, missing }: Omit<Targets, 'found'> & { readonly found: readonly T[] },
   verb: string,
@@ -121,7 +121,7 @@ export function formatTitle(verb: string, info: ResourceInfo, refs: readonly Obj
 /** The maximum number of objects listed in a consequence. */
 const maxListedObjects = 200
 
-export function consequence(
+export function createConsequence(
   severity: Consequence['severity'],
   text: string,
   objects: readonly Pick<Target, 'kind' | 'ref'>[] = [],
@@ -141,9 +141,9 @@ export function consequenceIfAny(
   severity: Consequence['severity'],
   text: string,
 ): readonly Consequence[] {
-  return objects.length === 0 ? [] : [consequence(severity, text, objects)]
+  return objects.length === 0 ? [] : [createConsequence(severity, text, objects)]
 }
 
 export function warningIf(condition: boolean, text: string): readonly Consequence[] {
-  return condition ? [consequence('warning', text)] : []
+  return condition ? [createConsequence('warning', text)] : []
 }

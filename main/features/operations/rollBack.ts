@@ -4,7 +4,7 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { kindOf, podTemplatePath } from '#shared/kinds/index.ts'
 import { at, textsAt } from '#shared/kube/index.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
-import { consequence, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import { createConsequence, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { changeCauseAnnotation, listRevisions, type WorkloadRevision } from './revisions.ts'
 import { restartConsequences } from './rollouts.ts'
 import { operationError, refsOf, type Target } from './targets.ts'
@@ -23,14 +23,14 @@ export const planRollBack: Planner<'rollBack'> = async (ctx, targets, { revision
       async target => [target, await listRevisions(ctx, target)] as const,
     ),
   )
-  const plan = forEachTarget(ctx, targets, 'roll back', target =>
+  const plan = planForTargets(ctx, targets, 'roll back', target =>
     createRollbackRequest(target, selectRevision(target, revisions.get(target) ?? [], revision)),
   )
   return {
     ...plan,
     title: revision > 0 ? `${plan.title} to revision ${revision}` : plan.title,
     consequences: [
-      consequence(
+      createConsequence(
         'info',
         'Only the Pod template is rolled back. Replicas, strategy and other fields do not change.',
       ),
@@ -79,13 +79,13 @@ function createRollbackRequest(
   const title = `roll back ${formatObjectName(target.kind, target.ref)} to revision ${revision}`
   const steps = [
     ...replaceIfUnchanged(target.object, podTemplatePath(kindOf(target.object)), template),
-    ...causeSteps(target, cause),
+    ...buildChangeCausePatch(target, cause),
   ]
   return patchRequest(target, title, 'json', steps)
 }
 
 /** Like kubectl, also restores the revision's change-cause annotation. */
-function causeSteps({ object, kind }: Target, cause: string): readonly PatchStep[] {
+function buildChangeCausePatch({ object, kind }: Target, cause: string): readonly PatchStep[] {
   const annotations = textsAt(object, 'metadata', 'annotations')
   const currentCause = annotations?.[changeCauseAnnotation] ?? ''
   if (kind !== 'Deployment' || annotations === null || currentCause === cause) return []

@@ -1,7 +1,13 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import { nestPodTemplate } from '#shared/kinds/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
-import { consequence, consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import {
+  consequenceIfAny,
+  createConsequence,
+  type Planner,
+  patchRequest,
+  planForTargets,
+} from './requests.ts'
 import { operationError, requireOperation, type Target } from './targets.ts'
 
 const restartedAt = 'kubectl.kubernetes.io/restartedAt'
@@ -11,7 +17,7 @@ export const planRestart: Planner<'restart'> = async (ctx, targets) => {
   requireOperation(ctx, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
   const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
   const patch = nestPodTemplate(ctx.info, { metadata: { annotations: { [restartedAt]: now } } })
-  const plan = forEachTarget(ctx, targets, 'restart', (target, name) => {
+  const plan = planForTargets(ctx, targets, 'restart', (target, name) => {
     if (isPaused(target))
       throw operationError(
         'Paused',
@@ -68,7 +74,7 @@ export const planPause: Planner<'pause' | 'resume'> = async (ctx, targets, { typ
   const pause = type === 'pause'
   const verb = pause ? 'pause' : 'resume'
   requireOperation(ctx, verb, `Only Deployments can be ${verb}d.`)
-  const plan = forEachTarget(ctx, targets, verb, (target, name) => {
+  const plan = planForTargets(ctx, targets, verb, (target, name) => {
     if (isPaused(target) === pause)
       throw operationError('NothingToDo', `${name} is ${pause ? 'already paused' : 'not paused'}.`)
     return patchRequest(target, `${verb} ${name}`, 'merge', { spec: { paused: pause ? true : null } })
@@ -76,5 +82,5 @@ export const planPause: Planner<'pause' | 'resume'> = async (ctx, targets, { typ
   const text = pause
     ? 'Pod template changes will not roll out until you resume the Deployment. Any rollout in progress is paused. Scaling still works.'
     : 'Pod template changes made while the Deployment was paused will roll out now.'
-  return { ...plan, consequences: [consequence('info', text)] }
+  return { ...plan, consequences: [createConsequence('info', text)] }
 }

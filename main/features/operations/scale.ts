@@ -16,7 +16,13 @@ import {
 import { pluralize } from '#shared/text/index.ts'
 import { listInNamespaces } from './listing.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
-import { consequence, consequenceIfAny, forEachTarget, type Planner, patchRequest } from './requests.ts'
+import {
+  consequenceIfAny,
+  createConsequence,
+  type Planner,
+  patchRequest,
+  planForTargets,
+} from './requests.ts'
 import { kindKey, type OperationContext, operationError, type Target } from './targets.ts'
 
 /** Hints for kinds that users may try to scale but that have no scale subresource. */
@@ -45,10 +51,10 @@ export const planScale: Planner<'scale'> = async (ctx, targets, { replicas }) =>
       return [target, scale] as const
     }),
   )
-  const plan = forEachTarget(ctx, targets, 'scale', target => {
+  const plan = planForTargets(ctx, targets, 'scale', target => {
     const scale = scales.get(target)
     if (isAppError(scale)) throw scale
-    const steps = scaleSteps(scale, replicas)
+    const steps = buildScalePatch(scale, replicas)
     const title = `scale ${formatObjectName(target.kind, target.ref)} from ${replicasOf(scale)} to ${replicas}`
     return patchRequest(target, title, 'json', steps, { subresource: 'scale' })
   })
@@ -57,8 +63,8 @@ export const planScale: Planner<'scale'> = async (ctx, targets, { replicas }) =>
     title: `${plan.title} to ${replicas}`,
     consequences: [
       ...(await getAutoscalerWarnings(ctx, targets.found, replicas)),
-      ...scaleToZeroWarnings(targets.found, scales, replicas),
-      ...scaleSideEffects(targets.found, replicas),
+      ...getScaleToZeroWarnings(targets.found, scales, replicas),
+      ...getScaleSideEffects(targets.found, replicas),
     ],
   }
 }
@@ -70,12 +76,12 @@ function replicasOf(scale: unknown): number {
 /**
  * The patch fails if another client has scaled the object since. Zero replicas are stored as a missing field.
  */
-function scaleSteps(scale: unknown, replicas: number): readonly PatchStep[] {
+function buildScalePatch(scale: unknown, replicas: number): readonly PatchStep[] {
   if (at(scale, 'spec') === undefined) return [{ op: 'add', path: '/spec', value: { replicas } }]
   return replaceIfUnchanged(scale, ['spec', 'replicas'], replicas)
 }
 
-function scaleToZeroWarnings(
+function getScaleToZeroWarnings(
   targets: readonly Target[],
   scales: ReadonlyMap<Target, unknown>,
   replicas: number,
@@ -90,8 +96,8 @@ function scaleToZeroWarnings(
 }
 
 /** Warns about PVCs deleted on scale-down, and owners that may revert the replica count. */
-export function scaleSideEffects(targets: readonly Target[], replicas: number): readonly Consequence[] {
-  const deletingClaims = targets.filter(
+export function getScaleSideEffects(targets: readonly Target[], replicas: number): readonly Consequence[] {
+  const targetsLosingPvcs = targets.filter(
     ({ object }) =>
       replicasOf(object) > replicas &&
       listAt(object, 'spec', 'volumeClaimTemplates').length > 0 &&
@@ -100,7 +106,7 @@ export function scaleSideEffects(targets: readonly Target[], replicas: number): 
   const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true)
   return [
     ...consequenceIfAny(
-      deletingClaims,
+      targetsLosingPvcs,
       'danger',
       'The PVC retention policy will delete the PVCs of the removed Pods. Scaling up again does not restore their data.',
     ),
@@ -123,7 +129,7 @@ async function getAutoscalerWarnings(
   return targets.flatMap(target =>
     hpas
       .filter(({ object }) => scalesTarget(object, target))
-      .map(hpa => consequence('warning', describeAutoscaler(hpa, replicas), [hpa])),
+      .map(hpa => createConsequence('warning', describeAutoscaler(hpa, replicas), [hpa])),
   )
 }
 

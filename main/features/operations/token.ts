@@ -2,7 +2,7 @@ import type { V1BoundObjectReference } from '@kubernetes/client-node'
 import { tokenRequest } from '#main/cluster/session/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { textAt } from '#shared/kube/index.ts'
-import { consequence, forEachTarget, type Planner } from './requests.ts'
+import { createConsequence, type Planner, planForTargets } from './requests.ts'
 import { type OperationContext, operationError, refsOf, requireOperation, type Target } from './targets.ts'
 
 /** Limits from kubernetes/pkg/apis/authentication/validation. */
@@ -32,13 +32,13 @@ export const planToken: Planner<'token'> = async (ctx, targets, token) => {
   const found = await Promise.all(
     targets.found.map(async target => ({ ...target, request: await tokenRequest(target.ref, spec) })),
   )
-  const plan = forEachTarget(ctx, { ...targets, found }, 'create token for', ({ ref, kind, request }) => ({
+  const plan = planForTargets(ctx, { ...targets, found }, 'create token for', ({ ref, kind, request }) => ({
     ...request,
     ref,
     kind,
     title: `create token for ${formatObjectName(kind, ref)}`,
     dryRun: 'none',
-    keepsResponse: true,
+    keepResponse: true,
     isAlwaysSent: true,
     undo: 'none',
     noUndoReason: 'A token is valid until it expires, or until its ServiceAccount or bound Pod is deleted.',
@@ -50,7 +50,7 @@ export const planToken: Planner<'token'> = async (ctx, targets, token) => {
   return {
     ...plan,
     consequences: [
-      consequence(
+      createConsequence(
         'warning',
         `The token grants all permissions of the ServiceAccount until it expires. ${revokeHint} The token is shown once and is not saved.`,
         targets.found,
@@ -62,18 +62,18 @@ export const planToken: Planner<'token'> = async (ctx, targets, token) => {
 /** @throws AppError if the Pod uses a different ServiceAccount */
 async function readPod(
   { api, signal }: OperationContext,
-  account: Target | undefined,
+  serviceAccount: Target | undefined,
   name: string,
 ): Promise<V1BoundObjectReference> {
   const pods = api.findKind('', 'Pod')
-  if (pods === null || account === undefined)
+  if (pods === null || serviceAccount === undefined)
     throw operationError('NoPod', 'The API server does not serve Pods.')
-  const pod = await api.get({ resource: pods, namespace: account.ref.namespace, name }, signal)
-  const podAccount = textAt(pod, 'spec', 'serviceAccountName') || 'default'
-  if (podAccount !== account.ref.name)
+  const pod = await api.get({ resource: pods, namespace: serviceAccount.ref.namespace, name }, signal)
+  const podServiceAccount = textAt(pod, 'spec', 'serviceAccountName') || 'default'
+  if (podServiceAccount !== serviceAccount.ref.name)
     throw operationError(
       'OtherAccount',
-      `Cannot bind a token for ${account.ref.name} to Pod ${name}, which uses ServiceAccount ${podAccount}.`,
+      `Cannot bind a token for ${serviceAccount.ref.name} to Pod ${name}, which uses ServiceAccount ${podServiceAccount}.`,
     )
   return { kind: 'Pod', apiVersion: 'v1', name, uid: pod.metadata.uid ?? '' }
 }

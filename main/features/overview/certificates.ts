@@ -47,8 +47,8 @@ export function summarizeCertificates(inputs: CertificateInputs): ControlPlane['
     ...readBundles(conversions, 'conversion', decode),
   ]
   const items = [
-    ...connectionCertificate(observed?.server ?? null, 'server', 'Serving certificate of this connection'),
-    ...connectionCertificate(observed?.client ?? null, 'client', 'Client certificate of the user'),
+    ...toCertificateItems(observed?.server ?? null, 'server', 'Serving certificate of this connection'),
+    ...toCertificateItems(observed?.client ?? null, 'client', 'Client certificate of the user'),
     ...bundles.flatMap(({ item }) => item ?? []),
   ]
   return {
@@ -67,7 +67,7 @@ function getConnectionStatus(
   return observed.verification === 'notVerified' ? 'notVerified' : 'notYetSeen'
 }
 
-function connectionCertificate(
+function toCertificateItems(
   certificate: Uint8Array | string | null,
   usage: ClusterCertificate['location'],
   name: string,

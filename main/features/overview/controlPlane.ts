@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { CrdSummaryWatch, factStores, LiveView } from '#main/cluster/live/index.ts'
+import { CrdSummaryWatch, createFactStoreFactory, LiveView } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { ConnectionCertificates } from '#main/platform/diagnostics/recorder.ts'
 import type { Clock } from '#shared/async/index.ts'
@@ -21,12 +21,12 @@ export interface ControlPlaneOptions {
 const apiServices = {
   group: 'apiregistration.k8s.io',
   kind: 'APIService',
-  stores: factStores('objects', ({ object }) => object),
+  stores: createFactStoreFactory('objects', ({ object }) => object),
 }
 const debounceMs = 500
 
 /** The API server's version and health checks, and the certificates that the cluster depends on. */
-export function controlPlaneView(
+export function watchControlPlane(
   { watches, clock, getCertificates, takenAt, decode }: ControlPlaneOptions,
   api: ApiClient,
   notify: () => void,

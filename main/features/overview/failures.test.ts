@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ControlPlane } from '#shared/ipc/index.ts'
-import { controlPlaneFailures } from './failures.ts'
+import { getControlPlaneFailures } from './failures.ts'
 
 const day = 86_400_000
 const now = 400 * day
@@ -21,7 +21,7 @@ describe('control plane failures', () => {
       error: null,
       checkedAt: 1,
     }))
-    expect(controlPlaneFailures({ ...controlPlane, health }, now).failures).toMatchObject([
+    expect(getControlPlaneFailures({ ...controlPlane, health }, now).failures).toMatchObject([
       { title: 'API server health check failed: etcd', effect: 'blocked' },
     ])
   })
@@ -37,7 +37,7 @@ describe('control plane failures', () => {
     const items = [
       { location: 'server', ref: null, name: '', subject: 'CN=a', issuer: 'CN=b', ...dates } as const,
     ]
-    const { failures } = controlPlaneFailures(
+    const { failures } = getControlPlaneFailures(
       { ...controlPlane, certificates: { ...controlPlane.certificates, items } },
       now,
     )

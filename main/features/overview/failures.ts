@@ -9,11 +9,11 @@ const apiServer = {
   since: 0,
 }
 
-export function controlPlaneFailures({ health, certificates }: ControlPlane, now: number): FailureReport {
+export function getControlPlaneFailures({ health, certificates }: ControlPlane, now: number): FailureReport {
   return {
     failures: [
-      ...healthFailures(health),
-      ...certificates.items.flatMap(certificate => certificateFailure(certificate, now) ?? []),
+      ...getHealthFailures(health),
+      ...certificates.items.flatMap(certificate => getCertificateFailure(certificate, now) ?? []),
     ],
     complete: health.every(({ state }) => state !== 'loading'),
     unreadable: health.flatMap(({ path, state, error }) =>
@@ -24,7 +24,7 @@ export function controlPlaneFailures({ health, certificates }: ControlPlane, now
 }
 
 /** `/livez` and `/readyz` share most checks, so they are reported as one failure. */
-function healthFailures(reports: readonly HealthReport[]): readonly Failure[] {
+function getHealthFailures(reports: readonly HealthReport[]): readonly Failure[] {
   const failed = reports.filter(({ state }) => state === 'bad')
   if (failed.length === 0) return []
   const failingChecks = ({ checks }: HealthReport): HealthReport['checks'] =>
@@ -55,7 +55,7 @@ const certificateNames: Partial<Record<ClusterCertificate['location'], string>> 
   client: 'Your client certificate',
 }
 
-function certificateFailure(certificate: ClusterCertificate, now: number): Failure | null {
+function getCertificateFailure(certificate: ClusterCertificate, now: number): Failure | null {
   const { location, subject, issuer, notBefore, notAfter } = certificate
   const name = certificateNames[location]
   // Short-lived certificates are normally renewed when a third of their lifetime is left.

@@ -4,12 +4,12 @@
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { mapState, type StreamFactory, sharedState } from '#main/cluster/live/index.ts'
+import { mapState, type StreamFactory, shareStream } from '#main/cluster/live/index.ts'
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
-import { type ControlPlaneOptions, controlPlaneView } from './controlPlane.ts'
-import { controlPlaneFailures } from './failures.ts'
+import { type ControlPlaneOptions, watchControlPlane } from './controlPlane.ts'
+import { getControlPlaneFailures } from './failures.ts'
 import { listTlsCertificates } from './tlsSecrets.ts'
-import { inventoryView } from './view.ts'
+import { watchInventory } from './view.ts'
 
 interface OverviewOptions extends ControlPlaneOptions {
   readonly contexts: OpenContexts
@@ -20,15 +20,15 @@ export function createOverview(options: OverviewOptions): {
   readonly failures: StreamFactory<never, FailureReport>
 } {
   const { contexts } = options
-  const controlPlane = sharedState((api, notify) => controlPlaneView(options, api, notify))
+  const controlPlane = shareStream((api, notify) => watchControlPlane(options, api, notify))
   const handlers: HandlersOf<'overview'> = {
-    'overview.view': ({ context }, notify) => inventoryView(options, contexts.get(context), notify),
+    'overview.view': ({ context }, notify) => watchInventory(options, contexts.get(context), notify),
     'overview.controlPlane': ({ context }, notify) => controlPlane(contexts.get(context), notify),
     'overview.tlsSecrets': ({ context }, signal) => listTlsCertificates(contexts.get(context), signal),
   }
   return {
     handlers,
     failures: (api, notify) =>
-      mapState(controlPlane(api, notify), value => controlPlaneFailures(value, options.clock.now())),
+      mapState(controlPlane(api, notify), value => getControlPlaneFailures(value, options.clock.now())),
   }
 }

@@ -46,20 +46,20 @@ function formatRoles(labels: unknown): string {
 }
 
 export function summarizeNodes(watch: KindWatch<NodeSummary>): NodeOverview {
-  const { facts } = watch
+  const { facts: summaries } = watch
   return {
     source: watch.source(),
-    total: facts.length,
-    statuses: sortBySeverity(statusTallies(facts)),
-    roles: sortBySeverity(countByColumn(facts, 'roles')),
-    versions: sortBySeverity(countByColumn(facts, 'version')),
-    pressures: groupByPressure(facts),
+    total: summaries.length,
+    statuses: sortBySeverity(countByStatus(summaries)),
+    roles: sortBySeverity(countByColumn(summaries, 'roles')),
+    versions: sortBySeverity(countByColumn(summaries, 'version')),
+    pressures: groupByPressure(summaries),
   }
 }
 
 /** A Ready node can still be degraded, for example by memory pressure. */
-function statusTallies(facts: readonly NodeSummary[]): readonly Tally[] {
-  return [...Map.groupBy(facts, ({ state }) => state)].flatMap(([state, nodes]) =>
+function countByStatus(summaries: readonly NodeSummary[]): readonly Tally[] {
+  return [...Map.groupBy(summaries, ({ state }) => state)].flatMap(([state, nodes]) =>
     countByColumn(nodes, 'status').map(tally => ({
       ...tally,
       state:
@@ -73,11 +73,11 @@ function statusTallies(facts: readonly NodeSummary[]): readonly Tally[] {
 }
 
 function countByColumn(
-  facts: readonly NodeSummary[],
+  summaries: readonly NodeSummary[],
   column: 'status' | 'roles' | 'version',
 ): readonly Tally[] {
   const counts = new Map<string, number>()
-  for (const node of facts) counts.set(node[column], (counts.get(node[column]) ?? 0) + 1)
+  for (const node of summaries) counts.set(node[column], (counts.get(node[column]) ?? 0) + 1)
   return [...counts].map(([state, count]) => ({
     state,
     count,
@@ -86,9 +86,9 @@ function countByColumn(
   }))
 }
 
-function groupByPressure(facts: readonly NodeSummary[]): readonly NodePressure[] {
+function groupByPressure(summaries: readonly NodeSummary[]): readonly NodePressure[] {
   const byCondition = new Map<string, string[]>()
-  for (const { name, pressures } of facts) {
+  for (const { name, pressures } of summaries) {
     for (const condition of pressures)
       byCondition.set(condition, [...(byCondition.get(condition) ?? []), name])
   }

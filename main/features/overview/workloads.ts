@@ -1,4 +1,4 @@
-import { type FactStore, factStores, type KindWatch } from '#main/cluster/live/index.ts'
+import { createFactStoreFactory, type FactStore, type KindWatch } from '#main/cluster/live/index.ts'
 import type { StoreFactory } from '#main/cluster/watch/index.ts'
 import type { KindTallies, Tally } from '#shared/ipc/index.ts'
 import {
@@ -11,20 +11,20 @@ import {
 import { equalFilter } from './filters.ts'
 
 /** Stores one string for each object: its health state, a space, and its STATUS cell if the kind has one. */
-export function healthStores(info: KindInfo): StoreFactory<FactStore<string>> {
-  return factStores(needsObjectForHealth(info) ? 'objects' : 'table', (item, cell) => {
+export function createHealthStoreFactory(info: KindInfo): StoreFactory<FactStore<string>> {
+  return createFactStoreFactory(needsObjectForHealth(info) ? 'objects' : 'table', (item, cell) => {
     return `${rowHealthOf(info, item, cell)?.state ?? 'none'} ${cell('status')}`
   })
 }
 
-function toTally(fact: string, count: number, { kind, idleLabel = '' }: KindInfo): Tally {
-  const state = fact.slice(0, fact.indexOf(' ')) as HealthState | 'none'
-  const status = fact.slice(state.length + 1)
+function toTally(healthKey: string, count: number, { kind, idleLabel = '' }: KindInfo): Tally {
+  const state = healthKey.slice(0, healthKey.indexOf(' ')) as HealthState | 'none'
+  const status = healthKey.slice(state.length + 1)
   const tone = healthTone(state === 'none' ? null : state)
   if (status === '')
     return { state: state === 'none' ? idleLabel : state, count, tone, filter: `is:${state}` }
   const filter = equalFilter('status', status)
-  const label = fact === 'progressing Running' && kind === 'Pod' ? 'Running, not ready' : status
+  const label = healthKey === 'progressing Running' && kind === 'Pod' ? 'Running, not ready' : status
   return { state: label, count, tone, filter: filter && `${filter} is:${state}` }
 }
 
@@ -34,7 +34,7 @@ const maxStates = 24
 
 /** Counts a kind's objects by state, worst first. */
 export function countByState(watch: KindWatch<string>, kind: KindInfo): KindTallies {
-  const tallies = [...watch.counts].map(([fact, count]) => toTally(fact, count, kind))
+  const tallies = [...watch.counts].map(([healthKey, count]) => toTally(healthKey, count, kind))
   return { source: watch.source(), total: watch.total, tallies: sortBySeverity(tallies) }
 }
 

@@ -4,11 +4,11 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { errorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, SkippedResource } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { type EntryGroup, groupEntries, qualifiedName, searchableKinds } from './kinds.ts'
+import { type EntryGroup, getSearchableKinds, groupEntries, qualifiedName } from './kinds.ts'
 import { listMetadata } from './list.ts'
 
 export type Scope = Pick<ParamsOf<Contract['search.objects']>, 'namespaces' | 'kind'>
-type Skip = Pick<SkippedResource, 'code' | 'reason'>
+type SkipReason = Pick<SkippedResource, 'code' | 'reason'>
 
 const maxParallelLists = 6
 export const maxIndexedObjects = 250_000
@@ -53,7 +53,7 @@ export class ContextIndex {
     this.stop()
     const { resources, failures } = this.api.discovery.get()
     const { namespaces, kind } = this.#scope
-    const kinds = searchableKinds(resources)
+    const kinds = getSearchableKinds(resources)
       .filter(info => namespaces.length === 0 || info.namespaced)
       .filter(info => kind === null || (info.group === kind.group && info.kind === kind.kind))
     const served = new Set(kinds.map(qualifiedName))
@@ -85,10 +85,10 @@ export class ContextIndex {
     const groups: EntryGroup[] = []
     // On the first load, each page is searchable as soon as it arrives.
     if (!this.#groups.has(resource)) this.#groups.set(resource, groups)
-    const skip = await this.#listReadable(info, groups, refresh)
+    const skipReason = await this.#listReadable(info, groups, refresh)
     if (signal.aborted) return
     this.#groups.set(resource, groups)
-    if (skip !== null) refresh.skipped.push({ context: this.api.context, resource, ...skip })
+    if (skipReason !== null) refresh.skipped.push({ context: this.api.context, resource, ...skipReason })
     refresh.pending.delete(info)
     this.#onChange()
   }
@@ -97,12 +97,16 @@ export class ContextIndex {
    * Lists one kind, falling back to individual namespaces if the cluster-wide list is forbidden. Returns null
    * if the list is complete.
    */
-  async #listReadable(info: ResourceInfo, groups: EntryGroup[], refresh: Refresh): Promise<Skip | null> {
+  async #listReadable(
+    info: ResourceInfo,
+    groups: EntryGroup[],
+    refresh: Refresh,
+  ): Promise<SkipReason | null> {
     let { namespaces } = this.#scope
-    let skip: Skip | null = null
+    let skipReason: SkipReason | null = null
     if (namespaces.length === 0) {
-      skip = await this.#list(info, '', groups, refresh)
-      if (skip?.code !== 'forbidden' || !info.namespaced) return skip
+      skipReason = await this.#list(info, '', groups, refresh)
+      if (skipReason?.code !== 'forbidden' || !info.namespaced) return skipReason
       namespaces = this.api.session.knownNamespaces().slice(0, maxFallbackNamespaces)
     }
     const readable: string[] = []
@@ -110,9 +114,9 @@ export class ContextIndex {
       const result = await this.#list(info, namespace, groups, refresh)
       if (result === null) readable.push(namespace)
       else if (result.code !== 'forbidden') return result
-      skip ??= result
+      skipReason ??= result
     }
-    if (skip === null || readable.length === 0) return skip
+    if (skipReason === null || readable.length === 0) return skipReason
     return {
       code: 'partial',
       reason: `Searched only in ${readable.join(', ')}. Other namespaces are forbidden.`,
@@ -124,13 +128,13 @@ export class ContextIndex {
     namespace: string,
     groups: EntryGroup[],
     refresh: Refresh,
-  ): Promise<Skip | null> {
-    if (refresh.objects > maxIndexedObjects) return overLimit
+  ): Promise<SkipReason | null> {
+    if (refresh.objects > maxIndexedObjects) return overLimitReason
     const releases = new Set<string>()
     try {
       for await (const entries of listMetadata(this.api, info, namespace, refresh.controller.signal)) {
         refresh.objects += entries.length
-        if (refresh.objects > maxIndexedObjects) return overLimit
+        if (refresh.objects > maxIndexedObjects) return overLimitReason
         groups.push(...groupEntries(info, entries, releases))
         this.#onChange()
       }
@@ -145,7 +149,7 @@ export class ContextIndex {
   }
 }
 
-const overLimit: Skip = {
+const overLimitReason: SkipReason = {
   code: 'limit',
   reason: `Search reads at most ${maxIndexedObjects.toLocaleString('en')} objects per context. Use "gatehouse search -n" to search one namespace.`,
 }

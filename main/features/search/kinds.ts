@@ -18,7 +18,7 @@ export interface EntryGroup {
 
 const rank = { workload: 0, application: 1, common: 2, other: 3, pod: 4, generated: 5 } as const
 
-const ranks: ReadonlyMap<string, number> = new Map(
+const ranksByResource: ReadonlyMap<string, number> = new Map(
   Object.entries({
     workload: [
       ...longRunningWorkloads.map(({ group, kind }) => `${resourceOfKind(kind)}.${group}`),
@@ -43,7 +43,7 @@ const ranks: ReadonlyMap<string, number> = new Map(
 )
 
 /** Excluded from search, because their names duplicate those of other objects. */
-const excluded = /^(events|events\.events\.k8s\.io|componentstatuses|.*\.metrics\.k8s\.io)$/
+const excludedPattern = /^(events|events\.events\.k8s\.io|componentstatuses|.*\.metrics\.k8s\.io)$/
 
 /** For example `pods` or `deployments.apps`. */
 export function qualifiedName({ group, resource }: Resource): string {
@@ -51,7 +51,7 @@ export function qualifiedName({ group, resource }: Resource): string {
 }
 
 function rankOf(info: Resource): number {
-  return ranks.get(qualifiedName(info)) ?? rank.other
+  return ranksByResource.get(qualifiedName(info)) ?? rank.other
 }
 
 /**
@@ -66,10 +66,12 @@ export function bestRankOf(info: Resource): number {
  * Returns the preferred version of each listable kind, in loading order. Pods are loaded early because they
  * take the longest.
  */
-export function searchableKinds(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
+export function getSearchableKinds(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
   const order = (info: Resource): number => (rankOf(info) === rank.pod ? rank.common : bestRankOf(info))
   return resources
-    .filter(info => info.preferred && info.verbs.includes('list') && !excluded.test(qualifiedName(info)))
+    .filter(
+      info => info.preferred && info.verbs.includes('list') && !excludedPattern.test(qualifiedName(info)),
+    )
     .sort((a, b) => order(a) - order(b))
 }
 

@@ -22,11 +22,11 @@ export async function* listMetadata(
   signal: AbortSignal,
 ): AsyncGenerator<readonly ObjectEntry[]> {
   const target = { resource, namespace, labelSelector: '', fieldSelector: '' }
-  const parts = { target, format: 'metadata', isNamespaced: resource.namespaced, signal } as const
+  const listOptions = { target, format: 'metadata', isNamespaced: resource.namespaced, signal } as const
   let pageSize = jsonPageSize
-  let token = ''
+  let continueToken = ''
   do {
-    const request = listRequest(parts, pageSize, token)
+    const request = listRequest(listOptions, pageSize, continueToken)
     const response = await api.session.request({
       ...request,
       accept: `${protobufList},${request.accept}`,
@@ -46,9 +46,9 @@ export async function* listMetadata(
     }
     signal.throwIfAborted()
     yield entries
-    if (token !== '' && page.continue === token) throw invalidListError()
-    token = page.continue
-  } while (token !== '')
+    if (continueToken !== '' && page.continue === continueToken) throw invalidListError()
+    continueToken = page.continue
+  } while (continueToken !== '')
 }
 
 function decodeJsonList(body: Buffer): MetadataPage {

@@ -11,7 +11,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { createAttachSource } from './attachSource.ts'
-import { createDebugging } from './debug/index.ts'
+import { createDebugHandlers } from './debug/index.ts'
 import { TerminalRegistry } from './registry.ts'
 import { createShellSource } from './shellSource.ts'
 
@@ -34,7 +34,7 @@ export function createTerminals({ contexts, clock, onBug }: TerminalsOptions): T
     if (api.session.isReadOnly) throw new AppError({ ...readOnlyContextError(purpose).body, context })
     return api
   }
-  const debugging = createDebugging({ getWritableApi, registry, clock })
+  const debugHandlers = createDebugHandlers({ getWritableApi, registry, clock })
   return {
     handlers: {
       'terminals.list': (_params, notify) => observeState(registry.list, notify),
@@ -47,7 +47,7 @@ export function createTerminals({ contexts, clock, onBug }: TerminalsOptions): T
             : createAttachSource(getApi, context, target)
         return { id: registry.open(source, size).terminal.id }
       },
-      ...debugging,
+      ...debugHandlers,
       'terminals.output': ({ id, from }, notify) => registry.get(id).output.read(from, notify),
       'terminals.input': async ({ id, bytes }) => {
         await registry.get(id).write(bytes)

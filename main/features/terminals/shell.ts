@@ -16,7 +16,7 @@ export function getShellCommands(isWindows: boolean, isTty: boolean): readonly (
   return [['sh', '-c', `${findShell}${printMarker}; exec $s`], ['bash'], ['ash'], ['/busybox/sh']]
 }
 
-export function shellNames(isWindows: boolean): string {
+export function formatShellNames(isWindows: boolean): string {
   return isWindows ? 'powershell, cmd' : linuxShells.join(', ')
 }
 

@@ -4,7 +4,7 @@ import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import { type AppError, appError, ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import type { TerminalTarget } from '#shared/ipc/index.ts'
 import { isOnWindowsNode, isWindowsPod, type Pod, readPod, requireRunningContainer } from './pod.ts'
-import { getShellCommands, isNotFoundCode, parseShellMarker, shellNames } from './shell.ts'
+import { formatShellNames, getShellCommands, isNotFoundCode, parseShellMarker } from './shell.ts'
 import type { GetApi, TerminalConnection, TerminalSource } from './terminalSource.ts'
 
 /** Runs a shell or the user's command in a container, like `kubectl exec`. */
@@ -55,7 +55,7 @@ async function startShell(search: ShellSearch): Promise<TerminalConnection> {
   const isWindowsNode = pod !== null && !isWindows && (await isOnWindowsNode(api, pod, signal))
   const windowsConnection = isWindowsNode ? await tryShells(search, true) : null
   if (windowsConnection !== null) return windowsConnection
-  throw noShellError(search, shellNames(isWindows || isWindowsNode))
+  throw noShellError(search, formatShellNames(isWindows || isWindowsNode))
 }
 
 async function tryShells(search: ShellSearch, isWindows: boolean): Promise<TerminalConnection | null> {

@@ -8,8 +8,15 @@ import type {
   QuotaEntry,
 } from '#shared/ipc/index.ts'
 import { nodeResourceStores, type PodResources, podResourceStores, quotaResourceStores } from './resources.ts'
-import type { UsageSetup } from './rows.ts'
-import { addToTally, emptyTally, type Tally, toNodeUsage, toPodUsage, toUsageValues } from './tallies.ts'
+import type { UsageStreamOptions } from './rows.ts'
+import {
+  addPodToTotals,
+  createEmptyTotals,
+  toNodeUsage,
+  toPodUsage,
+  toUsageValues,
+  type UsageTotals,
+} from './tallies.ts'
 
 const maxNodes = 5000
 const maxNamespaces = 5000
@@ -18,9 +25,9 @@ const maxIncompletePods = 500
 const debounceMs = 2000
 
 /** Streams the requests, limits and usage of all nodes and namespaces. */
-export function watchClusterUsage(setup: UsageSetup): OpenState<unknown, ClusterUsage> {
-  const { feed } = setup
-  const view = new LiveView({ ...setup, debounceMs, isLazy: true })
+export function watchClusterUsage(options: UsageStreamOptions): OpenState<unknown, ClusterUsage> {
+  const { feed } = options
+  const view = new LiveView({ ...options, debounceMs, isLazy: true })
   const pods = view.watchKind({ group: '', kind: 'Pod', stores: podResourceStores })
   const nodes = view.watchKind({ group: '', kind: 'Node', stores: nodeResourceStores })
   const quotas = view.watchKind({ group: '', kind: 'ResourceQuota', stores: quotaResourceStores })
@@ -29,15 +36,15 @@ export function watchClusterUsage(setup: UsageSetup): OpenState<unknown, Cluster
     view.register(feed.subscribe([{ kind: 'nodes', namespace: '' }], view.onChange)),
   ]
   return view.start(() => {
-    const source = pods.source()
-    const { byNode, byNamespace, incomplete } = aggregatePods(pods.facts, setup)
+    const podSource = pods.source()
+    const { byNode, byNamespace, incomplete } = aggregatePods(pods.facts, options)
     const nodeList = nodes.facts
       .slice(0, maxNodes)
-      .map(node => toNodeUsage(node, byNode.get(node.name), feed.nodes.items.get(`/${node.name}`), source))
+      .map(node => toNodeUsage(node, byNode.get(node.name), feed.nodes.items.get(`/${node.name}`), podSource))
     const namespaces = buildNamespaceUsage(byNamespace, quotas.facts)
     return {
-      metrics: worstMetricsState(subscriptions.map(subscription => subscription.state())),
-      sources: [source, nodes.source(), quotas.source()],
+      metrics: getWorstMetricsState(subscriptions.map(subscription => subscription.state())),
+      sources: [podSource, nodes.source(), quotas.source()],
       nodes: nodeList,
       namespaces: namespaces.slice(0, maxNamespaces),
       incomplete: incomplete.slice(0, maxIncompletePods),
@@ -50,23 +57,23 @@ export function watchClusterUsage(setup: UsageSetup): OpenState<unknown, Cluster
   })
 }
 
-function aggregatePods(pods: readonly PodResources[], { feed }: UsageSetup) {
-  const byNode = new Map<string, Tally>()
-  const byNamespace = new Map<string, Tally>()
+function aggregatePods(pods: readonly PodResources[], { feed }: UsageStreamOptions) {
+  const byNode = new Map<string, UsageTotals>()
+  const byNamespace = new Map<string, UsageTotals>()
   const incomplete: PodUsage[] = []
   for (const pod of pods) {
     const metrics = feed.pods.items.get(`${pod.namespace}/${pod.name}`)
-    const tally = byNamespace.get(pod.namespace) ?? emptyTally()
-    byNamespace.set(pod.namespace, tally)
-    addToTally(tally, pod, metrics)
+    const totals = byNamespace.get(pod.namespace) ?? createEmptyTotals()
+    byNamespace.set(pod.namespace, totals)
+    addPodToTotals(totals, pod, metrics)
     if (hasIncompleteResources(pod)) {
-      tally.incomplete++
+      totals.incomplete++
       incomplete.push(toPodUsage(pod, metrics))
     }
     if (pod.node === '') continue
-    const node = byNode.get(pod.node) ?? emptyTally()
-    byNode.set(pod.node, node)
-    addToTally(node, pod, metrics)
+    const nodeTotals = byNode.get(pod.node) ?? createEmptyTotals()
+    byNode.set(pod.node, nodeTotals)
+    addPodToTotals(nodeTotals, pod, metrics)
   }
   incomplete.sort((a, b) => (b.memory.used ?? -1) - (a.memory.used ?? -1))
   return { byNode, byNamespace, incomplete }
@@ -78,13 +85,13 @@ function hasIncompleteResources({ missing }: PodResources): boolean {
 }
 
 function buildNamespaceUsage(
-  tallies: ReadonlyMap<string, Tally>,
+  totalsByNamespace: ReadonlyMap<string, UsageTotals>,
   quotas: readonly { readonly namespace: string; readonly lines: readonly QuotaEntry[] }[],
 ): readonly NamespaceUsage[] {
   const quotasByNamespace = Map.groupBy(quotas, ({ namespace }) => namespace)
-  const names = [...new Set([...tallies.keys(), ...quotasByNamespace.keys()])].sort()
+  const names = [...new Set([...totalsByNamespace.keys(), ...quotasByNamespace.keys()])].sort()
   return names.map(name => {
-    const { requests, limits, used, pods, incomplete } = tallies.get(name) ?? emptyTally()
+    const { requests, limits, used, pods, incomplete } = totalsByNamespace.get(name) ?? createEmptyTotals()
     const lines = quotasByNamespace.get(name)?.flatMap(({ lines }) => lines) ?? []
     return { name, pods, incomplete, quotas: lines, ...toUsageValues(used, requests, limits) }
   })
@@ -93,7 +100,7 @@ function buildNamespaceUsage(
 const severityOrder: readonly MetricsState['state'][] = ['failing', 'denied', 'loading', 'absent', 'live']
 
 /** Returns the state that most needs the user's attention. */
-export function worstMetricsState(states: readonly MetricsState[]): MetricsState {
+export function getWorstMetricsState(states: readonly MetricsState[]): MetricsState {
   const sorted = [...states].sort((a, b) => severityOrder.indexOf(a.state) - severityOrder.indexOf(b.state))
   const [first] = sorted
   if (first === undefined) throw new Error('expected at least one metrics state')

@@ -10,24 +10,24 @@ import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { watchClusterUsage } from './cluster.ts'
 import { MetricsFeed } from './metricsFeed.ts'
 import { watchObjectUsage } from './object.ts'
-import { prometheusHandlers, type UsageDependencies } from './prometheus/handlers.ts'
-import { RowUsageStream, type UsageSetup } from './rows.ts'
+import { createPrometheusHandlers, type UsageDependencies } from './prometheus/handlers.ts'
+import { RowUsageStream, type UsageStreamOptions } from './rows.ts'
 import { watchUsageColumn } from './usageColumn.ts'
 
 /** A context's data is released when its session closes. */
 export function createUsage(options: UsageDependencies) {
   const { contexts, watches, clock } = options
   const getFeed = perSession(api => new MetricsFeed(api, clock))
-  const setup = (context: ContextId, notify: () => void): UsageSetup => {
+  const getStreamOptions = (context: ContextId, notify: () => void): UsageStreamOptions => {
     const api = contexts.get(context)
     return { api, watches, clock, feed: getFeed(api), notify }
   }
   return {
     handlers: {
-      ...prometheusHandlers(options),
-      'usage.rows': (params, notify) => new RowUsageStream(params, setup(params.context, notify)),
-      'usage.cluster': ({ context }, notify) => watchClusterUsage(setup(context, notify)),
-      'usage.object': (params, notify) => watchObjectUsage(params, setup(params.context, notify)),
+      ...createPrometheusHandlers(options),
+      'usage.rows': (params, notify) => new RowUsageStream(params, getStreamOptions(params.context, notify)),
+      'usage.cluster': ({ context }, notify) => watchClusterUsage(getStreamOptions(context, notify)),
+      'usage.object': (params, notify) => watchObjectUsage(params, getStreamOptions(params.context, notify)),
     } satisfies HandlersOf<'usage'>,
     watchMetric: (
       context: ContextId,

@@ -153,13 +153,13 @@ export class MetricsFeed {
 
   /** Returns null if the metrics API is available. */
   #getUnavailableState(kind: Scope['kind']): Pick<MetricsState, 'state' | 'error'> | null {
-    if (this.#resource(kind) !== null) return null
+    if (this.#findResource(kind) !== null) return null
     const missing = missingKindState(this.#api.discovery.get(), group)
     if (missing.state === 'unreadable') return { state: 'failing', error: missing.error }
     return { state: missing.state === 'loading' ? 'loading' : 'absent', error: null }
   }
 
-  #resource(kind: Scope['kind']) {
+  #findResource(kind: Scope['kind']) {
     const info = this.#api.findKind(group, kind === 'pods' ? 'PodMetrics' : 'NodeMetrics')
     return info === null ? null : { group: info.group, version: info.version, resource: info.resource }
   }
@@ -172,7 +172,7 @@ export class MetricsFeed {
     const entries = this.#activeEntries
     const isReady = this.#api.session.state.get().phase === 'ready'
     if (entries.length === 0 || !isReady || this.#isPolling || this.#abortController.signal.aborted) return
-    if (entries.every(({ scope }) => this.#resource(scope.kind) === null)) return
+    if (entries.every(({ scope }) => this.#findResource(scope.kind) === null)) return
     const intervalMs = this.pods.items.size > largePodCount ? largePollIntervalMs : pollIntervalMs
     const isNew = entries.some(({ updatedAt, state }) => updatedAt === 0 && state === 'loading')
     const due = this.#polledAt + (isNew ? minPollIntervalMs : intervalMs)
@@ -208,7 +208,7 @@ export class MetricsFeed {
     const { scope, error } = entry
     entry.fallback = null
     if (error === null || scope.kind !== 'pods' || scope.namespace !== '') return
-    const namespaces = await this.#allowedNamespaces()
+    const namespaces = await this.#fetchAllowedNamespaces()
     if (namespaces.length === 0 || this.#abortController.signal.aborted) return
     entry.fallback = { namespaces, expiresAt: this.#clock.now() + fallbackTtlMs, forbiddenError: error }
     if (!(await this.#read(entry, tick))) entry.fallback = null
@@ -230,8 +230,8 @@ export class MetricsFeed {
     }
   }
 
-  async #allowedNamespaces(): Promise<readonly string[]> {
-    const resource = this.#resource('pods')
+  async #fetchAllowedNamespaces(): Promise<readonly string[]> {
+    const resource = this.#findResource('pods')
     if (resource === null) return []
     const candidates = this.#api.session.knownNamespaces().slice(0, maxFallbackNamespaces)
     try {
@@ -243,7 +243,7 @@ export class MetricsFeed {
   }
 
   async #fetch(kind: Scope['kind'], namespace: string, tick: number): Promise<void> {
-    const resource = this.#resource(kind)
+    const resource = this.#findResource(kind)
     if (resource === null) return
     const suffix = namespace === '' ? '' : ` in namespace ${namespace}`
     const response = await this.#api.session.request({

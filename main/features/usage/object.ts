@@ -8,46 +8,62 @@ import type {
   ParamsOf,
   UsageSeries,
 } from '#shared/ipc/index.ts'
-import { worstMetricsState } from './cluster.ts'
+import { getWorstMetricsState } from './cluster.ts'
 import type { Scope } from './metricsFeed.ts'
 import type { MetricsHistory } from './metricsStore.ts'
 import { addCpuMemory, type CpuMemory, unsetCpuMemory } from './quantities.ts'
 import { type NodeResources, nodeResourceStores, type PodDetail, podDetailStores } from './resources.ts'
-import type { UsageSetup } from './rows.ts'
-import { addToTally, emptyTally, isListComplete, toNodeUsage, toPodUsage, toUsageValues } from './tallies.ts'
+import type { UsageStreamOptions } from './rows.ts'
+import {
+  addPodToTotals,
+  createEmptyTotals,
+  isListComplete,
+  toNodeUsage,
+  toPodUsage,
+  toUsageValues,
+} from './tallies.ts'
 
 const debounceMs = 1000
 const maxPods = 500
 const maxChartLines = 12
 
 type Params = ParamsOf<Contract['usage.object']>
-type Subject = 'pod' | 'workload' | 'node' | 'namespace'
+type TargetKind = 'pod' | 'workload' | 'node' | 'namespace'
 
 /** Streams the usage of one object and its Pods. */
-export function watchObjectUsage(params: Params, setup: UsageSetup): OpenState<unknown, ObjectUsage> {
-  const view = new LiveView({ ...setup, debounceMs, isLazy: true })
-  const subject = subjectOf(params)
-  const watches = startWatches(params, subject, view)
-  const feeds = getScopes(params, subject).map(scope =>
-    view.register(setup.feed.subscribe([scope], view.onChange)),
+export function watchObjectUsage(
+  params: Params,
+  options: UsageStreamOptions,
+): OpenState<unknown, ObjectUsage> {
+  const view = new LiveView({ ...options, debounceMs, isLazy: true })
+  const targetKind = getTargetKind(params)
+  const watches = startWatches(params, targetKind, view)
+  const subscriptions = getScopes(params, targetKind).map(scope =>
+    view.register(options.feed.subscribe([scope], view.onChange)),
   )
   return view.start(() =>
-    computeUsage(params, subject, watches, worstMetricsState(feeds.map(feed => feed.state())), setup),
+    computeUsage(
+      params,
+      targetKind,
+      watches,
+      getWorstMetricsState(subscriptions.map(subscription => subscription.state())),
+      options,
+    ),
   )
 }
 
-function subjectOf({ ref: { resource } }: Params): Subject {
+function getTargetKind({ ref: { resource } }: Params): TargetKind {
   if (resource.group !== '') return 'workload'
   return (['pod', 'node', 'namespace'] as const).find(name => resource.resource === `${name}s`) ?? 'workload'
 }
 
-function getScopes({ ref }: Params, subject: Subject): readonly Scope[] {
-  if (subject === 'node')
+function getScopes({ ref }: Params, targetKind: TargetKind): readonly Scope[] {
+  if (targetKind === 'node')
     return [
       { kind: 'nodes', namespace: '' },
       { kind: 'pods', namespace: '' },
     ]
-  return [{ kind: 'pods', namespace: subject === 'namespace' ? ref.name : ref.namespace }]
+  return [{ kind: 'pods', namespace: targetKind === 'namespace' ? ref.name : ref.namespace }]
 }
 
 interface ObjectWatches {
@@ -55,20 +71,20 @@ interface ObjectWatches {
   readonly node: KindWatch<NodeResources> | null
 }
 
-function startWatches({ ref, labelSelector }: Params, subject: Subject, view: LiveView): ObjectWatches {
-  const core = (kind: string) => ({ group: '', kind })
-  const namespace = subject === 'namespace' ? ref.name : ref.namespace
+function startWatches({ ref, labelSelector }: Params, targetKind: TargetKind, view: LiveView): ObjectWatches {
+  const toCoreKind = (kind: string) => ({ group: '', kind })
+  const namespace = targetKind === 'namespace' ? ref.name : ref.namespace
   const pods = view.watchKind({
-    ...core('Pod'),
+    ...toCoreKind('Pod'),
     stores: podDetailStores,
-    ...(subject === 'node' ? { fieldSelector: `spec.nodeName=${ref.name}` } : { namespace }),
-    ...(subject === 'pod' ? { fieldSelector: `metadata.name=${ref.name}` } : {}),
-    ...(subject === 'workload' ? { labelSelector } : {}),
+    ...(targetKind === 'node' ? { fieldSelector: `spec.nodeName=${ref.name}` } : { namespace }),
+    ...(targetKind === 'pod' ? { fieldSelector: `metadata.name=${ref.name}` } : {}),
+    ...(targetKind === 'workload' ? { labelSelector } : {}),
   })
   const node =
-    subject === 'node'
+    targetKind === 'node'
       ? view.watchKind({
-          ...core('Node'),
+          ...toCoreKind('Node'),
           stores: nodeResourceStores,
           fieldSelector: `metadata.name=${ref.name}`,
         })
@@ -78,29 +94,29 @@ function startWatches({ ref, labelSelector }: Params, subject: Subject, view: Li
 
 function computeUsage(
   { ref }: Params,
-  subject: Subject,
+  targetKind: TargetKind,
   { pods, node }: ObjectWatches,
   metrics: MetricsState,
-  { feed }: UsageSetup,
+  { feed }: UsageStreamOptions,
 ): ObjectUsage {
   const source = pods.source()
   const getHistory = (pod: PodDetail): MetricsHistory | undefined =>
     feed.pods.items.get(`${pod.namespace}/${pod.name}`)
-  const { facts } = pods
-  const tally = emptyTally()
-  for (const pod of facts) addToTally(tally, pod, getHistory(pod))
-  const nodeHistory = subject === 'node' ? feed.nodes.items.get(`/${ref.name}`) : undefined
+  const { facts: podDetails } = pods
+  const podTotals = createEmptyTotals()
+  for (const pod of podDetails) addPodToTotals(podTotals, pod, getHistory(pod))
+  const nodeHistory = targetKind === 'node' ? feed.nodes.items.get(`/${ref.name}`) : undefined
   const [nodeResources] = node?.facts ?? []
   const total = toUsageValues(
-    subject === 'node' ? (nodeHistory?.latest ?? unsetCpuMemory) : tally.used,
-    isListComplete(source) ? tally.requests : unsetCpuMemory,
-    isListComplete(source) ? tally.limits : unsetCpuMemory,
+    targetKind === 'node' ? (nodeHistory?.latest ?? unsetCpuMemory) : podTotals.used,
+    isListComplete(source) ? podTotals.requests : unsetCpuMemory,
+    isListComplete(source) ? podTotals.limits : unsetCpuMemory,
   )
-  const list = facts.map(pod => ({ pod, history: getHistory(pod) }))
+  const podHistories = podDetails.map(pod => ({ pod, history: getHistory(pod) }))
   const { from, times } = feed.timeline.recent()
-  const allHistories = subject === 'node' ? [nodeHistory] : list.map(({ history }) => history)
-  const isPerContainer = subject === 'pod' || subject === 'workload'
-  const containers = isPerContainer ? sumByContainer(list) : []
+  const allHistories = targetKind === 'node' ? [nodeHistory] : podHistories.map(({ history }) => history)
+  const isPerContainer = targetKind === 'pod' || targetKind === 'workload'
+  const containers = isPerContainer ? sumByContainer(podHistories) : []
   const lines = !allHistories.some(Boolean)
     ? []
     : isPerContainer
@@ -113,10 +129,10 @@ function computeUsage(
     metrics,
     pods: source,
     total,
-    node: nodeResources === undefined ? null : toNodeUsage(nodeResources, tally, nodeHistory, source),
+    node: nodeResources === undefined ? null : toNodeUsage(nodeResources, podTotals, nodeHistory, source),
     containers,
-    podList: list.slice(0, maxPods).map(({ pod, history }) => toPodUsage(pod, history)),
-    totalPods: facts.length,
+    podList: podHistories.slice(0, maxPods).map(({ pod, history }) => toPodUsage(pod, history)),
+    totalPods: podDetails.length,
     times,
     lines,
   }
@@ -125,14 +141,14 @@ function computeUsage(
 type PodHistories = readonly { readonly pod: PodDetail; readonly history: MetricsHistory | undefined }[]
 
 /** Sums containers with the same name across all Pods. */
-function sumByContainer(list: PodHistories): readonly ContainerResourceUsage[] {
+function sumByContainer(podHistories: PodHistories): readonly ContainerResourceUsage[] {
   const containers = new Map<
     string,
     { type: ContainerResourceUsage['type']; used: CpuMemory; requests: CpuMemory; limits: CpuMemory }
   >()
-  for (const { pod, history } of list)
+  for (const { pod, history } of podHistories)
     for (const { name, type, requests, limits } of pod.containers) {
-      const container = containers.get(name) ?? { type, ...emptyTally() }
+      const container = containers.get(name) ?? { type, ...createEmptyTotals() }
       const used = history?.latestOf(name) ?? unsetCpuMemory
       containers.set(name, {
         type: container.type,

@@ -1,4 +1,4 @@
-import { factStores } from '#main/cluster/live/index.ts'
+import { createFactStoreFactory } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { Allocatable, ContainerResourceUsage, QuotaEntry } from '#shared/ipc/index.ts'
 import { nodeStatus } from '#shared/kinds/index.ts'
@@ -114,8 +114,8 @@ function readContainer(container: unknown, type: ContainerResources['type']): Co
 }
 
 function readNode({ name, object }: ReceivedItem): NodeResources {
-  const capacity = resourcesAt(object, 'capacity')
-  const allocatable = resourcesAt(object, 'allocatable')
+  const capacity = readNodeQuantities(object, 'capacity')
+  const allocatable = readNodeQuantities(object, 'allocatable')
   return {
     name,
     status: nodeStatus(object),
@@ -124,7 +124,7 @@ function readNode({ name, object }: ReceivedItem): NodeResources {
   }
 }
 
-function resourcesAt(node: unknown, field: string): Allocatable {
+function readNodeQuantities(node: unknown, field: string): Allocatable {
   return {
     cpu: parseMillicores(at(node, 'status', field, 'cpu')),
     memory: parseWholeUnits(at(node, 'status', field, 'memory')),
@@ -138,7 +138,7 @@ const memoryResources = new Set(['memory', 'requests.memory', 'limits.memory'])
 function readQuota({ namespace, name, object }: ReceivedItem): QuotaResources | null {
   const hard = at(object, 'status', 'hard') ?? at(object, 'spec', 'hard')
   if (typeof hard !== 'object' || hard === null) return null
-  const lines = Object.entries(hard).flatMap(([resource, limit]): readonly QuotaEntry[] => {
+  const entries = Object.entries(hard).flatMap(([resource, limit]): readonly QuotaEntry[] => {
     const read = cpuResources.has(resource)
       ? parseMillicores
       : memoryResources.has(resource)
@@ -150,11 +150,11 @@ function readQuota({ namespace, name, object }: ReceivedItem): QuotaResources | 
       { quota: name, resource, hard: hardLimit, used: read(at(object, 'status', 'used', resource)) ?? 0 },
     ]
   })
-  return lines.length === 0 ? null : { namespace, lines }
+  return entries.length === 0 ? null : { namespace, lines: entries }
 }
 
 // Store factories are defined once here, because consumers share a watch only if they use the same factory.
-export const podResourceStores = factStores('objects', readPod)
-export const podDetailStores = factStores('objects', readPodDetail)
-export const nodeResourceStores = factStores('objects', readNode)
-export const quotaResourceStores = factStores('objects', readQuota)
+export const podResourceStores = createFactStoreFactory('objects', readPod)
+export const podDetailStores = createFactStoreFactory('objects', readPodDetail)
+export const nodeResourceStores = createFactStoreFactory('objects', readNode)
+export const quotaResourceStores = createFactStoreFactory('objects', readQuota)

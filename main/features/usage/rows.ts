@@ -11,13 +11,13 @@ const maxPoints = 24
 /** Batches row requests while the user scrolls. */
 const debounceMs = 40
 
-export interface UsageSetup extends LiveViewOptions {
+export interface UsageStreamOptions extends LiveViewOptions {
   readonly feed: MetricsFeed
 }
 
 /** Streams usage for a table's visible rows. Requests and limits are watched once metrics are live. */
 export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']>, RowsUsage> {
-  readonly #setup: UsageSetup
+  readonly #options: UsageStreamOptions
   readonly #kind: 'pods' | 'nodes'
   readonly #namespaces: readonly string[]
   readonly #subscription: MetricsSubscription
@@ -29,12 +29,12 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
   #timer: Timer | null = null
   #isClosed = false
 
-  constructor(params: ParamsOf<Contract['usage.rows']>, setup: UsageSetup) {
-    this.#setup = setup
+  constructor(params: ParamsOf<Contract['usage.rows']>, options: UsageStreamOptions) {
+    this.#options = options
     this.#kind = params.kind
     this.#namespaces = params.namespaces
     this.#visibleKeys = params.rows
-    const { feed } = setup
+    const { feed } = options
     const targetNamespaces =
       params.kind === 'nodes' || params.namespaces.length === 0 ? [''] : params.namespaces
     const scopes = targetNamespaces.map(namespace => ({ kind: params.kind, namespace }))
@@ -50,7 +50,7 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
     this.#sentKeys = new Set(isReset ? unsentKeys : [...this.#sentKeys, ...unsentKeys])
     const rows: Record<string, RowUsage> = {}
     for (const key of unsentKeys) {
-      const row = this.#row(key)
+      const row = this.#buildRow(key)
       if (row !== null) rows[key] = row
     }
     return { metrics: this.#subscription.state(), isReset, rows }
@@ -76,15 +76,15 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
   }
 
   #scheduleNotify(): void {
-    this.#timer ??= this.#setup.clock.after(debounceMs, () => {
+    this.#timer ??= this.#options.clock.after(debounceMs, () => {
       this.#timer = null
-      this.#setup.notify()
+      this.#options.notify()
     })
   }
 
   #startWatches(): void {
     if (this.#pods.length > 0 || this.#nodes !== null) return
-    const { api, watches } = this.#setup
+    const { api, watches } = this.#options
     const onChange = (): void => this.#handleResourcesChange()
     const watchOptions = { api, watches, onChange }
     if (this.#kind === 'nodes') {
@@ -101,15 +101,15 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
   /** Resends rows, because their requests and limits can arrive after their metrics. */
   #handleResourcesChange(): void {
     if (this.#timer !== null || this.#needsFullUpdate) return
-    this.#timer = this.#setup.clock.after(500, () => {
+    this.#timer = this.#options.clock.after(500, () => {
       this.#timer = null
       this.#needsFullUpdate = true
-      this.#setup.notify()
+      this.#options.notify()
     })
   }
 
-  #row(key: string): RowUsage | null {
-    const { feed } = this.#setup
+  #buildRow(key: string): RowUsage | null {
+    const { feed } = this.#options
     const store = this.#kind === 'pods' ? feed.pods : feed.nodes
     const metrics = store.items.get(key)
     if (metrics === undefined) return null
@@ -125,7 +125,8 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
   #getResources(key: string): { readonly requests: CpuMemory; readonly limits: CpuMemory } {
     for (const store of this.#pods.flatMap(({ stores }) => stores)) {
       const resources = store.facts.get(key)
-      if (resources !== undefined) return { requests: resources.requests, limits: effectiveLimits(resources) }
+      if (resources !== undefined)
+        return { requests: resources.requests, limits: getEffectiveLimits(resources) }
     }
     for (const store of this.#nodes?.stores ?? []) {
       const resources = store.facts.get(key)
@@ -136,7 +137,7 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
 }
 
 /** A Pod has no effective limit unless every container has one. */
-function effectiveLimits({ limits, missing }: PodResources): CpuMemory {
+function getEffectiveLimits({ limits, missing }: PodResources): CpuMemory {
   return {
     cpu: missing.includes('cpu limit') ? null : limits.cpu,
     memory: missing.includes('memory limit') ? null : limits.memory,

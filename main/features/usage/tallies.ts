@@ -4,7 +4,7 @@ import { addCpuMemory, type CpuMemory, unsetCpuMemory } from './quantities.ts'
 import type { NodeResources, PodResources } from './resources.ts'
 
 /** Summed requests, limits and usage of a set of Pods. */
-export interface Tally {
+export interface UsageTotals {
   requests: CpuMemory
   limits: CpuMemory
   used: CpuMemory
@@ -13,7 +13,7 @@ export interface Tally {
   incomplete: number
 }
 
-export const emptyTally = (): Tally => ({
+export const createEmptyTotals = (): UsageTotals => ({
   requests: unsetCpuMemory,
   limits: unsetCpuMemory,
   used: unsetCpuMemory,
@@ -21,11 +21,15 @@ export const emptyTally = (): Tally => ({
   incomplete: 0,
 })
 
-export function addToTally(tally: Tally, pod: PodResources, history: MetricsHistory | undefined): void {
-  tally.requests = addCpuMemory(tally.requests, pod.requests)
-  tally.limits = addCpuMemory(tally.limits, pod.limits)
-  if (history !== undefined) tally.used = addCpuMemory(tally.used, history.latest)
-  tally.pods++
+export function addPodToTotals(
+  totals: UsageTotals,
+  pod: PodResources,
+  history: MetricsHistory | undefined,
+): void {
+  totals.requests = addCpuMemory(totals.requests, pod.requests)
+  totals.limits = addCpuMemory(totals.limits, pod.limits)
+  if (history !== undefined) totals.used = addCpuMemory(totals.used, history.latest)
+  totals.pods++
 }
 
 export function toUsageValues(used: CpuMemory, requests: CpuMemory, limits: CpuMemory): ComputeUsage {
@@ -46,12 +50,12 @@ export function toPodUsage(pod: PodResources, history: MetricsHistory | undefine
 /** If the Pod list is known, missing requests count as zero rather than unknown. */
 export function toNodeUsage(
   node: NodeResources,
-  tally: Tally | undefined,
+  podTotals: UsageTotals | undefined,
   history: MetricsHistory | undefined,
   pods: OverviewSource,
 ): NodeUsage {
   const { name, status, allocatable, capacity } = node
-  const totals = tally ?? emptyTally()
+  const totals = podTotals ?? createEmptyTotals()
   const zero = isListComplete(pods) ? { cpu: 0, memory: 0 } : unsetCpuMemory
   return {
     name,

@@ -11,7 +11,7 @@ import { resolvePendingOutcomes, settleDraft, toPendingRequests } from './drafts
 import { commitRebase, rebase } from './drafts/rebase.ts'
 import { planUndo } from './history/undo.ts'
 import { WriteHistory } from './history/writeHistory.ts'
-import { Plans, plannedChanges } from './plan/plans.ts'
+import { getPlannedChanges, Plans } from './plan/plans.ts'
 import { planRetry } from './runs/retry.ts'
 import { Runs } from './runs/runs.ts'
 import { formatFilesTitle, joinFilesForEditing, planFiles } from './text/files.ts'
@@ -35,10 +35,10 @@ export function createWrites(deps: WritesDependencies): Writes {
         const { id } = await planText(services, { ...params, text, draft: null, leave: [] }, signal)
         return plans.find(id)
       }),
-    getChanges: (plan, steps) => plannedChanges(plans.find(plan), steps),
+    getChanges: (plan, steps) => getPlannedChanges(plans.find(plan), steps),
     handlers: {
-      ...draftHandlers(services),
-      ...runHandlers(services),
+      ...createDraftHandlers(services),
+      ...createRunHandlers(services),
       'writes.plan': (params, signal) => planText({ deps, plans, drafts, worker }, params, signal),
       'writes.planPatch': (params, signal) => planPatch({ deps, plans }, params, signal),
       'writes.history': params => history.search(params),
@@ -72,7 +72,7 @@ interface Services {
   readonly worker: ManifestWorker
 }
 
-function draftHandlers({ deps, drafts, worker }: Services) {
+function createDraftHandlers({ deps, drafts, worker }: Services) {
   return {
     'writes.drafts': (_params, notify) => {
       void resolvePendingOutcomes(drafts, deps)
@@ -122,9 +122,9 @@ function draftHandlers({ deps, drafts, worker }: Services) {
   } satisfies Partial<HandlersOf<'writes'>>
 }
 
-function runHandlers({ deps: { settings }, plans, drafts, runs }: Services) {
+function createRunHandlers({ deps: { settings }, plans, drafts, runs }: Services) {
   return {
-    'writes.send': async ({ plan: id, typed, only }) => {
+    'writes.send': async ({ plan: id, typed: confirmationText, only: selectedSteps }) => {
       const { plan, draft, steps, retries } = plans.find(id)
       settings.refresh()
       if (plan.isReadOnly || settings.writeBlock !== null)
@@ -135,7 +135,7 @@ function runHandlers({ deps: { settings }, plans, drafts, runs }: Services) {
           message:
             settings.writeBlock ?? 'This context is read-only. Allow writes in Settings to apply changes.',
         })
-      if (plan.confirmation !== null && plan.confirmation.text !== typed)
+      if (plan.confirmation !== null && plan.confirmation.text !== confirmationText)
         throw appError('invalid', `To confirm, type “${plan.confirmation.text}” exactly.`, 'NotTyped')
       const confirmedPlan = {
         ...(draft === null ? {} : { draftText: drafts.find(draft).text }),
@@ -144,7 +144,7 @@ function runHandlers({ deps: { settings }, plans, drafts, runs }: Services) {
       if (retries !== undefined) runs.find(retries.id).markRetried(retries)
       // Persist first, so that after a crash the draft shows that it may have been applied.
       if (draft !== null) await drafts.markSent(draft, toPendingRequests(steps))
-      return { run: runs.start(confirmedPlan, only ?? null).id }
+      return { run: runs.start(confirmedPlan, selectedSteps ?? null).id }
     },
     'writes.runs': (_params, notify) => observeState(runs.summaries, notify),
     'writes.run': ({ id }, notify) => observeState(runs.find(id).state, notify),

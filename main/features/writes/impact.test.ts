@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest'
 import type { Impact } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { impactHandlers } from './impact.ts'
+import { createImpactHandlers } from './impact.ts'
 
 test('closes the open streams if a later predictor throws', () => {
   const close = vi.fn()
-  const handlers = impactHandlers(
+  const handlers = createImpactHandlers(
     { getChanges: () => ({ context: 'a' as ContextId, changes: [], unknown: [] }) },
     [
       () => ({ take: () => undefined, update: () => undefined, close }),
@@ -26,7 +26,7 @@ test.each<[Impact['state'][], Impact['state']]>([
   [['pending', 'done'], 'running'],
   [['none', 'done'], 'done'],
 ])('combines the states %j into %s', (states, expected) => {
-  const handlers = impactHandlers(
+  const handlers = createImpactHandlers(
     { getChanges: () => ({ context: 'a' as ContextId, changes: [], unknown: [] }) },
     states.map(state => () => ({
       take: () => ({ state, checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }),

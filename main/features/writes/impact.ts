@@ -4,12 +4,12 @@ import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { Writes } from './types.ts'
 
 /** Predicts one kind of impact. Returns null for changes that do not concern it. */
-type ImpactPredictor = (planned: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> | null
+type ImpactPredictor = (changes: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> | null
 
 const severityOrder: readonly ImpactEffect['severity'][] = ['danger', 'warning', 'unknown', 'info']
 
 /** Combines the predictions for a plan into one stream. */
-export function impactHandlers(
+export function createImpactHandlers(
   { getChanges }: Pick<Writes, 'getChanges'>,
   predictors: readonly ImpactPredictor[],
 ): HandlersOf<'impact'> {
@@ -22,13 +22,13 @@ export function impactHandlers(
 /** If a predictor throws, closes the streams that are already open. */
 function openAll(
   predictors: readonly ImpactPredictor[],
-  planned: PlannedChanges,
+  changes: PlannedChanges,
   notify: () => void,
 ): readonly OpenState<unknown, Impact>[] {
   const streams: OpenState<unknown, Impact>[] = []
   try {
     for (const predict of predictors) {
-      const stream = predict(planned, notify)
+      const stream = predict(changes, notify)
       if (stream !== null) streams.push(stream)
     }
     return streams
@@ -38,22 +38,22 @@ function openAll(
   }
 }
 
-function combineImpacts(all: readonly (Impact | undefined)[]): Impact {
-  const parts = all.filter(part => part !== undefined)
-  const states = new Set(all.map(part => part?.state ?? 'running'))
+function combineImpacts(impacts: readonly (Impact | undefined)[]): Impact {
+  const available = impacts.filter(impact => impact !== undefined)
+  const states = new Set(impacts.map(impact => impact?.state ?? 'running'))
   return {
-    state: overallState(states),
-    checked: parts.reduce((sum, { checked }) => sum + checked, 0),
-    total: parts.reduce((sum, { total }) => sum + total, 0),
-    effects: parts
+    state: getOverallState(states),
+    checked: available.reduce((sum, { checked }) => sum + checked, 0),
+    total: available.reduce((sum, { total }) => sum + total, 0),
+    effects: available
       .flatMap(({ effects }) => effects)
       .sort((a, b) => severityOrder.indexOf(a.severity) - severityOrder.indexOf(b.severity)),
-    gaps: [...new Set(parts.flatMap(({ gaps }) => gaps))],
-    assumptions: parts.flatMap(({ assumptions }) => assumptions),
+    gaps: [...new Set(available.flatMap(({ gaps }) => gaps))],
+    assumptions: available.flatMap(({ assumptions }) => assumptions),
   }
 }
 
-function overallState(states: ReadonlySet<Impact['state']>): Impact['state'] {
+function getOverallState(states: ReadonlySet<Impact['state']>): Impact['state'] {
   if (states.has('running')) return 'running'
   if (states.has('pending')) return states.has('done') ? 'running' : 'pending'
   return states.has('done') ? 'done' : 'none'

@@ -7,8 +7,10 @@ import type { PlannedChanges } from '#shared/policy/audit/types.ts'
  * The default fallback discovers readable namespaces later and may miss them.
  */
 export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges): Sources {
-  const changed = new Set(changes.flatMap(({ before, after }) => (before ?? after)?.metadata.namespace || []))
-  const namespaces = [...changed].slice(0, maxFallbackNamespaces)
+  const changedNamespaces = new Set(
+    changes.flatMap(({ before, after }) => (before ?? after)?.metadata.namespace || []),
+  )
+  const namespaces = [...changedNamespaces].slice(0, maxFallbackNamespaces)
   return {
     ...sources,
     readKind(group, kind, options = {}) {
@@ -19,15 +21,22 @@ export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges
         resource => resource.group === group && resource.kind === kind,
       )
       if (!info?.namespaced) return clusterWide
-      const parts = namespaces.map(namespace => sources.readKind(group, kind, { ...options, namespace }))
-      if (parts.some(({ state }) => state === 'loading')) return { state: 'loading' }
-      const known = [clusterWide, ...parts].filter(part => part.state === 'known')
-      if (known.length === 0) return clusterWide
-      const others = itemsOf(clusterWide).filter(
+      const namespaceResults = namespaces.map(namespace =>
+        sources.readKind(group, kind, { ...options, namespace }),
+      )
+      if (namespaceResults.some(({ state }) => state === 'loading')) return { state: 'loading' }
+      const loaded = [clusterWide, ...namespaceResults].filter(result => result.state === 'known')
+      if (loaded.length === 0) return clusterWide
+      const otherItems = itemsOf(clusterWide).filter(
         ({ metadata }) => !namespaces.includes(metadata.namespace ?? ''),
       )
-      const staleSince = known.find(part => part.staleSince !== null)?.staleSince ?? null
-      return { state: 'known', items: [...others, ...parts.flatMap(itemsOf)], staleSince, partial: listError }
+      const staleSince = loaded.find(result => result.staleSince !== null)?.staleSince ?? null
+      return {
+        state: 'known',
+        items: [...otherItems, ...namespaceResults.flatMap(itemsOf)],
+        staleSince,
+        partial: listError,
+      }
     },
   }
 }

@@ -50,7 +50,7 @@ export interface PlannedRequest {
   /** Steps in different stages never run concurrently. */
   readonly stage?: number
   /** Keeps the response in memory so that the UI can fetch it. */
-  readonly keepsResponse?: boolean
+  readonly keepResponse?: boolean
   /** `default` restores the state read just before the write. With `none`, `noUndoReason` explains why. */
   readonly undo?: 'none' | 'default'
   readonly noUndoReason?: string
@@ -86,7 +86,7 @@ export interface PlannedRequest {
 
 export interface PlanRequest {
   /** Also predict the admission of the workloads' Pods. */
-  readonly previewsPods?: boolean
+  readonly previewPods?: boolean
   readonly title: string
   readonly requests: readonly PlannedRequest[]
   readonly consequences?: readonly Consequence[]

@@ -26,11 +26,11 @@ function firstValue<Value>(stream: OpenState<never, Value>): Value {
 /** Returns one line per active item, starting with the work that is hardest to redo. */
 export function describeActiveWork(
   work: Work,
-  contextName: (context: ContextId) => string,
+  getContextName: (context: ContextId) => string,
 ): readonly string[] {
   const { runs, transfers, terminals, forwards } = activeWork(work)
   const formatLine = (text: string, context: ContextId): string =>
-    visibleText(`${excerpt(text, 120)} (${excerpt(contextName(context), 60)})`)
+    visibleText(`${excerpt(text, 120)} (${excerpt(getContextName(context), 60)})`)
   const lines = [
     ...runs.map(({ title, context }) => formatLine(`Change: ${title}`, context)),
     ...transfers.map(({ direction, source, namespace, pod, context }) =>

@@ -1,6 +1,6 @@
 import { clipboard } from 'electron'
 import { showMessage } from './dialogs.ts'
-import { cliSetupCommand } from './installedCli.ts'
+import { getCliSetupCommand } from './installedCli.ts'
 import type { MenuEntry } from './menu.ts'
 
 export const cliMenuEntry: MenuEntry = {
@@ -11,7 +11,7 @@ export const cliMenuEntry: MenuEntry = {
 }
 
 async function showCliSetup(): Promise<void> {
-  const command = cliSetupCommand(process)
+  const command = getCliSetupCommand(process)
   const button = await showMessage({
     type: 'info',
     message: 'Add the gatehouse command to your PATH',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { cliSetupCommand, forwardToCli } from './installedCli.ts'
+import { forwardToCli, getCliSetupCommand } from './installedCli.ts'
 
 it.each([
   [
@@ -11,7 +11,7 @@ it.each([
   ['linux', '/tmp/.mount_1', { APPIMAGE: '/opt/g.AppImage' }, "ln -s '/opt/g.AppImage' /usr/local/bin"],
   ['win32', "C:\\Users\\O'Neil\\resources", {}, "$dir = 'C:\\Users\\O''Neil\\resources\\cli\\bin';"],
 ] as const)('quotes the CLI path on %s', (platform, resourcesPath, env, expected) => {
-  expect(cliSetupCommand({ platform, resourcesPath, env })).toContain(expected)
+  expect(getCliSetupCommand({ platform, resourcesPath, env })).toContain(expected)
 })
 
 it.each([
@@ -23,7 +23,7 @@ it.each([
 })
 
 it('appends to the Windows PATH without expanding variables or adding duplicates', () => {
-  const command = cliSetupCommand({ platform: 'win32', resourcesPath: 'C:\\app', env: {} })
+  const command = getCliSetupCommand({ platform: 'win32', resourcesPath: 'C:\\app', env: {} })
   expect(command).toMatch(
     /DoNotExpandEnvironmentNames.*-notcontains \$dir\) \{ Set-ItemProperty .* -Type ExpandString \}/,
   )

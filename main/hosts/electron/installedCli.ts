@@ -24,13 +24,13 @@ export function forwardToCli(args: readonly string[], app: InstalledApp): number
   if (app.platform !== 'linux' || !args.some(arg => cliArguments.includes(arg))) return null
   // The AppImage launcher adds this switch where user namespaces are unavailable.
   const forwardedArgs = args.filter(arg => arg !== '--no-sandbox')
-  const { status, signal, error } = spawnSync(launcherPath(app), forwardedArgs, { stdio: 'inherit' })
+  const { status, signal, error } = spawnSync(getLauncherPath(app), forwardedArgs, { stdio: 'inherit' })
   if (error) console.error(`error: cannot start the Gatehouse CLI: ${error.message}. Reinstall Gatehouse.`)
   return signal === null ? (status ?? 1) : 128 + constants.signals[signal]
 }
 
 /** The shell command (PowerShell on Windows) that puts `gatehouse` on the PATH. */
-export function cliSetupCommand(app: InstalledApp): string {
+export function getCliSetupCommand(app: InstalledApp): string {
   if (app.platform === 'win32') {
     // PowerShell also ends a string at a typographic quote.
     const folder = win32.join(app.resourcesPath, 'cli/bin').replace(/['‘’‚‛]/g, '$&$&')
@@ -43,10 +43,10 @@ export function cliSetupCommand(app: InstalledApp): string {
       "[Environment]::SetEnvironmentVariable('GATEHOUSE_UNUSED', [NullString]::Value, 'User')",
     ].join('; ')
   }
-  const target = (app.env.APPIMAGE ?? launcherPath(app)).replaceAll("'", "'\\''")
+  const target = (app.env.APPIMAGE ?? getLauncherPath(app)).replaceAll("'", "'\\''")
   return `sudo mkdir -p /usr/local/bin && sudo ln -s '${target}' /usr/local/bin/gatehouse`
 }
 
-function launcherPath(app: InstalledApp): string {
+function getLauncherPath(app: InstalledApp): string {
   return posix.join(app.resourcesPath, 'cli/bin/gatehouse')
 }

@@ -78,17 +78,17 @@ export function buildApplicationMenu(
 ): readonly MenuEntry[] {
   const isMac = environment.platform === 'darwin'
   return [
-    ...(isMac ? [submenu(environment.productName, macApplication)] : []),
-    submenu('File', fileEntries(isMac)),
+    ...(isMac ? [submenu(environment.productName, macAppEntries)] : []),
+    submenu('File', buildFileMenu(isMac)),
     submenu('Edit', editEntries),
-    submenu('View', viewEntries(environment.isPackaged)),
-    submenu('Go', goEntries(isMac)),
+    submenu('View', buildViewMenu(environment.isPackaged)),
+    submenu('Go', buildGoMenu(isMac)),
     isMac ? macWindowMenu : submenu('Window', [role('minimize')]),
-    submenu('Help', helpEntries(isMac, extraHelp)),
+    submenu('Help', buildHelpMenu(isMac, extraHelp)),
   ]
 }
 
-const macApplication: readonly MenuEntry[] = [
+const macAppEntries: readonly MenuEntry[] = [
   role('about'),
   separator,
   settings,
@@ -109,7 +109,7 @@ const macWindowMenu: MenuEntry = {
   entries: [role('minimize'), role('zoom'), separator, role('front')],
 }
 
-function fileEntries(isMac: boolean): readonly MenuEntry[] {
+function buildFileMenu(isMac: boolean): readonly MenuEntry[] {
   return [
     newWindow,
     separator,
@@ -137,7 +137,7 @@ const editEntries: readonly MenuEntry[] = [
   role('selectAll'),
 ]
 
-function viewEntries(isPackaged: boolean): readonly MenuEntry[] {
+function buildViewMenu(isPackaged: boolean): readonly MenuEntry[] {
   return [
     command('palette', 'Command Palette…', { accelerator: 'CmdOrCtrl+K', isRendererShortcut: true }),
     separator,
@@ -161,7 +161,7 @@ function viewEntries(isPackaged: boolean): readonly MenuEntry[] {
   ]
 }
 
-function goEntries(isMac: boolean): readonly MenuEntry[] {
+function buildGoMenu(isMac: boolean): readonly MenuEntry[] {
   const shortcut = (mac: string, other: string): CommandOptions =>
     isMac ? { accelerator: mac } : { accelerator: other, isRendererShortcut: true }
   return [
@@ -173,7 +173,7 @@ function goEntries(isMac: boolean): readonly MenuEntry[] {
   ]
 }
 
-function helpEntries(isMac: boolean, extra: readonly MenuEntry[]): readonly MenuEntry[] {
+function buildHelpMenu(isMac: boolean, extra: readonly MenuEntry[]): readonly MenuEntry[] {
   return [
     command('shortcuts', 'Keyboard Shortcuts'),
     { type: 'logFolder', label: 'Show Log Folder' },

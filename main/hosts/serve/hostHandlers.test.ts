@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { isAppError } from '#shared/errors/index.ts'
-import { browserHostHandlers } from './hostHandlers.ts'
+import { createBrowserHostHandlers } from './hostHandlers.ts'
 
 const signal = new AbortController().signal
 
 it('emits a single empty list of host requests', async () => {
   let notified = 0
-  const handlers = browserHostHandlers({ trigger: () => undefined })
+  const handlers = createBrowserHostHandlers({ trigger: () => undefined })
   const state = handlers['host.requests']({}, () => {
     notified += 1
   })
@@ -17,7 +17,7 @@ it('emits a single empty list of host requests', async () => {
 })
 
 it('rejects the native file picker with an explanation', async () => {
-  const handlers = browserHostHandlers({ trigger: () => undefined })
+  const handlers = createBrowserHostHandlers({ trigger: () => undefined })
   const error = await handlers['host.pickPaths']({ title: 'x', mode: 'files' }, signal).catch(
     (caught: unknown) => caught,
   )
@@ -29,7 +29,7 @@ it('rejects the native file picker with an explanation', async () => {
 
 it('wakes the engine when the browser comes back online', async () => {
   let wakeCount = 0
-  const handlers = browserHostHandlers({
+  const handlers = createBrowserHostHandlers({
     trigger: () => {
       wakeCount += 1
     },

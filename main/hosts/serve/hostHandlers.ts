@@ -8,7 +8,7 @@ import { WindowIndexes } from './windowIndexes.ts'
  * Implements the `host.*` methods for a browser, which has no launch requests or native dialogs.
  * @param wake triggered when the browser comes back online, since it runs on the same machine
  */
-export function browserHostHandlers(wake: Pick<Throttled, 'trigger'>): HandlersOf<'host'> {
+export function createBrowserHostHandlers(wake: Pick<Throttled, 'trigger'>): HandlersOf<'host'> {
   const indexes = new WindowIndexes()
   const desktopOnly = async (): Promise<never> => {
     throw appError('invalid', 'This action is available only in the desktop app.')

@@ -6,8 +6,8 @@ export class WindowIndexes {
    */
   readonly #slots: { readonly page: string; connections: number }[] = []
 
-  claim(page: string): { readonly index: number; release(): void } {
-    const slot = this.#slots.find(candidate => candidate.page === page) ?? { page, connections: 0 }
+  claim(pageId: string): { readonly index: number; release(): void } {
+    const slot = this.#slots.find(candidate => candidate.page === pageId) ?? { page: pageId, connections: 0 }
     if (!this.#slots.includes(slot)) {
       const free = this.#slots.findIndex(({ connections }) => connections === 0)
       this.#slots[free < 0 ? this.#slots.length : free] = slot

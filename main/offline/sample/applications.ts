@@ -7,7 +7,7 @@ import { base64 } from './certificates.ts'
 import { days, hours, makeObject, toTimestamp } from './objects.ts'
 import { fraudWorkload } from './payments.ts'
 import { cartWorkload } from './shop.ts'
-import { makePodTemplate, rolloutTime, selectorOf, type WorkloadOptions } from './workloads.ts'
+import { getRolloutTime, makePodTemplate, selectorOf, type WorkloadOptions } from './workloads.ts'
 
 const repository = 'https://git.lanternfish.example/platform/apps.git'
 const commit = '9c41d7e0b25a8f36c1e4d09b7a52f8e3d6c0b1a4'
@@ -72,7 +72,7 @@ function addRelease(
   )
   for (const [index, tag] of tags.entries()) {
     const version = index + 1
-    const deployed = rolloutTime(builder, workload, index)
+    const deployed = getRolloutTime(builder, workload, index)
     const status = version === tags.length ? 'deployed' : 'superseded'
     const password = storePasswords[index] ?? ''
     const replicas = replicaCounts[index] ?? 1

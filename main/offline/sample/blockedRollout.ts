@@ -29,34 +29,40 @@ export function addBlockedRollout(
 ): void {
   const { age, labels, getError } = blocked
   const startedAt = builder.ago(age)
-  const next: WorkloadOptions = {
+  const updatedWorkload: WorkloadOptions = {
     ...workload,
     tags: [...workload.tags, blocked.tag],
     labels: { ...workload.labels, ...labels },
   }
-  const current = makeDeployment(builder, workload)
+  const deployment = makeDeployment(builder, workload)
   const index = workload.tags.length
-  const newSet = makeReplicaSet(builder, current, next, index, true)
-  const message = getError(podName(newSet, 0))
-  builder.add(withStalledRollout(current, next, { startedAt, message, replicaSetName: newSet.metadata.name }))
+  const newReplicaSet = makeReplicaSet(builder, deployment, updatedWorkload, index, true)
+  const message = getError(podName(newReplicaSet, 0))
+  builder.add(
+    withStalledRollout(deployment, updatedWorkload, {
+      startedAt,
+      message,
+      replicaSetName: newReplicaSet.metadata.name,
+    }),
+  )
   for (const [position] of workload.tags.entries()) {
     const isCurrent = position === index - 1
-    const set = makeReplicaSet(builder, current, workload, position, isCurrent)
-    builder.add(set)
+    const replicaSet = makeReplicaSet(builder, deployment, workload, position, isCurrent)
+    builder.add(replicaSet)
     for (let pod = 0; isCurrent && pod < workload.replicas; pod++)
-      builder.add(makeReplica(builder, set, workload, pod))
+      builder.add(makeReplica(builder, replicaSet, workload, pod))
   }
-  const blockedSet = {
-    ...newSet,
-    metadata: { ...newSet.metadata, creationTimestamp: toTimestamp(startedAt) },
-    spec: { ...(newSet.spec as object), replicas: 1 },
+  const blockedReplicaSet = {
+    ...newReplicaSet,
+    metadata: { ...newReplicaSet.metadata, creationTimestamp: toTimestamp(startedAt) },
+    spec: { ...(newReplicaSet.spec as object), replicas: 1 },
     status: {
       replicas: 0,
       observedGeneration: 1,
       conditions: [replicaFailureCondition(startedAt, message)],
     },
   }
-  builder.add(blockedSet, failedCreateEvent(blockedSet, message, startedAt, builder.now))
+  builder.add(blockedReplicaSet, makeFailedCreateEvent(blockedReplicaSet, message, startedAt, builder.now))
 }
 
 const replicaFailureCondition = (time: number, message: string): object => ({
@@ -67,7 +73,7 @@ const replicaFailureCondition = (time: number, message: string): object => ({
   message,
 })
 
-interface Update {
+interface StalledRollout {
   readonly startedAt: number
   readonly message: string
   /** The name of the blocked ReplicaSet. */
@@ -75,12 +81,12 @@ interface Update {
 }
 
 function withStalledRollout(
-  current: KubeObject,
-  next: WorkloadOptions,
-  { startedAt, message, replicaSetName }: Update,
+  deployment: KubeObject,
+  updatedWorkload: WorkloadOptions,
+  { startedAt, message, replicaSetName }: StalledRollout,
 ): KubeObject {
-  const { metadata, spec, status } = current
-  const revision = { 'deployment.kubernetes.io/revision': String(next.tags.length) }
+  const { metadata, spec, status } = deployment
+  const revision = { 'deployment.kubernetes.io/revision': String(updatedWorkload.tags.length) }
   const condition = (type: string, isTrue: boolean, reason: string, text: string): object => ({
     type,
     status: isTrue ? 'True' : 'False',
@@ -91,9 +97,9 @@ function withStalledRollout(
   })
   const generation = (metadata.generation ?? 1) + 1
   return {
-    ...current,
+    ...deployment,
     metadata: { ...metadata, generation, annotations: { ...metadata.annotations, ...revision } },
-    spec: { ...(spec as object), template: makePodTemplate(next) },
+    spec: { ...(spec as object), template: makePodTemplate(updatedWorkload) },
     status: {
       ...(status as object),
       observedGeneration: generation,
@@ -113,9 +119,14 @@ function withStalledRollout(
   }
 }
 
-function failedCreateEvent(set: KubeObject, message: string, startedAt: number, now: number): KubeObject {
+function makeFailedCreateEvent(
+  replicaSet: KubeObject,
+  message: string,
+  startedAt: number,
+  now: number,
+): KubeObject {
   return makeEvent({
-    involvedObject: set,
+    involvedObject: replicaSet,
     type: 'Warning',
     reason: 'FailedCreate',
     message: `Error creating: ${message}`,

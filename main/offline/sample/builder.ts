@@ -74,12 +74,12 @@ export class SampleBuilder {
   }
 }
 
-export function nodeAddress(node: string): string {
+export function getNodeIp(node: string): string {
   return `10.20.0.${11 + nodeNames.indexOf(node as (typeof nodeNames)[number])}`
 }
 
 /** Returns a deterministic cluster IP for a Service. */
-export function clusterAddress(namespace: string, name: string): string {
+export function getClusterIp(namespace: string, name: string): string {
   const suffix = stableSuffix(2, 'service', namespace, name)
   return `10.96.${suffix.charCodeAt(0) + 20}.${suffix.charCodeAt(1) + 60}`
 }

@@ -65,7 +65,7 @@ export interface CertificateRequest {
   readonly dnsNames?: readonly string[]
 }
 
-function extensions({ name, issuer, dnsNames = [] }: CertificateRequest): Buffer {
+function encodeExtensions({ name, issuer, dnsNames = [] }: CertificateRequest): Buffer {
   const entries =
     name === issuer
       ? [
@@ -94,18 +94,18 @@ export function createCertificate(request: CertificateRequest): string {
     sequence(encodeTime(notBefore), encodeTime(notAfter)),
     distinguishedName(name),
     publicKey,
-    extensions(request),
+    encodeExtensions(request),
   )
   const signature = sign(null, content, derivePrivateKey(issuer))
-  return pem('CERTIFICATE', sequence(content, ed25519, bits(signature)))
+  return toPem('CERTIFICATE', sequence(content, ed25519, bits(signature)))
 }
 
 /** Returns the PEM-encoded private key for `createCertificate({ name })`. */
-export function privateKey(name: string): string {
+export function getPrivateKeyPem(name: string): string {
   return String(derivePrivateKey(name).export({ format: 'pem', type: 'pkcs8' }))
 }
 
-function pem(label: string, der: Buffer): string {
+function toPem(label: string, der: Buffer): string {
   const lines = der.toString('base64').match(/.{1,64}/g) ?? []
   return `-----BEGIN ${label}-----\n${lines.join('\n')}\n-----END ${label}-----\n`
 }

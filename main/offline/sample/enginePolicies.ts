@@ -30,7 +30,7 @@ export function addEnginePolicies(builder: SampleBuilder): void {
     return object
   }
   // These objects are older than the policies. The Deployments are scaled to zero.
-  const deployment = (name: string, image: string): KubeObject =>
+  const addLabsDeployment = (name: string, image: string): KubeObject =>
     addDeployment(builder, {
       namespace: 'labs',
       team: 'labs',
@@ -41,18 +41,18 @@ export function addEnginePolicies(builder: SampleBuilder): void {
       replicas: 0,
       container: { name },
     })
-  const notebook = deployment('notebook', notebookImage)
-  const report = deployment('old-report', `${registry}/labs/old-report`)
+  const notebook = addLabsDeployment('notebook', notebookImage)
+  const oldReport = addLabsDeployment('old-report', `${registry}/labs/old-report`)
   const datasets = makeObject('ConfigMap', 'labs', 'datasets', builder.ago(60 * days), {
     data: { orders: 's3://labs/orders' },
   })
   builder.apply(datasets, { time: builder.ago(60 * days) })
   addKyvernoPolicies(add, toTimestamp(created))
   addGatekeeperPolicies(add, toTimestamp(builder.ago(minutes)))
-  const owner = { policy: 'require-owner', source: 'KyvernoValidatingPolicy' }
-  addReport(builder, notebook, { ...owner, result: 'fail', message: engineMessages.owner })
-  addReport(builder, report, {
-    ...owner,
+  const ownerPolicy = { policy: 'require-owner', source: 'KyvernoValidatingPolicy' }
+  addReport(builder, notebook, { ...ownerPolicy, result: 'fail', message: engineMessages.owner })
+  addReport(builder, oldReport, {
+    ...ownerPolicy,
     result: 'skip',
     message: 'rule is skipped due to policy exception: labs/old-report',
   })
@@ -66,14 +66,14 @@ export function addEnginePolicies(builder: SampleBuilder): void {
 }
 
 function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
-  const ready = (type: string): readonly object[] => [
+  const makeReadyConditions = (type: string): readonly object[] => [
     { type, status: 'True', reason: 'Succeeded', message: 'Ready', lastTransitionTime },
   ]
   const status = {
-    conditionStatus: { ready: true, conditions: ready('WebhookConfigured') },
+    conditionStatus: { ready: true, conditions: makeReadyConditions('WebhookConfigured') },
     generated: false,
   }
-  const matching = (group: string, resource: string): object => ({
+  const makeMatchConstraints = (group: string, resource: string): object => ({
     namespaceSelector: labsSelector,
     resourceRules: [{ apiGroups: [group], apiVersions: ['v1'], operations, resources: [resource] }],
   })
@@ -81,7 +81,7 @@ function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
     spec: {
       validationActions: ['Deny'],
       autogen: { podControllers: { controllers: ['deployments'] } },
-      matchConstraints: matching('', 'pods'),
+      matchConstraints: makeMatchConstraints('', 'pods'),
       validations: [
         {
           expression: "has(object.metadata.labels) && 'owner' in object.metadata.labels",
@@ -97,7 +97,7 @@ function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
       matchConditions: [{ name: 'old-report', expression: "object.metadata.name.startsWith('old-report')" }],
     },
   })
-  addGeneratedMutation(add, matching('apps', 'deployments'), status)
+  addGeneratedMutation(add, makeMatchConstraints('apps', 'deployments'), status)
   add('ClusterPolicy', '', 'require-data-class', {
     spec: {
       rules: [
@@ -112,7 +112,7 @@ function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
         },
       ],
     },
-    status: { conditions: ready('Ready') },
+    status: { conditions: makeReadyConditions('Ready') },
   })
 }
 
@@ -146,7 +146,7 @@ violation[{"msg": msg}] {
 function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
   const target = 'admission.k8s.gatekeeper.sh'
   const pod = { id: 'gatekeeper', observedGeneration: 1 }
-  const template = (kind: SampleKindName, parameter: string, code: object): void => {
+  const addTemplate = (kind: SampleKindName, parameter: string, code: object): void => {
     const openAPIV3Schema = { type: 'object', properties: { [parameter]: { type: 'string' } } }
     add('ConstraintTemplate', '', kind.toLowerCase(), {
       spec: {
@@ -156,7 +156,7 @@ function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
       status: { created: true, byPod: [pod] },
     })
   }
-  const constraint = (
+  const addConstraint = (
     kind: SampleKindName,
     name: string,
     spec: { readonly enforcementAction: string; readonly parameters: object },
@@ -191,17 +191,17 @@ function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
       messageExpression: "'The annotation ' + variables.params.key + ' is required.'",
     },
   ]
-  template('RequiredAnnotation', 'key', {
+  addTemplate('RequiredAnnotation', 'key', {
     code: [{ engine: 'K8sNativeValidation', source: { validations } }],
   })
-  constraint(
+  addConstraint(
     'RequiredAnnotation',
     'labs-expiry',
     { enforcementAction: 'deny', parameters: { key: 'expires' } },
     { notebook: engineMessages.expires, 'old-report': engineMessages.expires },
   )
-  template('AllowedRegistry', 'prefix', { rego: registryRego })
-  constraint(
+  addTemplate('AllowedRegistry', 'prefix', { rego: registryRego })
+  addConstraint(
     'AllowedRegistry',
     'labs-registry',
     { enforcementAction: 'warn', parameters: { prefix: `${registry}/` } },
@@ -217,12 +217,12 @@ function addReport(
 ): void {
   const { apiVersion, kind, metadata } = subject
   const { name, namespace = '', uid = '' } = metadata
-  const scanned = builder.ago(20 * minutes)
+  const scannedAt = builder.ago(20 * minutes)
   const report = makeObject('PolicyReport', namespace, uid, builder.ago(30 * days), {
     labels: { 'app.kubernetes.io/managed-by': 'kyverno' },
     scope: { apiVersion, kind, namespace, name, uid },
-    results: [{ ...result, scored: true, timestamp: { seconds: scanned / 1000, nanos: 0 } }],
+    results: [{ ...result, scored: true, timestamp: { seconds: scannedAt / 1000, nanos: 0 } }],
     summary: { pass: 0, fail: 0, warn: 0, error: 0, skip: 0, [result.result ?? '']: 1 },
   })
-  builder.apply(report, { manager: 'reports-controller', time: scanned })
+  builder.apply(report, { manager: 'reports-controller', time: scannedAt })
 }

@@ -3,8 +3,11 @@ import { days, makeObject, toTimestamp } from './objects.ts'
 
 const group = (name: string) => ({ kind: 'Group', group: { name } })
 const user = (name: string) => ({ kind: 'User', user: { name } })
-const accounts = (namespace: string) => ({ kind: 'ServiceAccount', serviceAccount: { namespace, name: '*' } })
-const everyone = [group('system:authenticated'), group('system:unauthenticated')]
+const serviceAccounts = (namespace: string) => ({
+  kind: 'ServiceAccount',
+  serviceAccount: { namespace, name: '*' },
+})
+const allUsers = [group('system:authenticated'), group('system:unauthenticated')]
 
 const resources = (verbs: readonly string[], apiGroup: string, resource: string) => ({
   resourceRules: [
@@ -14,9 +17,9 @@ const resources = (verbs: readonly string[], apiGroup: string, resource: string)
 const urls = (verb: string, ...nonResourceURLs: readonly string[]) => ({
   nonResourceRules: [{ verbs: [verb], nonResourceURLs }],
 })
-const everything = { ...resources(['*'], '*', '*'), ...urls('*', '*') }
+const allRequests = { ...resources(['*'], '*', '*'), ...urls('*', '*') }
 
-const limited = (nominalConcurrencyShares: number, lendablePercent: number, queues: number) => ({
+const makeLimitedLevel = (nominalConcurrencyShares: number, lendablePercent: number, queues: number) => ({
   type: 'Limited',
   limited: {
     nominalConcurrencyShares,
@@ -28,32 +31,44 @@ const limited = (nominalConcurrencyShares: number, lendablePercent: number, queu
   },
 })
 
-const levels = {
+const priorityLevels = {
   exempt: { type: 'Exempt', exempt: { nominalConcurrencyShares: 0, lendablePercent: 0 } },
-  'control-plane': limited(60, 25, 64),
-  'admission-backends': limited(30, 0, 16),
-  workloads: limited(80, 75, 128),
-  'bulk-reads': limited(5, 0, 0),
-  interactive: limited(20, 50, 64),
-  'catch-all': limited(5, 0, 0),
+  'control-plane': makeLimitedLevel(60, 25, 64),
+  'admission-backends': makeLimitedLevel(30, 0, 16),
+  workloads: makeLimitedLevel(80, 75, 128),
+  'bulk-reads': makeLimitedLevel(5, 0, 0),
+  interactive: makeLimitedLevel(20, 50, 64),
+  'catch-all': makeLimitedLevel(5, 0, 0),
 }
 
-const components = [
+const controlPlaneSubjects = [
   group('system:nodes'),
   user('system:kube-scheduler'),
   user('system:kube-controller-manager'),
 ]
 
 /** Name, precedence, priority level, subjects and requests. */
-const schemas: readonly (readonly [string, number, keyof typeof levels, readonly object[], object])[] = [
-  ['exempt', 1, 'exempt', [group('system:masters')], everything],
-  ['health-checks', 10, 'exempt', everyone, urls('get', '/healthz', '/livez', '/readyz')],
-  ['control-plane', 400, 'control-plane', [...components, accounts('kube-system')], everything],
-  ['admission-backends', 1500, 'admission-backends', [accounts('platform')], everything],
+const flowSchemas: readonly (readonly [
+  string,
+  number,
+  keyof typeof priorityLevels,
+  readonly object[],
+  object,
+])[] = [
+  ['exempt', 1, 'exempt', [group('system:masters')], allRequests],
+  ['health-checks', 10, 'exempt', allUsers, urls('get', '/healthz', '/livez', '/readyz')],
+  [
+    'control-plane',
+    400,
+    'control-plane',
+    [...controlPlaneSubjects, serviceAccounts('kube-system')],
+    allRequests,
+  ],
+  ['admission-backends', 1500, 'admission-backends', [serviceAccounts('platform')], allRequests],
   ['event-lists', 7000, 'bulk-reads', [group('system:serviceaccounts')], resources(['list'], '', 'events')],
-  ['workloads', 8000, 'workloads', [group('system:serviceaccounts')], everything],
-  ['interactive', 9500, 'interactive', [group('system:authenticated')], everything],
-  ['catch-all', 10_000, 'catch-all', everyone, everything],
+  ['workloads', 8000, 'workloads', [group('system:serviceaccounts')], allRequests],
+  ['interactive', 9500, 'interactive', [group('system:authenticated')], allRequests],
+  ['catch-all', 10_000, 'catch-all', allUsers, allRequests],
 ]
 
 /** FlowSchemas and priority levels. Every cluster has `exempt` and `catch-all`. */
@@ -63,9 +78,9 @@ export function addFlowControl(builder: SampleBuilder): void {
     const manager = ['exempt', 'catch-all'].includes(name) ? 'kube-apiserver' : 'argocd-controller'
     builder.apply(makeObject(kind, '', name, created, { generation: 1, ...content }), { manager })
   }
-  for (const [name, spec] of Object.entries(levels))
+  for (const [name, spec] of Object.entries(priorityLevels))
     add('PriorityLevelConfiguration', name, { spec, status: {} })
-  for (const [name, matchingPrecedence, level, subjects, requests] of schemas)
+  for (const [name, matchingPrecedence, level, subjects, requests] of flowSchemas)
     add('FlowSchema', name, {
       spec: {
         matchingPrecedence,

@@ -1,4 +1,4 @@
-import { nodeAddress, nodeNames, type SampleBuilder } from './builder.ts'
+import { getNodeIp, nodeNames, type SampleBuilder } from './builder.ts'
 import { withManagedFields } from './managedFields.ts'
 import { addService } from './networking.ts'
 import { days, hours, makeObject, minutes, toTimestamp } from './objects.ts'
@@ -16,7 +16,7 @@ export function addFoundation(builder: SampleBuilder): void {
 }
 
 function addNamespaces(builder: SampleBuilder): void {
-  const teams: readonly (readonly [string, string, string])[] = [
+  const namespaces: readonly (readonly [string, string, string])[] = [
     ['default', '', ''],
     ['kube-system', '', ''],
     ['kube-public', '', ''],
@@ -26,13 +26,13 @@ function addNamespaces(builder: SampleBuilder): void {
     ['shop', 'shop', 'restricted'],
     ['payments', 'payments', 'restricted'],
   ]
-  for (const [name, team, level] of teams) {
+  for (const [name, team, podSecurityLevel] of namespaces) {
     const created = builder.ago((team === '' ? 412 : 398) * days)
     const labels = {
       'kubernetes.io/metadata.name': name,
       ...(team === ''
         ? {}
-        : { team, environment: 'production', 'pod-security.kubernetes.io/enforce': level }),
+        : { team, environment: 'production', 'pod-security.kubernetes.io/enforce': podSecurityLevel }),
     }
     const object = makeObject('Namespace', '', name, created, {
       labels,
@@ -41,8 +41,8 @@ function addNamespaces(builder: SampleBuilder): void {
       status: { phase: 'Active' },
     })
     builder.apply(object, { manager: team === '' ? 'kube-apiserver' : 'argocd-controller' })
-    const account = makeObject('ServiceAccount', name, 'default', created + 1000)
-    builder.add(account)
+    const serviceAccount = makeObject('ServiceAccount', name, 'default', created + 1000)
+    builder.add(serviceAccount)
   }
   const quota = {
     hard: { pods: '60', 'requests.cpu': '12', 'requests.memory': '24Gi', 'limits.memory': '48Gi' },
@@ -55,7 +55,7 @@ function addNamespaces(builder: SampleBuilder): void {
   builder.apply(object, { controller: 'kube-controller-manager', statusTime: builder.ago(3 * hours) })
 }
 
-function nodeConditions(builder: SampleBuilder, created: number): readonly object[] {
+function makeNodeConditions(builder: SampleBuilder, created: number): readonly object[] {
   const condition = (type: string, status: string, reason: string, message: string): object => ({
     type,
     status,
@@ -83,12 +83,12 @@ function addNode(builder: SampleBuilder, name: string): void {
   const capacity = { cpu: '8', memory: '32780Mi', pods: '110', 'ephemeral-storage': '203056560Ki' }
   const status = {
     addresses: [
-      { type: 'InternalIP', address: nodeAddress(name) },
+      { type: 'InternalIP', address: getNodeIp(name) },
       { type: 'Hostname', address: name },
     ],
     capacity,
     allocatable: { ...capacity, cpu: '7800m', memory: '31200Mi' },
-    conditions: nodeConditions(builder, created),
+    conditions: makeNodeConditions(builder, created),
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
     nodeInfo: {
       architecture: 'amd64',
@@ -124,11 +124,16 @@ function addNode(builder: SampleBuilder, name: string): void {
     status,
   })
   builder.apply(node, { manager: 'kubelet', controller: 'kubelet', statusTime: builder.ago(2 * minutes) })
-  builder.add(nodeLease(builder.now, node.metadata.name, created, node.metadata.uid ?? ''))
+  builder.add(makeNodeLease(builder.now, node.metadata.name, created, node.metadata.uid ?? ''))
 }
 
 /** Creates a node's heartbeat Lease, renewed at `now`. */
-function nodeLease(now: number, name: string, created: number, uid: string): ReturnType<typeof makeObject> {
+function makeNodeLease(
+  now: number,
+  name: string,
+  created: number,
+  uid: string,
+): ReturnType<typeof makeObject> {
   const lease = makeObject('Lease', 'kube-node-lease', name, created, {
     spec: {
       holderIdentity: name,

@@ -2,11 +2,11 @@ import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { integer } from '#main/offline/simulator/tables/index.ts'
 import { at, isPodReady, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { nodeNames } from './builder.ts'
-import { backOffEvent, startedEvent } from './incidents.ts'
+import { makeBackOffEvent, makeStartedEvent } from './incidents.ts'
 import { getStoredResource, kinds } from './kinds.ts'
 import { minutes, toTimestamp } from './objects.ts'
 import { fraudWorkload } from './payments.ts'
-import { containerStatus } from './pods.ts'
+import { makeContainerStatus } from './pods.ts'
 import { makeContainer } from './workloads.ts'
 
 const toMicroTime = (now: number): string => new Date(now).toISOString().replace('Z', '000Z')
@@ -42,13 +42,18 @@ export function recordCrash(store: SnapshotStore, now: number): void {
     if (previousRestarts === 0) continue
     const restarts = previousRestarts + 1
     const container = makeContainer(fraudWorkload)
-    const status = containerStatus(pod, container, { type: 'crashLooping', restarts, lastRestartAge: 0 }, now)
+    const status = makeContainerStatus(
+      pod,
+      container,
+      { type: 'crashLooping', restarts, lastRestartAge: 0 },
+      now,
+    )
     const crashed = store.put(
       kinds.Pod,
       touchManager(mergeFields(pod, 'status', { containerStatuses: [status] }), 'kubelet', now),
     )
-    upsertEvent(store, event => backOffEvent(crashed, event.first, now, event.count + 2), now)
-    upsertEvent(store, event => startedEvent(crashed, event.first, now, event.count + 1), now)
+    upsertEvent(store, event => makeBackOffEvent(crashed, event.first, now, event.count + 2), now)
+    upsertEvent(store, event => makeStartedEvent(crashed, event.first, now, event.count + 1), now)
   }
 }
 

@@ -3,7 +3,7 @@ import type { SampleBuilder } from './builder.ts'
 import { makeEvent } from './events.ts'
 import { hours, minutes } from './objects.ts'
 
-function fromKubelet(pod: KubeObject, container: string) {
+function getKubeletEventFields(pod: KubeObject, container: string) {
   const host = textAt(pod, 'spec', 'nodeName')
   return { involvedObject: pod, component: 'kubelet', host, fieldPath: `spec.containers{${container}}` }
 }
@@ -13,13 +13,13 @@ export function addIncidents(builder: SampleBuilder): void {
   const { now } = builder
   for (const pod of builder.pods('payments', { 'app.kubernetes.io/name': 'fraud-check' })) {
     builder.add(
-      backOffEvent(pod, now - hours, now - 3 * minutes, 41),
-      startedEvent(pod, now - hours, now - 3 * minutes, 17),
+      makeBackOffEvent(pod, now - hours, now - 3 * minutes, 41),
+      makeStartedEvent(pod, now - hours, now - 3 * minutes, 17),
     )
   }
   for (const pod of builder.pods('platform', { 'app.kubernetes.io/name': 'image-verifier' })) {
     const message = 'Error: ImagePullBackOff'
-    const event = { ...fromKubelet(pod, 'image-verifier'), reason: 'Failed', message, count: 218 }
+    const event = { ...getKubeletEventFields(pod, 'image-verifier'), reason: 'Failed', message, count: 218 }
     builder.add(
       makeEvent({ ...event, type: 'Warning', firstSeen: now - 55 * minutes, lastSeen: now - 4 * minutes }),
     )
@@ -58,7 +58,7 @@ export function addIncidents(builder: SampleBuilder): void {
     )
 }
 
-export function backOffEvent(
+export function makeBackOffEvent(
   pod: KubeObject,
   firstSeen: number,
   lastSeen: number,
@@ -66,16 +66,16 @@ export function backOffEvent(
 ): KubeObject {
   const { name, namespace = '', uid = '' } = pod.metadata
   const message = `Back-off restarting failed container fraud-check in pod ${name}_${namespace}(${uid})`
-  const source = fromKubelet(pod, 'fraud-check')
+  const source = getKubeletEventFields(pod, 'fraud-check')
   return makeEvent({ ...source, type: 'Warning', reason: 'BackOff', message, firstSeen, lastSeen, count })
 }
 
-export function startedEvent(
+export function makeStartedEvent(
   pod: KubeObject,
   firstSeen: number,
   lastSeen: number,
   count: number,
 ): KubeObject {
-  const source = fromKubelet(pod, 'fraud-check')
+  const source = getKubeletEventFields(pod, 'fraud-check')
   return makeEvent({ ...source, reason: 'Started', message: 'Container started', firstSeen, lastSeen, count })
 }

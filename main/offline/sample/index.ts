@@ -6,5 +6,5 @@
 export { startSampleActivity } from './activity.ts'
 export { createSampleStore, sampleObjects } from './build.ts'
 export { metricsKinds, updateMetrics } from './metrics.ts'
-export { samplePodLogs } from './podLogs.ts'
+export { createSamplePodLogs } from './podLogs.ts'
 export { sampleWebhooks } from './webhookResponses.ts'

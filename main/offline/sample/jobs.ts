@@ -1,7 +1,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { days, makeObject, minutes, toTimestamp } from './objects.ts'
-import { type ContainerOptions, makePod, podName, podSpec } from './pods.ts'
+import { type ContainerOptions, makePod, makePodSpec, podName } from './pods.ts'
 import { appLabels, makeContainer, type WorkloadOptions } from './workloads.ts'
 
 export interface CronJobOptions extends Omit<WorkloadOptions, 'replicas'> {
@@ -17,7 +17,7 @@ export function addCronJob(builder: SampleBuilder, options: CronJobOptions): Kub
   const container = makeContainer({ ...options, replicas: 1 })
   const podTemplate = {
     metadata: { labels: appLabels(options) },
-    spec: podSpec(container, { restartPolicy: 'OnFailure', ...options.spec }),
+    spec: makePodSpec(container, { restartPolicy: 'OnFailure', ...options.spec }),
   }
   const created = builder.ago(age)
   const spec = {

@@ -35,7 +35,7 @@ const systemUsage: Usage = { cpu: 0.21, memory: 780 * 2 ** 20 }
  */
 export function updateMetrics(store: SnapshotStore, now: number): void {
   const byNode = new Map<string, Usage>()
-  const measured = new Set<string>()
+  const runningPodKeys = new Set<string>()
   for (const pod of store.collection(kinds.Pod).list()) {
     if (text(at(pod, 'status', 'phase')) !== 'Running') continue
     const { namespace = '', name, labels } = pod.metadata
@@ -43,9 +43,9 @@ export function updateMetrics(store: SnapshotStore, now: number): void {
       name: text(at(container, 'name')),
       usage: simulateUsage(`${namespace}/${name}/${text(at(container, 'name'))}`, container, now),
     }))
-    measured.add(`${namespace}/${name}`)
+    runningPodKeys.add(`${namespace}/${name}`)
     store.put(podMetrics, {
-      ...commonFields('PodMetrics', namespace, name, labels, now),
+      ...makeCommonFields('PodMetrics', namespace, name, labels, now),
       containers: containers.map(({ name: containerName, usage }) => ({
         name: containerName,
         usage: formatUsage(usage),
@@ -61,16 +61,16 @@ export function updateMetrics(store: SnapshotStore, now: number): void {
     const { name, labels } = node.metadata
     const usage = byNode.get(name) ?? systemUsage
     store.put(nodeMetrics, {
-      ...commonFields('NodeMetrics', '', name, labels, now),
+      ...makeCommonFields('NodeMetrics', '', name, labels, now),
       usage: formatUsage(usage),
     })
   }
   for (const { metadata } of store.collection(podMetrics).list())
-    if (!measured.has(`${metadata.namespace}/${metadata.name}`))
+    if (!runningPodKeys.has(`${metadata.namespace}/${metadata.name}`))
       store.remove(podMetrics, metadata.namespace ?? '', metadata.name)
 }
 
-function commonFields(
+function makeCommonFields(
   kind: string,
   namespace: string,
   name: string,
@@ -100,18 +100,21 @@ const formatUsage = ({ cpu, memory }: Usage) => ({
 
 /** Models usage as a fraction of the request, plus two sine waves and some noise. */
 function simulateUsage(key: string, container: unknown, now: number): Usage {
-  const [share = 0, phase = 0, noise = 0, fill = 0] = createHash('sha256').update(key).digest()
-  const requested = (name: string, fallback: number): number =>
+  const [loadByte = 0, phaseByte = 0, noiseByte = 0, memoryByte = 0] = createHash('sha256')
+    .update(key)
+    .digest()
+  const getRequest = (name: string, fallback: number): number =>
     quantityNumber(text(at(container, 'resources', 'requests', name))) ?? fallback
-  const wave = (period: number): number => Math.sin((now / period + phase / 256) * 2 * Math.PI)
-  const tick =
+  const wave = (period: number): number => Math.sin((now / period + phaseByte / 256) * 2 * Math.PI)
+  const jitterByte =
     createHash('sha256')
       .update(`${key}${Math.floor(now / 15_000)}`)
       .digest()[0] ?? 0
-  const baseLoad = 0.25 + (share / 256) * 0.75
+  const baseLoad = 0.25 + (loadByte / 256) * 0.75
   const cpu =
-    baseLoad * (1 + 0.25 * wave(11 * minutes) + 0.12 * wave(2.5 * minutes)) + (tick / 256) * (noise / 1500)
+    baseLoad * (1 + 0.25 * wave(11 * minutes) + 0.12 * wave(2.5 * minutes)) +
+    (jitterByte / 256) * (noiseByte / 1500)
   // Skewed so that about one container in twenty is close to its request.
-  const memory = 0.3 + (fill / 256) ** 3 * 0.68 + 0.03 * wave(17 * minutes)
-  return { cpu: cpu * requested('cpu', 0.05), memory: memory * requested('memory', 64 * 2 ** 20) }
+  const memory = 0.3 + (memoryByte / 256) ** 3 * 0.68 + 0.03 * wave(17 * minutes)
+  return { cpu: cpu * getRequest('cpu', 0.05), memory: memory * getRequest('memory', 64 * 2 ** 20) }
 }

@@ -2,7 +2,7 @@ import type { Fields } from '#shared/kube/index.ts'
 import { registry, type SampleBuilder } from './builder.ts'
 import { withManagedFields } from './managedFields.ts'
 import { days, makeObject, requirement } from './objects.ts'
-import { matchConstraints, matchResources, pods } from './validatingPolicies.ts'
+import { matchConstraints, matchResources, podRule } from './validatingPolicies.ts'
 
 type PolicySpec = Fields & { readonly binding: Fields }
 
@@ -26,7 +26,7 @@ function addPolicy(
   )
 }
 
-const podCreation = matchConstraints({ ...pods, operations: ['CREATE'] })
+const podCreation = matchConstraints({ ...podRule, operations: ['CREATE'] })
 
 /** Mutating policies of both patch types. */
 export function addMutatingPolicies(builder: SampleBuilder): void {

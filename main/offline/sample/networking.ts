@@ -1,5 +1,5 @@
 import { isPodReady, type KubeObject } from '#shared/kube/index.ts'
-import { clusterAddress, domain, type SampleBuilder } from './builder.ts'
+import { domain, getClusterIp, type SampleBuilder } from './builder.ts'
 import { withManagedFields } from './managedFields.ts'
 import { makeObject, stableSuffix } from './objects.ts'
 import { selectorOf, type WorkloadOptions } from './workloads.ts'
@@ -23,7 +23,7 @@ export function addService(
   const { port, targetPort = port, portName = 'http', isHeadless = false, loadBalancer } = options
   const selector = options.selector ?? selectorOf({ name })
   const created = builder.ago(age)
-  const address = isHeadless ? 'None' : clusterAddress(namespace, name)
+  const address = isHeadless ? 'None' : getClusterIp(namespace, name)
   const partOf = builder.pods(namespace, selector)[0]?.metadata.labels?.['app.kubernetes.io/part-of']
   const labels = { ...selector, ...(partOf && { 'app.kubernetes.io/part-of': partOf }) }
   const spec = {

@@ -1,5 +1,5 @@
 import { registry, type SampleBuilder } from './builder.ts'
-import { base64, type CertificateRequest, createCertificate, privateKey } from './certificates.ts'
+import { base64, type CertificateRequest, createCertificate, getPrivateKeyPem } from './certificates.ts'
 import { addService } from './networking.ts'
 import { days, hours, makeObject } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
@@ -19,14 +19,14 @@ const webhookPort = { port: 443, targetPort: 9443, portName: 'https' }
 
 type CaName = keyof typeof webhookCas
 
-function caRequest(builder: SampleBuilder, name: CaName): CertificateRequest {
+function makeCaRequest(builder: SampleBuilder, name: CaName): CertificateRequest {
   const { issuer, age, daysLeft } = webhookCas[name]
   return { name: issuer, issuer, notBefore: builder.ago(age * days), notAfter: builder.now + daysLeft * days }
 }
 
 /** Returns the CA certificate encoded for a `caBundle` field. */
 export function caBundle(builder: SampleBuilder, name: CaName): string {
-  return base64(createCertificate(caRequest(builder, name)))
+  return base64(createCertificate(makeCaRequest(builder, name)))
 }
 
 function addServingSecret(builder: SampleBuilder, backend: WorkloadOptions, caName: CaName): void {
@@ -46,7 +46,7 @@ function addServingSecret(builder: SampleBuilder, backend: WorkloadOptions, caNa
     data: {
       'ca.crt': caBundle(builder, caName),
       'tls.crt': base64(createCertificate(request)),
-      'tls.key': base64(privateKey(dnsName)),
+      'tls.key': base64(getPrivateKeyPem(dnsName)),
     },
   })
   builder.apply(secret, { manager: 'cert-manager-certificates-issuing', time: notBefore })
@@ -60,7 +60,7 @@ export function addPlatform(builder: SampleBuilder): void {
   const certManager = { namespace: 'cert-manager', name: 'cert-manager-webhook' }
   addWebhookBackend(builder, { ...certManager, tags: ['1.19.1'], age: 357 * days }, 'certManager')
   addBrokenBackend(builder)
-  addDecoy(builder)
+  addSameNameService(builder)
   addDaemonSet(builder, {
     namespace,
     team,
@@ -112,7 +112,7 @@ function addBrokenBackend(builder: SampleBuilder): void {
  * A webhook references the missing Service payments/ledger-guard. This adds an unrelated Service with the
  * same name in another namespace.
  */
-function addDecoy(builder: SampleBuilder): void {
+function addSameNameService(builder: SampleBuilder): void {
   const selector = selectorOf({ name: 'policy-guard' })
   addService(builder, { namespace, name: 'ledger-guard', age: 30 * days }, { ...webhookPort, selector })
 }

@@ -11,7 +11,7 @@ interface Line {
 }
 
 /** One run of a container, from start to exit. */
-interface Run {
+interface ContainerRun {
   readonly seed: string
   readonly start: number
   /** Null while the container is running. */
@@ -26,7 +26,7 @@ const maxEntries = 5000
  * Generates logs for the sample Pods. Output depends only on the Pod and the time, so repeated requests
  * return the same lines.
  */
-export function samplePodLogs(clock: Clock): PodLogs {
+export function createSamplePodLogs(clock: Clock): PodLogs {
   return { read: request => readSample(request, clock) }
 }
 
@@ -35,20 +35,20 @@ async function* readSample(request: LogRequest, clock: Clock): AsyncGenerator<st
   const run = getRun(pod, container, isPrevious)
   const profile = getLogProfile(container)
   let until = clock.now()
-  const lines = linesBetween(pod, profile, run, request.since ?? 0, until)
+  const lines = getLinesBetween(pod, profile, run, request.since ?? 0, until)
   const tail = tailLines === null ? lines : lines.slice(Math.max(0, lines.length - tailLines))
   yield tail.map(line => formatLine(line, request.timestamps)).join('')
   while (follow && run.end === null && !signal.aborted) {
     await pause(clock, profile.intervalMs / 2, signal)
     const now = clock.now()
     // The previous range excluded `until`, so include it now.
-    const newLines = linesBetween(pod, profile, run, until, now).filter(({ time }) => time >= until)
+    const newLines = getLinesBetween(pod, profile, run, until, now).filter(({ time }) => time >= until)
     until = now
     if (newLines.length > 0) yield newLines.map(line => formatLine(line, request.timestamps)).join('')
   }
 }
 
-function getRun(pod: KubeObject, container: string, isPrevious: boolean): Run {
+function getRun(pod: KubeObject, container: string, isPrevious: boolean): ContainerRun {
   const status = containerStatusOf(pod, container)
   const state = isMapping(status.state) ? status.state : {}
   const last = isMapping(status.lastState) ? status.lastState.terminated : undefined
@@ -62,10 +62,10 @@ function getRun(pod: KubeObject, container: string, isPrevious: boolean): Run {
 }
 
 /** Returns the lines in the time range [from, until). */
-function linesBetween(
+function getLinesBetween(
   pod: KubeObject,
   profile: LogProfile,
-  run: Run,
+  run: ContainerRun,
   from: number,
   until: number,
 ): readonly Line[] {
@@ -91,7 +91,7 @@ function generateLines(
   slot: string,
   time: number,
   pod: KubeObject,
-  { seed }: Run,
+  { seed }: ContainerRun,
 ): Line[] {
   const random = createRandom(`${seed}/${slot}`)
   return generate({ random, now: time, pod: pod.metadata.name }).map((text, index) => ({
@@ -101,8 +101,8 @@ function generateLines(
 }
 
 /** RFC 3339 with nanoseconds, as containerd writes it. */
-function formatLine({ time, text }: Line, hasTimes: boolean): string {
-  if (!hasTimes) return `${text}\n`
+function formatLine({ time, text }: Line, includeTimestamp: boolean): string {
+  if (!includeTimestamp) return `${text}\n`
   const nanoseconds = String(Math.floor(createRandom(`${time}${text}`)() * 1_000_000)).padStart(6, '0')
   return `${new Date(time).toISOString().slice(0, -1)}${nanoseconds}Z ${text}\n`
 }

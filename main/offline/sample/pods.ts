@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { nodeAddress, type SampleBuilder } from './builder.ts'
+import { getNodeIp, type SampleBuilder } from './builder.ts'
 import { withManagers } from './managedFields.ts'
 import { makeObject, minutes, ownerReference, stableSuffix, toTimestamp } from './objects.ts'
 
@@ -38,7 +38,7 @@ export interface PodOptions {
   readonly node?: string
 }
 
-export function podSpec(
+export function makePodSpec(
   container: ContainerOptions,
   overrides: Readonly<Record<string, unknown>> = {},
 ): Record<string, unknown> {
@@ -93,7 +93,7 @@ export function podSpec(
 const containerId = (...parts: readonly string[]): string =>
   `containerd://${createHash('sha256').update(parts.join('|')).digest('hex')}`
 
-function terminated(
+function makeTerminatedState(
   container: ContainerOptions,
   exitCode: number,
   finished: number,
@@ -111,7 +111,7 @@ function terminated(
   }
 }
 
-export function containerStatus(
+export function makeContainerStatus(
   pod: KubeObject,
   container: ContainerOptions,
   state: PodState,
@@ -124,7 +124,7 @@ export function containerStatus(
     image: container.image,
     imageID: `${container.image.split(':')[0]}@sha256:${createHash('sha256').update(container.image).digest('hex')}`,
   }
-  const status = (current: object, restartCount = 0, lastState = {}): object => {
+  const makeStatus = (current: object, restartCount = 0, lastState = {}): object => {
     const isRunning = state.type === 'running'
     return { ...common, ready: isRunning, started: isRunning, restartCount, state: current, lastState }
   }
@@ -134,33 +134,33 @@ export function containerStatus(
       const last =
         restarts === 0
           ? {}
-          : terminated(container, 137, now - lastRestartAge, 40 * minutes, `${uid}${restarts}`)
+          : makeTerminatedState(container, 137, now - lastRestartAge, 40 * minutes, `${uid}${restarts}`)
       const running = {
         startedAt: toTimestamp(restarts === 0 ? created + 4000 : now - lastRestartAge + 1000),
       }
-      return { ...status({ running }, restarts, last), containerID: containerId(uid, String(restarts)) }
+      return { ...makeStatus({ running }, restarts, last), containerID: containerId(uid, String(restarts)) }
     }
     case 'crashLooping': {
       const { restarts, lastRestartAge } = state
       const message = `back-off 5m0s restarting failed container=${container.name} pod=${name}_${namespace}(${uid})`
       const waiting = { reason: 'CrashLoopBackOff', message }
-      const last = terminated(container, 1, now - lastRestartAge, 2000, `${uid}${restarts}`)
-      return { ...status({ waiting }, restarts, last), containerID: containerId(uid, String(restarts)) }
+      const last = makeTerminatedState(container, 1, now - lastRestartAge, 2000, `${uid}${restarts}`)
+      return { ...makeStatus({ waiting }, restarts, last), containerID: containerId(uid, String(restarts)) }
     }
     case 'imagePullBackOff': {
       const message = `Back-off pulling image "${container.image}": ErrImagePull: failed to pull and unpack image "${container.image}": not found`
-      return { ...status({ waiting: { reason: 'ImagePullBackOff', message } }), imageID: '' }
+      return { ...makeStatus({ waiting: { reason: 'ImagePullBackOff', message } }), imageID: '' }
     }
     case 'pending':
-      return { ...status({ waiting: { reason: state.reason } }), imageID: '' }
+      return { ...makeStatus({ waiting: { reason: state.reason } }), imageID: '' }
     case 'completed': {
-      const completed = terminated(container, 0, created + state.durationMs, state.durationMs, uid)
-      return { ...status(completed), containerID: containerId(uid) }
+      const completed = makeTerminatedState(container, 0, created + state.durationMs, state.durationMs, uid)
+      return { ...makeStatus(completed), containerID: containerId(uid) }
     }
   }
 }
 
-export function podConditions(
+export function makePodConditions(
   created: number,
   isReady: boolean,
   readySince: number,
@@ -181,7 +181,13 @@ export function podConditions(
   ]
 }
 
-function podStatus(pod: KubeObject, options: PodOptions, node: string, address: string, now: number): object {
+function makePodStatus(
+  pod: KubeObject,
+  options: PodOptions,
+  node: string,
+  podIp: string,
+  now: number,
+): object {
   const { state = running, container, created } = options
   const isReady = state.type === 'running'
   const readySince =
@@ -197,18 +203,18 @@ function podStatus(pod: KubeObject, options: PodOptions, node: string, address: 
   }
   return {
     phase: phases[state.type],
-    conditions: podConditions(
+    conditions: makePodConditions(
       created,
       isReady,
       readySince,
       state.type === 'completed' ? 'PodCompleted' : undefined,
     ),
-    hostIP: nodeAddress(node),
-    hostIPs: [{ ip: nodeAddress(node) }],
-    podIP: address,
-    podIPs: [{ ip: address }],
+    hostIP: getNodeIp(node),
+    hostIPs: [{ ip: getNodeIp(node) }],
+    podIP: podIp,
+    podIPs: [{ ip: podIp }],
     startTime: toTimestamp(created),
-    containerStatuses: [containerStatus(pod, container, state, now)],
+    containerStatuses: [makeContainerStatus(pod, container, state, now)],
     qosClass: 'Burstable',
   }
 }
@@ -217,7 +223,7 @@ function podStatus(pod: KubeObject, options: PodOptions, node: string, address: 
 export function makePod(builder: SampleBuilder, options: PodOptions): KubeObject {
   const { name, created, owner, labels, spec, state = running } = options
   const node = options.node ?? builder.allocateNode()
-  const address = spec.hostNetwork === true ? nodeAddress(node) : builder.allocatePodIp(node)
+  const podIp = spec.hostNetwork === true ? getNodeIp(node) : builder.allocatePodIp(node)
   const base = makeObject('Pod', owner.metadata.namespace ?? '', name, created, {
     labels,
     owner,
@@ -228,7 +234,7 @@ export function makePod(builder: SampleBuilder, options: PodOptions): KubeObject
     ...base,
     metadata: { ...base.metadata, generateName: name.slice(0, name.lastIndexOf('-') + 1) },
   }
-  const status = podStatus(pod, options, node, address, builder.now)
+  const status = makePodStatus(pod, options, node, podIp, builder.now)
   const statusUpdatedAt = state.type === 'crashLooping' ? builder.now - state.lastRestartAge : created + 8000
   return withManagers({ ...pod, status }, [
     {

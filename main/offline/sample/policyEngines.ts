@@ -8,7 +8,7 @@ import { kinds, type SampleKindName } from './kinds.ts'
 import { withManagedFields } from './managedFields.ts'
 import { days, makeObject } from './objects.ts'
 import { addWebhookBackend, caBundle } from './platform.ts'
-import { rule, service, webhook } from './webhooks.ts'
+import { makeClientConfig, makeWebhook, rule } from './webhooks.ts'
 
 const namespace = 'policy-engines'
 
@@ -48,10 +48,10 @@ export function addPolicyEngines(builder: SampleBuilder): void {
       hasOtherFields: kind === 'PolicyReport',
     })
   }
-  const backend = (name: string, tag: string, args: readonly string[]): void =>
+  const addBackend = (name: string, tag: string, args: readonly string[]): void =>
     addWebhookBackend(builder, { namespace, name, tags: [tag], age: 80 * days }, 'guard', args)
-  backend('kyverno', '1.19.1', ['--enablePolicyException=true'])
-  backend('gatekeeper', '3.23.1', ['--default-create-vap-for-templates=false'])
+  addBackend('kyverno', '1.19.1', ['--enablePolicyException=true'])
+  addBackend('gatekeeper', '3.23.1', ['--default-create-vap-for-templates=false'])
   const settings = [
     makeObject('ConfigMap', namespace, 'kyverno', created, {
       data: {
@@ -68,26 +68,37 @@ export function addPolicyEngines(builder: SampleBuilder): void {
 }
 
 function addEngineWebhooks(builder: SampleBuilder, created: number): void {
-  const writes = ['CREATE', 'UPDATE']
-  const deployments = rule(['apps'], ['deployments'], writes)
-  const hook = (name: string, path: string, rules: readonly object[], overrides: object = {}): object => {
+  const writeOperations = ['CREATE', 'UPDATE']
+  const deployments = rule(['apps'], ['deployments'], writeOperations)
+  const makeEngineWebhook = (
+    name: string,
+    path: string,
+    rules: readonly object[],
+    overrides: object = {},
+  ): object => {
     const backend = name.includes('kyverno') ? 'kyverno' : 'gatekeeper'
-    const client = service(namespace, backend, path, caBundle(builder, 'guard'))
+    const clientConfig = makeClientConfig(namespace, backend, path, caBundle(builder, 'guard'))
     return {
-      ...webhook(name, client, rules, { namespaceSelector: labsSelector, timeoutSeconds: 3, ...overrides }),
+      ...makeWebhook(name, clientConfig, rules, {
+        namespaceSelector: labsSelector,
+        timeoutSeconds: 3,
+        ...overrides,
+      }),
       name,
     }
   }
   const add = (kind: SampleKindName, name: string, manager: string, webhooks: readonly object[]): void =>
     builder.apply(makeObject(kind, '', name, created, { generation: 1, webhooks }), { manager })
   add('ValidatingWebhookConfiguration', 'kyverno-resource-validating-webhook-cfg', 'kyverno', [
-    hook('validate.kyverno.svc-fail', '/validate/fail', [rule([''], ['configmaps'], writes)]),
-    hook('vpol.validate.kyverno.svc-fail', '/vpol/require-owner', [
-      rule([''], ['pods', 'pods/ephemeralcontainers'], writes),
+    makeEngineWebhook('validate.kyverno.svc-fail', '/validate/fail', [
+      rule([''], ['configmaps'], writeOperations),
+    ]),
+    makeEngineWebhook('vpol.validate.kyverno.svc-fail', '/vpol/require-owner', [
+      rule([''], ['pods', 'pods/ephemeralcontainers'], writeOperations),
       deployments,
     ]),
   ])
   add('ValidatingWebhookConfiguration', 'gatekeeper-validating-webhook-configuration', 'argocd-controller', [
-    hook('validation.gatekeeper.sh', '/v1/admit', [deployments], { failurePolicy: 'Ignore' }),
+    makeEngineWebhook('validation.gatekeeper.sh', '/v1/admit', [deployments], { failurePolicy: 'Ignore' }),
   ])
 }

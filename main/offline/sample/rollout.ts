@@ -8,7 +8,7 @@ import { makeEndpointSlice } from './networking.ts'
 import { annotate, toTimestamp } from './objects.ts'
 import { webWorkload } from './shop.ts'
 import {
-  deploymentStatus,
+  makeDeploymentStatus,
   makePodTemplate,
   makeReplica,
   makeReplicaSet,
@@ -118,7 +118,7 @@ export class RollingUpdate {
     const deployment = this.#deployment()
     if (deployment === null) return
     const created = Date.parse(deployment.metadata.creationTimestamp ?? '')
-    const status = deploymentStatus(deployment, replicas, replicas, created, now)
+    const status = makeDeploymentStatus(deployment, replicas, replicas, created, now)
     this.#store.put(kinds.Deployment, touchManager({ ...deployment, status }, 'kube-controller-manager', now))
   }
 

@@ -1,6 +1,6 @@
 import { addBlockedRollout } from './blockedRollout.ts'
 import { registry, type SampleBuilder } from './builder.ts'
-import { base64, createCertificate, privateKey } from './certificates.ts'
+import { base64, createCertificate, getPrivateKeyPem } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
 import { addIngress, addService } from './networking.ts'
 import { days, hours, lastRuns, makeObject, minutes, toTimestamp } from './objects.ts'
@@ -55,7 +55,10 @@ function addWeb(builder: SampleBuilder): void {
   const secret = makeObject('Secret', namespace, 'web-tls', builder.ago(webWorkload.age), {
     type: 'kubernetes.io/tls',
     annotations: { 'cert-manager.io/certificate-name': 'web-tls' },
-    data: { 'tls.crt': base64(createCertificate(request)), 'tls.key': base64(privateKey(request.name)) },
+    data: {
+      'tls.crt': base64(createCertificate(request)),
+      'tls.key': base64(getPrivateKeyPem(request.name)),
+    },
   })
   builder.apply(secret, { manager: 'cert-manager-certificates-issuing', time: notBefore })
 }

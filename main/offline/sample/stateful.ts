@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { nodeNames, type SampleBuilder } from './builder.ts'
 import { makeObject, minutes } from './objects.ts'
-import { makePod, podName, podSpec } from './pods.ts'
+import { makePod, makePodSpec, podName } from './pods.ts'
 import {
   appLabels,
+  countReadyReplicas,
+  getRolloutTime,
   makeContainer,
   makePodTemplate,
-  readyCount,
-  rolloutTime,
   selectorOf,
   templateHash,
   type WorkloadOptions,
@@ -20,7 +20,7 @@ function addRevisions(builder: SampleBuilder, owner: KubeObject, options: Worklo
   let hash = ''
   for (const [index, tag] of tags.entries()) {
     hash = templateHash(namespace, name, tag)
-    const created = rolloutTime(builder, options, index)
+    const created = getRolloutTime(builder, options, index)
     const labels = { ...appLabels(options), 'controller.kubernetes.io/hash': hash }
     const content = { spec: { template: { $patch: 'replace', ...makePodTemplate(options, tag) } } }
     const object = makeObject('ControllerRevision', namespace, `${name}-${hash}`, created, {
@@ -67,7 +67,7 @@ export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptio
   }
   const base = makeObject('StatefulSet', namespace, name, created, { labels, generation: tags.length, spec })
   const hash = addRevisions(builder, base, options)
-  const ready = readyCount(options)
+  const ready = countReadyReplicas(options)
   const revision = `${name}-${hash}`
   const status = {
     observedGeneration: tags.length,
@@ -102,9 +102,9 @@ function addStatefulReplica(
     'controller-revision-hash': `${name}-${hash}`,
     'statefulset.kubernetes.io/pod-name': pod,
   }
-  const created = rolloutTime(builder, options, tags.length - 1) + (options.replicas - index) * minutes
+  const created = getRolloutTime(builder, options, tags.length - 1) + (options.replicas - index) * minutes
   const spec = {
-    ...podSpec(container, options.spec),
+    ...makePodSpec(container, options.spec),
     hostname: pod,
     subdomain: name,
     volumes: [{ name: 'data', persistentVolumeClaim: { claimName: claim } }],
@@ -187,8 +187,8 @@ export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptio
       'pod-template-generation': String(tags.length),
     }
     const container = makeContainer(workload)
-    const podCreated = rolloutTime(builder, workload, tags.length - 1) + index * minutes
-    const spec = podSpec(container, options.spec)
+    const podCreated = getRolloutTime(builder, workload, tags.length - 1) + index * minutes
+    const spec = makePodSpec(container, options.spec)
     const name = podName(base, index)
     builder.add(makePod(builder, { name, created: podCreated, owner: base, labels, spec, container, node }))
   }

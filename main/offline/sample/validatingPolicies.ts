@@ -4,14 +4,14 @@ import { days, makeObject, requirement } from './objects.ts'
 type Content = Readonly<Record<string, unknown>>
 
 const writes = ['CREATE', 'UPDATE']
-export const pods = {
+export const podRule = {
   apiGroups: [''],
   apiVersions: ['v1'],
   operations: writes,
   resources: ['pods'],
   scope: '*',
 }
-const deployments = { ...pods, apiGroups: ['apps'], resources: ['deployments'] }
+const deploymentRule = { ...podRule, apiGroups: ['apps'], resources: ['deployments'] }
 
 export function matchConstraints(...resourceRules: readonly object[]): object {
   return { resourceRules, ...matchResources({}) }
@@ -56,10 +56,10 @@ const matchTeam = (team: string): object => matchResources({ matchLabels: { team
 /** Adds working validating policies and one example of each misconfiguration. */
 export function addValidatingPolicies(builder: SampleBuilder): void {
   addReplicaLimits(builder)
-  addOwnership(builder)
+  addTeamLabelPolicy(builder)
   addResourceChecks(builder)
-  addLatestTag(builder)
-  addImageOrigins(builder)
+  addLatestTagPolicy(builder)
+  addRegistryPolicy(builder)
   addDeployWindow(builder)
   addIngressHosts(builder)
   addUnboundAndDangling(builder)
@@ -73,7 +73,7 @@ function addReplicaLimits(builder: SampleBuilder): void {
     generation: 4,
     spec: {
       paramKind: { apiVersion: 'policy.lanternfish.example/v1', kind: 'ReplicaLimit' },
-      matchConstraints: matchConstraints(deployments),
+      matchConstraints: matchConstraints(deploymentRule),
       matchConditions: [
         {
           name: 'not-exempt',
@@ -112,15 +112,15 @@ function addReplicaLimits(builder: SampleBuilder): void {
 }
 
 /** A valid policy without parameters that skips system namespaces. */
-function addOwnership(builder: SampleBuilder): void {
+function addTeamLabelPolicy(builder: SampleBuilder): void {
   addPolicy(builder, {
     name: 'workloads-name-their-team',
     age: 180,
     spec: {
       failurePolicy: 'Ignore',
       matchConstraints: {
-        ...matchConstraints({ ...deployments, resources: ['deployments', 'statefulsets', 'daemonsets'] }),
-        excludeResourceRules: [{ ...deployments, resources: ['deployments'], resourceNames: ['coredns'] }],
+        ...matchConstraints({ ...deploymentRule, resources: ['deployments', 'statefulsets', 'daemonsets'] }),
+        excludeResourceRules: [{ ...deploymentRule, resources: ['deployments'], resourceNames: ['coredns'] }],
       },
       validations: [
         {
@@ -146,27 +146,27 @@ function undefinedFieldError(field: string, expression: string, column: number):
 
 /** A policy with type-check warnings for its current generation. */
 function addResourceChecks(builder: SampleBuilder): void {
-  const memory =
+  const memoryExpression =
     'object.spec.template.spec.containers.all(c, has(c.resources) && has(c.resources.limits) && "memory" in c.resources.limits)'
-  const replicas = 'object.spec.replica <= 20'
+  const replicasExpression = 'object.spec.replica <= 20'
   // These warnings come from a real API server. It cannot type-check maps of quantities, so it also reports
   // the valid `limits` field.
   const prefix = 'apps/v1, Kind=Deployment: '
-  const limits = `${prefix}${undefinedFieldError('limits', memory, 68)}${undefinedFieldError('limits', memory, 115)}`
-  const replica = `${prefix}${undefinedFieldError('replica', replicas, 12)}`
+  const limitsWarning = `${prefix}${undefinedFieldError('limits', memoryExpression, 68)}${undefinedFieldError('limits', memoryExpression, 115)}`
+  const replicaWarning = `${prefix}${undefinedFieldError('replica', replicasExpression, 12)}`
   addPolicy(builder, {
     name: 'resource-hygiene',
     age: 25,
     generation: 2,
     spec: {
-      matchConstraints: matchConstraints(deployments),
+      matchConstraints: matchConstraints(deploymentRule),
       validations: [
         {
-          expression: memory,
+          expression: memoryExpression,
           message: 'every container needs a memory limit',
         },
         {
-          expression: replicas,
+          expression: replicasExpression,
           message: 'more than 20 replicas requires a capacity review',
         },
       ],
@@ -175,8 +175,8 @@ function addResourceChecks(builder: SampleBuilder): void {
       observedGeneration: 2,
       typeChecking: {
         expressionWarnings: [
-          { fieldRef: 'spec.validations[0].expression', warning: limits },
-          { fieldRef: 'spec.validations[1].expression', warning: replica },
+          { fieldRef: 'spec.validations[0].expression', warning: limitsWarning },
+          { fieldRef: 'spec.validations[1].expression', warning: replicaWarning },
         ],
       },
     },
@@ -189,15 +189,15 @@ function addResourceChecks(builder: SampleBuilder): void {
 }
 
 /** A policy with a stale warning from an earlier generation. */
-function addLatestTag(builder: SampleBuilder): void {
-  const mistyped = `object.spec.container.all(c, !c.image.endsWith(':latest'))`
-  const warning = `/v1, Kind=Pod: ${undefinedFieldError('container', mistyped, 12)}`
+function addLatestTagPolicy(builder: SampleBuilder): void {
+  const invalidExpression = `object.spec.container.all(c, !c.image.endsWith(':latest'))`
+  const warning = `/v1, Kind=Pod: ${undefinedFieldError('container', invalidExpression, 12)}`
   addPolicy(builder, {
     name: 'no-latest-tag',
     age: 48,
     generation: 3,
     spec: {
-      matchConstraints: matchConstraints(pods),
+      matchConstraints: matchConstraints(podRule),
       validations: [
         {
           expression: `object.spec.containers.all(c, !c.image.endsWith(':latest') && c.image.contains(':'))`,
@@ -214,16 +214,16 @@ function addLatestTag(builder: SampleBuilder): void {
 }
 
 /** A policy with a typo and `failurePolicy: Ignore`, so it never denies anything. */
-function addImageOrigins(builder: SampleBuilder): void {
-  const mistyped = `object.spec.template.spec.container.all(c, c.image.startsWith('registry.lanternfish.example/'))`
-  const warning = `apps/v1, Kind=Deployment: ${undefinedFieldError('container', mistyped, 26)}`
+function addRegistryPolicy(builder: SampleBuilder): void {
+  const invalidExpression = `object.spec.template.spec.container.all(c, c.image.startsWith('registry.lanternfish.example/'))`
+  const warning = `apps/v1, Kind=Deployment: ${undefinedFieldError('container', invalidExpression, 26)}`
   addPolicy(builder, {
     name: 'images-from-our-registry',
     age: 31,
     spec: {
       failurePolicy: 'Ignore',
-      matchConstraints: matchConstraints(deployments),
-      validations: [{ expression: mistyped, message: 'images must come from the company registry' }],
+      matchConstraints: matchConstraints(deploymentRule),
+      validations: [{ expression: invalidExpression, message: 'images must come from the company registry' }],
     },
     status: {
       observedGeneration: 1,
@@ -244,7 +244,7 @@ function addDeployWindow(builder: SampleBuilder): void {
     age: 70,
     spec: {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
-      matchConstraints: matchConstraints({ ...deployments, operations: ['UPDATE'] }),
+      matchConstraints: matchConstraints({ ...deploymentRule, operations: ['UPDATE'] }),
       validations: [
         {
           expression: `params.data.frozen != 'true'`,
@@ -279,7 +279,7 @@ function addIngressHosts(builder: SampleBuilder): void {
     spec: {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
       matchConstraints: matchConstraints({
-        ...pods,
+        ...podRule,
         apiGroups: ['networking.k8s.io'],
         resources: ['ingresses'],
       }),
@@ -307,7 +307,7 @@ function addUnboundAndDangling(builder: SampleBuilder): void {
     name: 'no-host-network',
     age: 12,
     spec: {
-      matchConstraints: matchConstraints(pods),
+      matchConstraints: matchConstraints(podRule),
       validations: [
         {
           expression: '!has(object.spec.hostNetwork) || object.spec.hostNetwork == false',

@@ -9,7 +9,7 @@ type Webhook = Readonly<Record<string, unknown>> & { readonly name: string; read
 const suffix = 'lanternfish.example'
 
 /** Includes the API server's defaults, so that the webhook looks like a stored one. */
-export function webhook(
+export function makeWebhook(
   name: string,
   clientConfig: object,
   rules: readonly object[],
@@ -30,7 +30,7 @@ export function webhook(
   }
 }
 
-export const service = (namespace: string, name: string, path: string, bundle?: string): object => ({
+export const makeClientConfig = (namespace: string, name: string, path: string, bundle?: string): object => ({
   service: { namespace, name, path, port: 443 },
   ...(bundle === undefined ? {} : { caBundle: bundle }),
 })
@@ -49,7 +49,7 @@ export const rule = (
 })
 
 const writes = ['CREATE', 'UPDATE']
-const outsideSystem = requirement('kubernetes.io/metadata.name', 'NotIn', ['kube-system', 'platform'])
+const nonSystemSelector = requirement('kubernetes.io/metadata.name', 'NotIn', ['kube-system', 'platform'])
 
 /** Adds healthy webhooks and one example of each common misconfiguration. */
 export function addWebhooks(builder: SampleBuilder): void {
@@ -69,23 +69,29 @@ export function addWebhooks(builder: SampleBuilder): void {
     })
     builder.add(withFieldManagers(object, webhooks, created, builder.ago(Math.min(age, 20) * days)))
   }
-  add('Validating', 'policy-guard', 260, policyGuard(builder))
-  add('Validating', 'image-signatures', 40, imageSignatures(builder))
-  add('Validating', 'ledger-guard', 160, ledgerGuard(builder))
-  add('Validating', 'tenant-quota', 377, tenantQuota(builder))
-  add('Validating', 'compliance-audit', 90, complianceAudit())
-  const injected = {
+  add('Validating', 'policy-guard', 260, makePolicyGuardWebhooks(builder))
+  add('Validating', 'image-signatures', 40, makeSignatureWebhooks(builder))
+  add('Validating', 'ledger-guard', 160, makeLedgerWebhooks(builder))
+  add('Validating', 'tenant-quota', 377, makeQuotaWebhooks(builder))
+  add('Validating', 'compliance-audit', 90, makeAuditWebhooks())
+  const caInjectionFields = {
     annotations: { 'cert-manager.io/inject-ca-from-secret': 'cert-manager/cert-manager-webhook-tls' },
   }
-  add('Validating', 'cert-manager-webhook', 357, certManager(builder, 'validate'), injected)
+  add(
+    'Validating',
+    'cert-manager-webhook',
+    357,
+    makeCertManagerWebhooks(builder, 'validate'),
+    caInjectionFields,
+  )
   add(
     'Mutating',
     'cert-manager-webhook',
     357,
-    certManager(builder, 'mutate').map(hook => ({ ...hook, reinvocationPolicy: 'Never' })),
-    injected,
+    makeCertManagerWebhooks(builder, 'mutate').map(hook => ({ ...hook, reinvocationPolicy: 'Never' })),
+    caInjectionFields,
   )
-  add('Mutating', 'sidecar-injector', 200, sidecarInjector(builder))
+  add('Mutating', 'sidecar-injector', 200, makeSidecarWebhooks(builder))
 }
 
 /** Adds managedFields in which Argo CD owns the configuration and cert-manager owns each `caBundle`. */
@@ -119,16 +125,16 @@ function withFieldManagers(
   ])
 }
 
-function policyGuard(builder: SampleBuilder): readonly Webhook[] {
+function makePolicyGuardWebhooks(builder: SampleBuilder): readonly Webhook[] {
   const bundle = caBundle(builder, 'guard')
   const optOut = requirement('guard.lanternfish.example/skip', 'DoesNotExist')
   return [
-    webhook(
+    makeWebhook(
       'images.guard',
-      service('platform', 'policy-guard', '/validate/images', bundle),
+      makeClientConfig('platform', 'policy-guard', '/validate/images', bundle),
       [rule([''], ['pods', 'pods/ephemeralcontainers'], writes, { scope: 'Namespaced' })],
       {
-        namespaceSelector: outsideSystem,
+        namespaceSelector: nonSystemSelector,
         objectSelector: optOut,
         matchConditions: [
           { name: 'not-by-nodes', expression: '!("system:nodes" in request.userInfo.groups)' },
@@ -141,9 +147,9 @@ function policyGuard(builder: SampleBuilder): readonly Webhook[] {
         timeoutSeconds: 5,
       },
     ),
-    webhook(
+    makeWebhook(
       'workloads.guard',
-      service('platform', 'policy-guard', '/validate/workloads', bundle),
+      makeClientConfig('platform', 'policy-guard', '/validate/workloads', bundle),
       [
         rule(['apps'], ['deployments', 'statefulsets', 'daemonsets'], writes),
         rule(['batch'], ['jobs', 'cronjobs'], writes),
@@ -158,22 +164,22 @@ function policyGuard(builder: SampleBuilder): readonly Webhook[] {
 }
 
 /** A deadlock: the webhook matches its own backend's Pods, and none of them is ready. */
-function imageSignatures(builder: SampleBuilder): readonly Webhook[] {
+function makeSignatureWebhooks(builder: SampleBuilder): readonly Webhook[] {
   return [
-    webhook(
+    makeWebhook(
       'signatures.images',
-      service('platform', 'image-verifier', '/verify', caBundle(builder, 'guard')),
+      makeClientConfig('platform', 'image-verifier', '/verify', caBundle(builder, 'guard')),
       [rule([''], ['pods'], ['CREATE'])],
       { timeoutSeconds: 15 },
     ),
   ]
 }
 
-function ledgerGuard(builder: SampleBuilder): readonly Webhook[] {
+function makeLedgerWebhooks(builder: SampleBuilder): readonly Webhook[] {
   return [
-    webhook(
+    makeWebhook(
       'volumes.ledger',
-      service('payments', 'ledger-guard', '/volumes', caBundle(builder, 'guard')),
+      makeClientConfig('payments', 'ledger-guard', '/volumes', caBundle(builder, 'guard')),
       [rule([''], ['persistentvolumeclaims'], ['DELETE'])],
       {
         namespaceSelector: { matchLabels: { team: 'payments' } },
@@ -183,11 +189,11 @@ function ledgerGuard(builder: SampleBuilder): readonly Webhook[] {
   ]
 }
 
-function tenantQuota(builder: SampleBuilder): readonly Webhook[] {
+function makeQuotaWebhooks(builder: SampleBuilder): readonly Webhook[] {
   return [
-    webhook(
+    makeWebhook(
       'namespaces.quota',
-      service('platform', 'tenant-quota', '/namespaces', caBundle(builder, 'quota')),
+      makeClientConfig('platform', 'tenant-quota', '/namespaces', caBundle(builder, 'quota')),
       [rule([''], ['namespaces'], ['CREATE', 'UPDATE'], { scope: 'Cluster' })],
       { sideEffects: 'NoneOnDryRun' },
     ),
@@ -195,9 +201,9 @@ function tenantQuota(builder: SampleBuilder): readonly Webhook[] {
 }
 
 /** An external webhook that matches every request, with a 30-second timeout. */
-function complianceAudit(): readonly Webhook[] {
+function makeAuditWebhooks(): readonly Webhook[] {
   return [
-    webhook(
+    makeWebhook(
       'changes.audit',
       { url: 'https://audit.compliance.lanternfish.example:8443/admit' },
       [rule(['*'], ['*'], ['*'], { apiVersions: ['*'] })],
@@ -210,12 +216,17 @@ function complianceAudit(): readonly Webhook[] {
   ]
 }
 
-function certManager(builder: SampleBuilder, path: string): readonly Webhook[] {
+function makeCertManagerWebhooks(builder: SampleBuilder, path: string): readonly Webhook[] {
   return [
     {
-      ...webhook(
+      ...makeWebhook(
         'webhook',
-        service('cert-manager', 'cert-manager-webhook', `/${path}`, caBundle(builder, 'certManager')),
+        makeClientConfig(
+          'cert-manager',
+          'cert-manager-webhook',
+          `/${path}`,
+          caBundle(builder, 'certManager'),
+        ),
         [rule(['cert-manager.io', 'acme.cert-manager.io'], ['*/*'], writes)],
         {
           timeoutSeconds: 30,
@@ -227,12 +238,12 @@ function certManager(builder: SampleBuilder, path: string): readonly Webhook[] {
   ]
 }
 
-function sidecarInjector(builder: SampleBuilder): readonly Webhook[] {
+function makeSidecarWebhooks(builder: SampleBuilder): readonly Webhook[] {
   const bundle = caBundle(builder, 'guard')
   return [
-    webhook(
+    makeWebhook(
       'proxy.sidecar',
-      service('platform', 'sidecar-injector', '/inject/proxy', bundle),
+      makeClientConfig('platform', 'sidecar-injector', '/inject/proxy', bundle),
       [rule([''], ['pods'], ['CREATE'])],
       {
         namespaceSelector: {
@@ -245,9 +256,9 @@ function sidecarInjector(builder: SampleBuilder): readonly Webhook[] {
         reinvocationPolicy: 'IfNeeded',
       },
     ),
-    webhook(
+    makeWebhook(
       'defaults.sidecar',
-      service('platform', 'sidecar-injector', '/defaults', bundle),
+      makeClientConfig('platform', 'sidecar-injector', '/defaults', bundle),
       [rule(['apps'], ['deployments'], writes)],
       {
         namespaceSelector: { matchLabels: { environment: 'production' } },

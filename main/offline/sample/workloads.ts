@@ -2,7 +2,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { withManagers } from './managedFields.ts'
 import { makeObject, minutes, ownerReference, stableSuffix, toTimestamp } from './objects.ts'
-import { type ContainerOptions, makePod, type PodState, podName, podSpec } from './pods.ts'
+import { type ContainerOptions, makePod, makePodSpec, type PodState, podName } from './pods.ts'
 
 export interface WorkloadOptions {
   readonly namespace: string
@@ -40,16 +40,21 @@ export function addDeployment(builder: SampleBuilder, workload: WorkloadOptions)
   builder.add(deployment)
   for (const [index] of workload.tags.entries()) {
     const isCurrent = index === workload.tags.length - 1
-    const set = makeReplicaSet(builder, deployment, workload, index, isCurrent)
-    builder.add(set)
+    const replicaSet = makeReplicaSet(builder, deployment, workload, index, isCurrent)
+    builder.add(replicaSet)
     if (!isCurrent) continue
-    for (let pod = 0; pod < workload.replicas; pod++) builder.add(makeReplica(builder, set, workload, pod))
+    for (let pod = 0; pod < workload.replicas; pod++)
+      builder.add(makeReplica(builder, replicaSet, workload, pod))
   }
   return deployment
 }
 
 /** Returns the time when the rollout of `tags[index]` started. */
-export function rolloutTime(builder: SampleBuilder, { age, tags }: WorkloadOptions, index: number): number {
+export function getRolloutTime(
+  builder: SampleBuilder,
+  { age, tags }: WorkloadOptions,
+  index: number,
+): number {
   return builder.ago(
     Math.round(age / (1 + index * 3) - (index === 0 ? 0 : (tags.length - index) * 7 * minutes)),
   )
@@ -59,21 +64,21 @@ export function makeContainer(workload: WorkloadOptions, tag = workload.tags.at(
   return { ...workload.container, image: `${workload.image}:${tag}` }
 }
 
-export function readyCount({ replicas, states = [] }: WorkloadOptions): number {
+export function countReadyReplicas({ replicas, states = [] }: WorkloadOptions): number {
   return replicas - states.filter(({ type }) => type !== 'running').length
 }
 
 export function makePodTemplate(workload: WorkloadOptions, tag?: string): object {
   return {
     metadata: { labels: appLabels(workload) },
-    spec: podSpec(makeContainer(workload, tag), workload.spec),
+    spec: makePodSpec(makeContainer(workload, tag), workload.spec),
   }
 }
 
 export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions): KubeObject {
   const { namespace, name, replicas, tags, age } = workload
   const created = builder.ago(age)
-  const updated = rolloutTime(builder, workload, tags.length - 1)
+  const updated = getRolloutTime(builder, workload, tags.length - 1)
   const annotations = { 'deployment.kubernetes.io/revision': String(tags.length) }
   const spec = {
     replicas,
@@ -90,7 +95,7 @@ export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions
     generation: tags.length + 1,
     spec,
   })
-  const status = deploymentStatus(object, replicas, readyCount(workload), created, updated)
+  const status = makeDeploymentStatus(object, replicas, countReadyReplicas(workload), created, updated)
   return withManagers({ ...object, status }, [
     {
       manager: workload.manager ?? 'argocd-controller',
@@ -107,7 +112,7 @@ export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions
   ])
 }
 
-export function deploymentStatus(
+export function makeDeploymentStatus(
   object: KubeObject,
   replicas: number,
   ready: number,
@@ -162,9 +167,9 @@ export function makeReplicaSet(
   const tag = tags[index] ?? ''
   const hash = templateHash(namespace, name, tag)
   const labels = { ...appLabels(workload), 'pod-template-hash': hash }
-  const created = rolloutTime(builder, workload, index)
+  const created = getRolloutTime(builder, workload, index)
   const desired = isCurrent ? replicas : 0
-  const ready = isCurrent ? readyCount(workload) : 0
+  const ready = isCurrent ? countReadyReplicas(workload) : 0
   const annotations = {
     'deployment.kubernetes.io/desired-replicas': String(replicas),
     'deployment.kubernetes.io/max-replicas': String(replicas + Math.ceil(replicas / 4)),
@@ -173,7 +178,7 @@ export function makeReplicaSet(
   const spec = {
     replicas: desired,
     selector: { matchLabels: { ...selectorOf(workload), 'pod-template-hash': hash } },
-    template: { metadata: { labels }, spec: podSpec(makeContainer(workload, tag), workload.spec) },
+    template: { metadata: { labels }, spec: makePodSpec(makeContainer(workload, tag), workload.spec) },
   }
   const status = {
     replicas: desired,
@@ -201,14 +206,22 @@ export function makeReplicaSet(
 
 export function makeReplica(
   builder: SampleBuilder,
-  set: KubeObject,
+  replicaSet: KubeObject,
   workload: WorkloadOptions,
   index: number,
-  created = Date.parse(set.metadata.creationTimestamp ?? '') + 1000 + index * 2000,
+  created = Date.parse(replicaSet.metadata.creationTimestamp ?? '') + 1000 + index * 2000,
 ): KubeObject {
-  const { labels = {} } = set.metadata
+  const { labels = {} } = replicaSet.metadata
   const container = makeContainer(workload)
-  const spec = podSpec(container, workload.spec)
+  const spec = makePodSpec(container, workload.spec)
   const state = workload.states?.[index]
-  return makePod(builder, { name: podName(set, index), created, owner: set, labels, spec, container, state })
+  return makePod(builder, {
+    name: podName(replicaSet, index),
+    created,
+    owner: replicaSet,
+    labels,
+    spec,
+    container,
+    state,
+  })
 }

@@ -26,7 +26,7 @@ async function serveSample({ socketPath, isStatic, seed }: SampleWorkerOptions):
     dryRuns: { webhooks: sample.sampleWebhooks },
     isWritable: true,
     seed,
-    logs: sample.samplePodLogs(systemClock),
+    logs: sample.createSamplePodLogs(systemClock),
     log: text => postMessage({ kind: 'log', text }),
   })
   if (!isStatic) sample.startSampleActivity(store, systemClock, { seed, isManaged: server.isManaged })

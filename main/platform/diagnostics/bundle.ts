@@ -16,7 +16,7 @@ interface PreparedBundle {
 export class SupportBundles {
   readonly #folder: string
   readonly #now: () => number
-  readonly #collect: (hidesNames: boolean) => readonly BundleEntry[]
+  readonly #collect: (hideNames: boolean) => readonly BundleEntry[]
   #prepared: PreparedBundle | null = null
   #lastId = 0
 
@@ -24,14 +24,14 @@ export class SupportBundles {
    * @param folder the suggested output folder
    * @param collect builds the redacted files
    */
-  constructor(folder: string, now: () => number, collect: (hidesNames: boolean) => readonly BundleEntry[]) {
+  constructor(folder: string, now: () => number, collect: (hideNames: boolean) => readonly BundleEntry[]) {
     this.#folder = folder
     this.#now = now
     this.#collect = collect
   }
 
-  prepare(hidesNames: boolean): BundlePreview {
-    const entries = this.#collect(hidesNames)
+  prepare(hideNames: boolean): BundlePreview {
+    const entries = this.#collect(hideNames)
     const timestamp = new Date(this.#now())
       .toISOString()
       .slice(0, 19)
@@ -46,7 +46,7 @@ export class SupportBundles {
         description,
         bytes: Buffer.byteLength(text),
       })),
-      hidesNames,
+      hideNames,
       folder: this.#folder,
       fileName: prepared.fileName,
     }

@@ -45,13 +45,13 @@ const maxLogBytes = 2_000_000
 /**
  * Builds the files of a support bundle. They contain no credentials, kubeconfig contents or cluster objects.
  */
-export function bundleEntries(sources: BundleSources, hidesNames: boolean): readonly BundleEntry[] {
-  const anonymizer = hidesNames ? createAnonymizer(sources) : null
+export function buildBundleEntries(sources: BundleSources, hideNames: boolean): readonly BundleEntry[] {
+  const anonymizer = hideNames ? createAnonymizer(sources) : null
   const json = (value: unknown): string =>
     `${JSON.stringify(anonymizer?.anonymizeJson(value) ?? value, null, 2)}\n`
   const { info } = sources
   const timings = sources.timings.map(context => anonymizeTimings(context, anonymizer))
-  const contexts = withReleasedKeys(sources.contexts.map(contextSummary))
+  const contexts = withReleasedKeys(sources.contexts.map(summarizeContext))
   const files: readonly BundleEntry[] = [
     {
       name: 'versions.json',
@@ -66,7 +66,7 @@ export function bundleEntries(sources: BundleSources, hidesNames: boolean): read
     {
       name: 'contexts.json',
       description: 'Contexts, connection states, API resource counts and kubeconfig paths',
-      text: json(redact({ contexts, files: sources.files.map(fileSummary) })),
+      text: json(redact({ contexts, files: sources.files.map(summarizeFile) })),
     },
     {
       name: 'timings.json',
@@ -80,7 +80,7 @@ export function bundleEntries(sources: BundleSources, hidesNames: boolean): read
     },
     { name: 'log.jsonl', description: 'Recent log entries', text: readLog(info.logFile, anonymizer) },
   ]
-  const all = [readme(files, hidesNames, info), ...files]
+  const all = [buildReadme(files, hideNames, info), ...files]
   // A final pass over the serialized text catches secrets that field-level redaction missed.
   return all.map(file => ({ ...file, text: sources.secrets.mask(redactText(file.text)) }))
 }
@@ -103,7 +103,7 @@ function collectVersions(info: AppInfo): unknown {
   }
 }
 
-function contextSummary({ entry, session, discovery, figures }: BundleContext): unknown {
+function summarizeContext({ entry, session, discovery, figures: connectionStats }: BundleContext): unknown {
   const { id, name, source, origin, cluster, server, user, signIn, namespace, isReadOnly, problem } = entry
   return {
     id,
@@ -119,12 +119,12 @@ function contextSummary({ entry, session, discovery, figures }: BundleContext): 
     isReadOnly,
     ...(problem === undefined ? {} : { problem: problem.kind }),
     session,
-    figures,
-    ...(discovery === null ? {} : { discovery: discoverySummary(discovery) }),
+    figures: connectionStats,
+    ...(discovery === null ? {} : { discovery: summarizeDiscovery(discovery) }),
   }
 }
 
-function discoverySummary({ resources, failures, readAt }: Discovery): unknown {
+function summarizeDiscovery({ resources, failures, readAt }: Discovery): unknown {
   const kinds = new Map<string, number>()
   for (const { group, version } of resources) {
     // Custom API group names can identify products and companies.
@@ -144,7 +144,7 @@ function isCustom(group: string): boolean {
 }
 
 /** Reports only the kind of a problem, since its message may quote the kubeconfig. */
-function fileSummary({ path, from, contexts, problem }: KubeconfigFile): unknown {
+function summarizeFile({ path, from, contexts, problem }: KubeconfigFile): unknown {
   return { path, from, contexts, ...(problem === undefined ? {} : { problem: problem.kind }) }
 }
 
@@ -233,8 +233,8 @@ function collectStrings(value: unknown): readonly string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(collectStrings) : []
 }
 
-function readme(files: readonly BundleEntry[], hidesNames: boolean, info: AppInfo): BundleEntry {
-  const names = hidesNames
+function buildReadme(files: readonly BundleEntry[], hideNames: boolean, info: AppInfo): BundleEntry {
+  const names = hideNames
     ? 'Names of contexts, clusters, users, servers, files, namespaces and objects are replaced with placeholders. The same name always has the same placeholder.'
     : 'This bundle includes the real names of contexts, clusters, users, servers, files, namespaces and objects.'
   const text = [

@@ -4,8 +4,8 @@ import path from 'node:path'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppInfo, ConnectionStats, HandlersOf, KubeconfigFile } from '#shared/ipc/index.ts'
 import { SupportBundles } from './bundle.ts'
-import { type BundleContext, bundleEntries } from './bundleContent.ts'
-import { diagnosticsHandlers } from './handlers.ts'
+import { type BundleContext, buildBundleEntries } from './bundleContent.ts'
+import { createDiagnosticsHandlers } from './handlers.ts'
 import { KnownSecrets } from './knownSecrets.ts'
 import { createLog, type Log } from './log.ts'
 import { LogBuffer } from './logBuffer.ts'
@@ -40,13 +40,13 @@ export function createDiagnostics(options: {
   const { logFile, clock } = options
   const secrets = new KnownSecrets()
   secrets.add(...findSecretsInEnv(options.env))
-  const memory = new LogBuffer()
-  const log = createLog(logFile, { secrets, extraSink: memory })
+  const logBuffer = new LogBuffer()
+  const log = createLog(logFile, { secrets, extraSink: logBuffer })
   const recorder = new Recorder(clock, secrets)
   const handlers = (providers: DiagnosticsProviders): HandlersOf<'diagnostics'> => {
     const { info, connectionStats } = providers
-    const process = new ProcessMonitor(providers.openWatches)
-    const collect = (hidesNames: boolean) => {
+    const processMonitor = new ProcessMonitor(providers.openWatches)
+    const collect = (hideNames: boolean) => {
       const open = new Set(connectionStats().map(({ context }) => context))
       const sources = {
         info,
@@ -54,13 +54,22 @@ export function createDiagnostics(options: {
         contexts: providers.contexts(),
         files: providers.files(),
         timings: recorder.contexts.map(context => recorder.getTimings(context, open.has(context))),
-        process: process.read(),
+        process: processMonitor.read(),
         secrets,
       }
-      return bundleEntries(sources, hidesNames)
+      return buildBundleEntries(sources, hideNames)
     }
     const bundles = new SupportBundles(defaultBundleFolder(), () => clock.now(), collect)
-    return diagnosticsHandlers({ log, clock, info, connectionStats, memory, recorder, process, bundles })
+    return createDiagnosticsHandlers({
+      log,
+      clock,
+      info,
+      connectionStats,
+      memory: logBuffer,
+      recorder,
+      processMonitor,
+      bundles,
+    })
   }
   return { log, secrets, recorder, handlers }
 }

@@ -23,7 +23,7 @@ interface DiagnosticsSources {
   readonly connectionStats: () => readonly ConnectionStats[]
   readonly memory: LogBuffer
   readonly recorder: Recorder
-  readonly process: ProcessMonitor
+  readonly processMonitor: ProcessMonitor
   readonly bundles: SupportBundles
 }
 
@@ -32,16 +32,16 @@ const pollIntervalMs = 1000
 /** Bursts of log lines are batched for this long. */
 const logBatchMs = 200
 
-export function diagnosticsHandlers(sources: DiagnosticsSources): HandlersOf<'diagnostics'> {
+export function createDiagnosticsHandlers(sources: DiagnosticsSources): HandlersOf<'diagnostics'> {
   const { bundles } = sources
   return {
     'diagnostics.info': async () => sources.info,
     'diagnostics.report': async ({ message, stack }) =>
       sources.log.error('renderer', { report: message, stack }),
-    'diagnostics.connectionStats': (_params, notify) => statsStream(sources, notify),
-    'diagnostics.log': (_params, notify) => logStream(sources, notify),
-    'diagnostics.timings': ({ context }, notify) => timingsStream(sources, context, notify),
-    'diagnostics.prepareBundle': async ({ hidesNames }) => bundles.prepare(hidesNames),
+    'diagnostics.connectionStats': (_params, notify) => openStatsStream(sources, notify),
+    'diagnostics.log': (_params, notify) => openLogStream(sources, notify),
+    'diagnostics.timings': ({ context }, notify) => openTimingsStream(sources, context, notify),
+    'diagnostics.prepareBundle': async ({ hideNames }) => bundles.prepare(hideNames),
     'diagnostics.bundleFile': async ({ id, name }) => bundles.text(id, name),
     'diagnostics.writeBundle': async ({ id, folder }) => ({ path: await bundles.write(id, folder) }),
     'diagnostics.saveImage': async ({ folder, name, base64 }) => ({
@@ -55,7 +55,7 @@ export function diagnosticsHandlers(sources: DiagnosticsSources): HandlersOf<'di
   }
 }
 
-function statsStream(
+function openStatsStream(
   { clock, connectionStats }: DiagnosticsSources,
   notify: () => void,
 ): OpenState<unknown, readonly ConnectionStats[]> {
@@ -76,7 +76,10 @@ function statsStream(
   }
 }
 
-function logStream({ clock, memory }: DiagnosticsSources, notify: () => void): OpenState<unknown, LogFrame> {
+function openLogStream(
+  { clock, memory }: DiagnosticsSources,
+  notify: () => void,
+): OpenState<unknown, LogFrame> {
   let lastSentId: number | null = null
   let timer: Timer | null = clock.after(0, flush)
   function flush(): void {
@@ -102,14 +105,14 @@ function logStream({ clock, memory }: DiagnosticsSources, notify: () => void): O
   }
 }
 
-function timingsStream(
+function openTimingsStream(
   sources: DiagnosticsSources,
   context: ContextId | null,
   notify: () => void,
 ): OpenState<unknown, Timings> {
-  const { clock, process } = sources
+  const { clock, processMonitor } = sources
   let isDue = false
-  process.start()
+  processMonitor.start()
   const ticker = everySecond(clock, () => {
     isDue = true
     notify()
@@ -118,11 +121,11 @@ function timingsStream(
     take: () => {
       if (!isDue) return undefined
       isDue = false
-      return getTimings(sources, context, process.read())
+      return getTimings(sources, context, processMonitor.read())
     },
     update: () => undefined,
     close: () => {
-      process.stop()
+      processMonitor.stop()
       ticker.cancel()
     },
   }

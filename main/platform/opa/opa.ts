@@ -64,16 +64,16 @@ export class Opa {
       else resultsByKey.set(query.key, cached)
     }
     if (pending.size === 0) return resultsByKey
-    const setup = await this.#setUp(signal)
+    const opa = await this.#setUp(signal)
     const groups = [...Map.groupBy(pending.values(), ({ batchKey }) => batchKey).values()]
     await mapConcurrent(groups, maxParallel, async group => {
-      let failure = 'type' in setup ? setup : null
+      let failure = 'type' in opa ? opa : null
       for (let start = 0; start < group.length; start += maxBatch) {
         const batch = group.slice(start, start + maxBatch)
         const results =
-          failure !== null || 'type' in setup
+          failure !== null || 'type' in opa
             ? []
-            : await this.#runBatch(batch, { ...setup, signal, retries: maxRetries })
+            : await this.#runBatch(batch, { ...opa, signal, retries: maxRetries })
         for (const [index, { key }] of batch.entries()) {
           const result = results[index] ?? failure ?? unexpectedOutput
           resultsByKey.set(key, result)
@@ -95,9 +95,13 @@ export class Opa {
     const configured = this.#options.configuredPath()
     const { PATH, Path } = this.#options.env
     const program = findOpa(configured, PATH ?? Path ?? '')
-    const missing = (reason: string): RegoResult => ({ type: 'unavailable', reason, isOpaMissing: true })
+    const toMissingResult = (reason: string): RegoResult => ({
+      type: 'unavailable',
+      reason,
+      isOpaMissing: true,
+    })
     if (program === null)
-      return missing(
+      return toMissingResult(
         configured === ''
           ? 'Rego needs opa, which is not on PATH.'
           : `Rego needs opa, and ${configured} is not the absolute path of a program.`,
@@ -123,7 +127,7 @@ export class Opa {
       if (result.type === 'failed') return { type: 'unavailable', reason: result.reason }
       if (result.code !== 0) {
         const output = result.stderr.trim().replace(/\s+/g, ' ').slice(0, 300) || 'no output'
-        return missing(
+        return toMissingResult(
           `Rego needs opa 1.0 or later, and ${program} exited with code ${result.code} (${output}).`,
         )
       }
@@ -131,7 +135,7 @@ export class Opa {
       const builtins = listAt(all, 'builtins').filter(
         builtin => !disabledBuiltIns.test(textAt(builtin, 'name')),
       )
-      if (builtins.length === 0) return missing(`${program} is not opa 1.0 or later.`)
+      if (builtins.length === 0) return toMissingResult(`${program} is not opa 1.0 or later.`)
       capabilities = JSON.stringify({ ...all, builtins, allow_net: [] })
       this.#capabilities.set(program, capabilities)
     }
@@ -221,9 +225,12 @@ function toErrorResult(error: unknown): RegoResult {
   const message = textAt(error, 'message')
   if (message === '') return unexpectedOutput
   // Gatekeeper may provide the function, as it does for http.send and external_data.
-  const missing = /^undefined function (\S+)/.exec(message)?.[1]
-  if (missing !== undefined)
-    return { type: 'unavailable', reason: `The template calls ${missing}, which Gatehouse does not provide.` }
+  const functionName = /^undefined function (\S+)/.exec(message)?.[1]
+  if (functionName !== undefined)
+    return {
+      type: 'unavailable',
+      reason: `The template calls ${functionName}, which Gatehouse does not provide.`,
+    }
   const file = textAt(error, 'location', 'file')
   return {
     type: 'error',

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { observeState } from '#shared/async/index.ts'
-import { type HandlersOf, layoutPatch } from '#shared/ipc/index.ts'
+import { createLayoutPatch, type HandlersOf } from '#shared/ipc/index.ts'
 import { clearStorage, getStorageUsage, type StoragePaths } from './storage.ts'
 import type { SettingsStore } from './store.ts'
 
@@ -13,7 +13,7 @@ export function settingsHandlers(settings: SettingsStore, paths: StoragePaths): 
     'settings.problem': (_params, notify) => observeState(settings.problem, notify),
     'settings.change': async patch => settings.change(patch),
     'settings.saveLayout': async ({ window, ...layout }) =>
-      settings.change(layoutPatch(settings.value.get(), window, layout)),
+      settings.change(createLayoutPatch(settings.value.get(), window, layout)),
     'settings.stored': async () => getStorageUsage(paths),
     // The build generates the file, so it is missing when running from source.
     'settings.licenses': () => readFile(licensesFile, 'utf8').catch(() => null),

@@ -60,11 +60,11 @@ class FileSettings implements SettingsStore {
 
   refresh(): void {
     if (this.#fingerprint !== null && this.#fingerprint === getFileFingerprint(this.#file)) return
-    const before = this.#guardState()
+    const before = this.#serializeRestrictions()
     this.#load()
     // Notify only for errors and write restrictions. Otherwise two running instances would keep applying each
     // other's saved tabs.
-    if (this.#guardState() !== before) this.#publish()
+    if (this.#serializeRestrictions() !== before) this.#publish()
   }
 
   /** Polls, because fs.watch misses files behind symbolic links, on network drives and in new folders. */
@@ -76,22 +76,23 @@ class FileSettings implements SettingsStore {
   change(patch: SettingsPatch): void {
     this.#load()
     const changed = Object.fromEntries(Object.entries(patch).filter(([, value]) => value !== undefined))
-    const block = this.#blockMessage()
+    const blockReason = this.#getWriteBlockReason()
     // If the file was just repaired, reject the patch, because the caller computed it from default values.
-    const rejection = block ?? (this.writeBlock === null ? null : 'The settings file has changed. Try again.')
+    const rejection =
+      blockReason ?? (this.writeBlock === null ? null : 'The settings file has changed. Try again.')
     if (rejection !== null && writeGuardKeys.some(key => key in changed)) {
       this.#publish()
       throw new AppError({ kind: 'badConfig', message: rejection })
     }
     this.#unsaved = { ...this.#unsaved, ...changed }
-    if (block === null) this.#save()
+    if (blockReason === null) this.#save()
     this.#publish()
   }
 
   reset(): void {
     this.#load()
     try {
-      if (this.#readProblem() !== null) backUpInvalidFile(this.#file, this.#clock.now())
+      if (this.#getLoadError() !== null) backUpInvalidFile(this.#file, this.#clock.now())
     } catch (error) {
       const message = `Could not back up ${this.#file}, so the settings were not reset: ${errorMessage(error)}.`
       throw new AppError({ kind: 'badConfig', message })
@@ -132,8 +133,8 @@ class FileSettings implements SettingsStore {
   }
 
   #publish(): void {
-    this.writeBlock = this.#blockMessage()
-    const message = this.#readProblem() ?? this.#saveError
+    this.writeBlock = this.#getWriteBlockReason()
+    const message = this.#getLoadError() ?? this.#saveError
     if (message !== (this.problem.get()?.message ?? null)) {
       const reason =
         this.writeBlock !== null
@@ -147,21 +148,21 @@ class FileSettings implements SettingsStore {
   }
 
   /** Serializes the load errors and write restrictions, so that `refresh` can detect changes to them. */
-  #guardState(): string {
-    return JSON.stringify([this.#readProblem(), writeGuardKeys.map(key => this.#saved[key])])
+  #serializeRestrictions(): string {
+    return JSON.stringify([this.#getLoadError(), writeGuardKeys.map(key => this.#saved[key])])
   }
 
-  #blockMessage(): string | null {
+  #getWriteBlockReason(): string | null {
     const { error } = this.#content
     return error === null
       ? null
       : `All contexts are read-only because ${this.#file} cannot be read. ${error} Repair the file, or reset it in Settings › Storage.`
   }
 
-  #readProblem(): string | null {
+  #getLoadError(): string | null {
     const { error, invalidKeys } = this.#content
     return error !== null || invalidKeys.length === 0
-      ? this.#blockMessage()
+      ? this.#getWriteBlockReason()
       : `${this.#file} has invalid values for ${invalidKeys.join(', ')}. Gatehouse uses the defaults for these settings and does not save them. Correct or remove the values.`
   }
 }

@@ -97,7 +97,7 @@ const roots: ReadonlyMap<string, string> = new Map([
 ])
 
 function suggestGlobals({ functions }: CompletionSources, before: readonly string[]): readonly Suggestion[] {
-  const loops = loopVariables(before).map(
+  const loops = findLoopVariables(before).map(
     ({ name }): Suggestion => ({ label: name, detail: 'item', info: '', kind: 'variable' }),
   )
   const variables = [...roots].map(
@@ -111,7 +111,7 @@ function toSuggestion({ name, signature }: KnownFunction): Suggestion {
 }
 
 /** Returns the variables of unclosed macros, innermost last, with the tokens before each macro call. */
-function loopVariables(
+function findLoopVariables(
   lexemes: readonly string[],
 ): readonly { readonly name: string; readonly list: readonly string[] }[] {
   const variables: { readonly name: string; readonly list: readonly string[] }[] = []
@@ -140,9 +140,11 @@ function inferType(lexemes: readonly string[], sources: CompletionSources, depth
   const [path, start] = parseTrailingPath(lexemes)
   const [root, ...steps] = path
   if (root === undefined) return unknown
-  const loop = loopVariables(lexemes.slice(0, start)).findLast(({ name }) => name === root)
+  const loop = findLoopVariables(lexemes.slice(0, start)).findLast(({ name }) => name === root)
   let node =
-    loop === undefined ? rootNode(root, sources) : resolveItem(inferType(loop.list, sources, depth + 1))
+    loop === undefined
+      ? resolveVariable(root, sources)
+      : resolveItem(inferType(loop.list, sources, depth + 1))
   for (const step of steps) node = step === '[]' ? resolveItem(node) : resolveField(node, step)
   return node
 }
@@ -172,7 +174,7 @@ function parseTrailingPath(lexemes: readonly string[]): readonly [path: readonly
   return [[], 0]
 }
 
-function rootNode(name: string, { schema, params }: CompletionSources): ValueNode {
+function resolveVariable(name: string, { schema, params }: CompletionSources): ValueNode {
   if (name === 'request') return { type: 'record', fields: requestFields }
   if (name === 'variables') return { type: 'variables' }
   if (name === 'namespaceObject') return { type: 'record', fields: namespaceFields }
@@ -182,13 +184,13 @@ function rootNode(name: string, { schema, params }: CompletionSources): ValueNod
 
 function resolveRoot(kindSchema: KindSchema | null): ValueNode {
   if (kindSchema === null) return unknown
-  return schemaNode(
+  return resolveSchema(
     Object.hasOwn(kindSchema.schemas, kindSchema.root) ? kindSchema.schemas[kindSchema.root] : null,
     kindSchema,
   )
 }
 
-function schemaNode(node: unknown, kindSchema: KindSchema): ValueNode {
+function resolveSchema(node: unknown, kindSchema: KindSchema): ValueNode {
   let target = node
   for (let hops = 0; hops < 5 && isMapping(target); hops++) {
     const [first] = Array.isArray(target.allOf) ? target.allOf : []
@@ -210,13 +212,13 @@ function resolveField(node: ValueNode, name: string): ValueNode {
   if (node.type !== 'schema') return unknown
   const { properties, additionalProperties } = node.schema
   if (isMapping(properties) && Object.hasOwn(properties, name))
-    return schemaNode(properties[name], node.kindSchema)
-  return schemaNode(additionalProperties, node.kindSchema)
+    return resolveSchema(properties[name], node.kindSchema)
+  return resolveSchema(additionalProperties, node.kindSchema)
 }
 
 function resolveItem(node: ValueNode): ValueNode {
   if (node.type !== 'schema') return unknown
-  return schemaNode(node.schema.items ?? node.schema.additionalProperties, node.kindSchema)
+  return resolveSchema(node.schema.items ?? node.schema.additionalProperties, node.kindSchema)
 }
 
 function suggestMembers(node: ValueNode, sources: CompletionSources): readonly Suggestion[] {
@@ -244,13 +246,13 @@ function suggestMembers(node: ValueNode, sources: CompletionSources): readonly S
             field(name, formatType(schema, node.kindSchema), getDescription(schema)),
           )
         : []
-      return [...fields, ...methods(celType(node.schema))]
+      return [...fields, ...methods(toCelType(node.schema))]
     }
   }
 }
 
 function formatType(schema: unknown, kindSchema: KindSchema): string {
-  const node = schemaNode(schema, kindSchema)
+  const node = resolveSchema(schema, kindSchema)
   if (node.type !== 'schema') return ''
   const { type, format } = node.schema
   return typeof type === 'string' ? (typeof format === 'string' ? `${type} (${format})` : type) : ''
@@ -262,7 +264,11 @@ function getDescription(schema: unknown): string {
 }
 
 /** Returns the base type name used in CEL signatures, or null for a dynamic type. */
-function celType({ type, properties, 'x-kubernetes-int-or-string': isIntOrString }: Mapping): string | null {
+function toCelType({
+  type,
+  properties,
+  'x-kubernetes-int-or-string': isIntOrString,
+}: Mapping): string | null {
   if (isIntOrString === true) return null
   const names = new Map([
     ['string', 'string'],

@@ -3,30 +3,34 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { ManifestProblem } from '#shared/manifest/problems.ts'
 import { createProblemList } from '#shared/manifest/schemaProblems.ts'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
-import { checkExpressions, type ExpressionIssue, expressionGroups } from '#shared/policy/playground/index.ts'
+import {
+  checkExpressions,
+  type ExpressionIssue,
+  getExpressionGroups,
+} from '#shared/policy/playground/index.ts'
 import { nearestName } from '#shared/text/index.ts'
 import { type CompletionSources, getCelSuggestions } from './completion.ts'
 import { type ExpressionLocation, findDocumentExpressions, issueRange } from './locations.ts'
-import { type CelScope, type CelSetup, type KindName, matchedKinds } from './targets.ts'
+import { type CelEditorContext, type CelScope, findMatchingKinds, type KindName } from './targets.ts'
 
 /** Undefined while the schema is loading, and null if there is none. */
 type SchemaLookup = (kind: KindName) => SchemaSet | null | undefined
 
 /** Returns the CEL errors in one document, with their source ranges. */
-export function celProblems(
+export function findCelProblems(
   text: string,
   document: number,
   object: KubeObject,
-  setup: CelSetup,
+  environment: CelEditorContext,
   getSchema: SchemaLookup,
 ): { readonly problems: readonly ManifestProblem[]; readonly scopes: readonly CelScope[] } {
-  const groups = expressionGroups(object)
+  const groups = getExpressionGroups(object)
   if (groups.length === 0) return { problems: [], scopes: [] }
   const locations = findDocumentExpressions(text, document)
   const problems = createProblemList(text, document)
   const scopes = groups.map(group => {
     const { prefix, paramKind, texts } = group
-    const { kinds, skipped } = matchedKinds(group.rules, setup.resources)
+    const { kinds, skipped } = findMatchingKinds(group.rules, environment.resources)
     const typedKinds = kinds.flatMap(name => {
       const schema = getSchema(name)
       return schema ? [{ kind: name.kind, schema }] : []
@@ -34,7 +38,7 @@ export function celProblems(
     const params = (paramKind && getSchema(paramKind)) ?? null
     const variables = texts.flatMap(({ name }) => name ?? [])
     const groupLocations = locations.filter(({ field }) => field.startsWith(prefix))
-    for (const issue of checkExpressions(group, { minor: setup.minor, kinds: typedKinds, params })) {
+    for (const issue of checkExpressions(group, { minor: environment.minor, kinds: typedKinds, params })) {
       const location = groupLocations.find(({ field }) => field === issue.field) ?? groupLocations[0]
       if (location === undefined) continue
       const schema =
@@ -67,7 +71,7 @@ export function celProblems(
 }
 
 function explainIssue(
-  { message: original, offset: at, field }: ExpressionIssue,
+  { message: original, offset: issueOffset, field }: ExpressionIssue,
   location: ExpressionLocation,
   sources: CompletionSources,
 ): {
@@ -80,10 +84,12 @@ function explainIssue(
     return { message: `${field}: ${original}`, range: { from: location.start, to: location.end } }
   const message = describeIssue(original, location.source)
   const name = /^(?:undefined field|undeclared reference to) '(\w+)'/.exec(original)?.[1]
-  const offset = name === undefined ? -1 : nameOffset(location.source, name, at)
+  const offset = name === undefined ? -1 : findNameOffset(location.source, name, issueOffset)
   if (name === undefined || offset < 0) {
     const { start, end } =
-      at < 0 ? { start: location.toTextOffset(0), end: location.end } : issueRange(location, at)
+      issueOffset < 0
+        ? { start: location.toTextOffset(0), end: location.end }
+        : issueRange(location, issueOffset)
     return { message, range: { from: start, to: end } }
   }
   const range = {
@@ -101,7 +107,7 @@ function explainIssue(
 }
 
 /** Finds `name` near an error position, which may be the name, a dot or an opening parenthesis. */
-function nameOffset(source: string, name: string, position: number): number {
+function findNameOffset(source: string, name: string, position: number): number {
   if (source[position] === '(' && source.endsWith(name, position)) return position - name.length
   const index = source.slice(Math.max(0, position)).search(new RegExp(`\\b${name}\\b`))
   return index < 0 ? -1 : Math.max(0, position) + index

@@ -3,7 +3,7 @@ import { apiVersionOf, type ResourceInfo } from '#shared/kube/index.ts'
 import type { ExpressionGroup } from '#shared/policy/playground/index.ts'
 
 /** The cluster data needed to check and complete CEL. */
-export interface CelSetup {
+export interface CelEditorContext {
   readonly minor: number
   readonly resources: readonly ResourceInfo[]
   readonly functions: readonly KnownFunction[]
@@ -28,7 +28,7 @@ const maxKinds = 20
 const sameKindSubresource = /\/(?:status|ephemeralcontainers|resize)$/
 
 /** Resolves rules to the kinds they match. `skipped` lists the unresolved resource patterns. */
-export function matchedKinds(
+export function findMatchingKinds(
   rules: ExpressionGroup['rules'],
   served: readonly ResourceInfo[],
 ): { readonly kinds: readonly KindName[]; readonly skipped: readonly string[] } {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { formatShare, formatUsage, formatUsageWithUnit } from './format.ts'
-import { sparkPath, toUsageDisplay } from './usageDisplay.ts'
+import { buildSparklinePath, toUsageDisplay } from './usageDisplay.ts'
 
 test.each([
   ['cpu', 0, '0'],
@@ -54,8 +54,8 @@ describe('toUsageDisplay', () => {
 })
 
 test('draws a sparkline from at least two points, with gaps for missing values', () => {
-  expect(sparkPath([])).toBe('')
-  expect(sparkPath([null, 3, null])).toBe('')
-  expect(sparkPath([0, 10, null, 10])).toBe('M0 13L14.7 1M44 1')
-  expect(sparkPath([0, 0])).toBe('M0 13L44 13')
+  expect(buildSparklinePath([])).toBe('')
+  expect(buildSparklinePath([null, 3, null])).toBe('')
+  expect(buildSparklinePath([0, 10, null, 10])).toBe('M0 13L14.7 1M44 1')
+  expect(buildSparklinePath([0, 0])).toBe('M0 13L44 13')
 })

@@ -58,7 +58,7 @@ export const sparkHeight = 14
 /**
  * Returns an SVG path for a sparkline, with gaps for null values. Empty if there are fewer than two points.
  */
-export function sparkPath(history: readonly (number | null)[]): string {
+export function buildSparklinePath(history: readonly (number | null)[]): string {
   const peak = history.reduce<number>((max, value) => Math.max(max, value ?? 0), 0)
   if (history.filter(value => value !== null).length < 2) return ''
   const step = sparkWidth / Math.max(1, history.length - 1)

@@ -4,7 +4,7 @@
 import type { DiffRow, DiffSide } from '#shared/diff/index.ts'
 import styles from './DiffView.module.css'
 import { FoldedDiff } from './FoldedDiff.tsx'
-import { differingParts, type LineParts } from './intraline.ts'
+import { diffLineParts, type LineParts } from './intraline.ts'
 import { LineText } from './LineText.tsx'
 
 export interface DiffViewProps {
@@ -43,7 +43,7 @@ const signs = { same: '', changed: '', added: '+', removed: '−' } as const
 function Row({ row }: { readonly row: DiffRow }) {
   const { before, after, kind } = row
   const parts =
-    kind === 'changed' && before !== null && after !== null ? differingParts(before.text, after.text) : null
+    kind === 'changed' && before !== null && after !== null ? diffLineParts(before.text, after.text) : null
   return (
     <span className={styles.row} role="presentation">
       <Side side={before} kind={kind} parts={parts?.before ?? null} isBefore />

@@ -5,7 +5,7 @@ import type { DiffRow } from '#shared/diff/index.ts'
 import styles from './DiffView.module.css'
 import type { DiffViewProps } from './DiffView.tsx'
 import { FoldedDiff } from './FoldedDiff.tsx'
-import { differingParts, type LineParts } from './intraline.ts'
+import { diffLineParts, type LineParts } from './intraline.ts'
 import { LineText } from './LineText.tsx'
 
 interface TextLine {
@@ -41,7 +41,7 @@ function textLines(rows: readonly DiffRow[]): readonly TextLine[] {
       added = []
       continue
     }
-    const parts = before !== null && after !== null ? differingParts(before.text, after.text) : null
+    const parts = before !== null && after !== null ? diffLineParts(before.text, after.text) : null
     if (before !== null) lines.push({ kind: 'removed', text: before.text, parts: parts?.before ?? null })
     if (after !== null) added.push({ kind: 'added', text: after.text, parts: parts?.after ?? null })
   }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { differingParts } from './intraline.ts'
+import { diffLineParts } from './intraline.ts'
 
 function getChangedWords(before: string, after: string): readonly string[] | null {
-  const parts = differingParts(before, after)
+  const parts = diffLineParts(before, after)
   return parts === null
     ? null
     : [parts.before, parts.after].map(side =>

@@ -4,7 +4,7 @@ import { diffWordsWithSpace } from 'diff'
 export type LineParts = readonly { readonly value: string; readonly isChanged: boolean }[]
 
 /** Splits two versions of a line by word. Null if they have too little in common for highlighting to help. */
-export function differingParts(
+export function diffLineParts(
   before: string,
   after: string,
 ): { readonly before: LineParts; readonly after: LineParts } | null {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { compare, diffLines, printYaml } from '#shared/diff/index.ts'
-import { mergePatch, unifiedPatch } from './patch.ts'
+import { createMergePatch, createUnifiedPatch } from './patch.ts'
 
 const fields = Object.fromEntries(Array.from({ length: 30 }, (_, index) => [`field${index}`, index]))
 const before = { kind: 'Deployment', ...fields, spec: { replicas: 3, list: ['a', 'b'], gone: true } }
@@ -40,19 +40,19 @@ test.each([
   ['created object', {}, after, '--- /dev/null\n+++ b/web.yaml\n'],
   ['deleted object', before, {}, '--- a/web.yaml\n+++ /dev/null\n'],
 ])('creates a patch that applies cleanly: %s', (_name, from, to, header) => {
-  const patch = unifiedPatch(diffLines(compare(from, to)), 'web.yaml')
+  const patch = createUnifiedPatch(diffLines(compare(from, to)), 'web.yaml')
   expect(patch.startsWith(header)).toBe(true)
   expect(applyPatch(toYamlLines(from), patch)).toEqual(toYamlLines(to))
 })
 
 test('creates a merge patch that replaces lists and sets removed fields to null', () => {
-  expect(mergePatch(before, after)).toEqual({
+  expect(createMergePatch(before, after)).toEqual({
     field4: 'x',
     spec: { replicas: 5, list: ['a', 'c', 'd'], came: 1, gone: null },
   })
-  expect(mergePatch({ a: { b: [1, { c: 2 }] } }, { a: { b: [1, { c: 2 }] } })).toEqual({})
+  expect(createMergePatch({ a: { b: [1, { c: 2 }] } }, { a: { b: [1, { c: 2 }] } })).toEqual({})
 })
 
 test('returns an empty patch for equal objects', () => {
-  expect(unifiedPatch(diffLines(compare(before, before)), 'web.yaml')).toBe('')
+  expect(createUnifiedPatch(diffLines(compare(before, before)), 'web.yaml')).toBe('')
 })

@@ -24,7 +24,7 @@ import styles from './Graph.module.css'
 import type { Size } from './layout/geometry.ts'
 import { type PositionedGraph, useLayout } from './layout/useLayout.ts'
 import type { GraphProps } from './model.ts'
-import { actOnSelection, moveTarget, selectableBoxes } from './navigation.ts'
+import { getNavigationTarget, getSelectableBoxes, handleSelectionKey } from './navigation.ts'
 import { useViewport } from './useViewport.ts'
 
 export interface GraphHandle {
@@ -85,7 +85,7 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
   )
   const nodes = useFlowNodes(graph, selected, elementId)
   const layout = graph?.layout
-  const boxes = useMemo(() => (layout === undefined ? new Map() : selectableBoxes(layout)), [layout])
+  const boxes = useMemo(() => (layout === undefined ? new Map() : getSelectableBoxes(layout)), [layout])
   // The selection is kept in view until the user pans or zooms.
   const [untrackedKey, setUntrackedKey] = useState<string | null>(null)
   const selectionKey = `${resetKey} ${selected}`
@@ -111,14 +111,14 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
   }, [isCurrent, resetKey, onPaint])
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
-    const target = moveTarget(boxes, selected, command)
+    const target = getNavigationTarget(boxes, selected, command)
     if (target !== null) {
       setUntrackedKey(null)
       props.onSelect(target)
     } else if (command === '+' || command === '=') zoomBy(1.2)
     else if (command === '-') zoomBy(1 / 1.2)
     else if (command === '0') fitAll()
-    else if (!actOnSelection(event, props)) return
+    else if (!handleSelectionKey(event, props)) return
     event.preventDefault()
   }
   return (
@@ -126,7 +126,7 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
       <ReactFlow
         {...flowOptions}
         {...(isInline && inlineOptions)}
-        {...pointerHandlers(props)}
+        {...createPointerHandlers(props)}
         id={elementId.replace(/\W/g, '')}
         nodes={nodes}
         onlyRenderVisibleElements={nodes.length > maxRenderedNodes}
@@ -193,7 +193,7 @@ function useFlowNodes(graph: PositionedGraph | null, id: string | null, elementI
   return previous.current
 }
 
-function pointerHandlers({ onSelect, onOpen, onToggle, onMenu }: GraphProps) {
+function createPointerHandlers({ onSelect, onOpen, onToggle, onMenu }: GraphProps) {
   const closest = ({ target }: MouseEvent, selector: string) =>
     target instanceof Element ? target.closest<HTMLElement>(selector) : null
   const select = (event: MouseEvent<HTMLElement>) => {

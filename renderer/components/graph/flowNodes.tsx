@@ -8,9 +8,9 @@ import {
   type Box,
   type EdgeRoute,
   type GroupLayout,
-  labelLines,
   nodeBox,
   routeEdge,
+  wrapLabel,
 } from './layout/geometry.ts'
 import type { PositionedGraph } from './layout/useLayout.ts'
 import {
@@ -25,10 +25,10 @@ import {
 } from './model.ts'
 import { Status } from './Status.tsx'
 
-interface DrawnEdge extends GraphEdge {
+interface RoutedEdge extends GraphEdge {
   readonly route: EdgeRoute
   readonly isSelected: boolean
-  readonly showsLabel: boolean
+  readonly showLabel: boolean
 }
 
 /** `activeId` is the element ID for `aria-activedescendant`. Only the selected item has it. */
@@ -38,7 +38,7 @@ type GroupNode = Node<
     readonly header: GraphHeader | null
     readonly isExpanded: boolean
     readonly inset: Point
-    readonly edges: readonly DrawnEdge[]
+    readonly edges: readonly RoutedEdge[]
     readonly activeId: string | undefined
   },
   'frame'
@@ -58,7 +58,7 @@ export function toFlowNodes(
     const group = byId.get(id)
     if (group === undefined) continue
     const { header, isExpanded } = group
-    const edges = drawnEdges(group, groupLayout, selection.id)
+    const edges = routeGroupEdges(group, groupLayout, selection.id)
     const data = { header, isExpanded, inset: groupLayout.inset, edges, activeId: activeId(id) }
     nodes.push({ id, type: 'frame', ...toPositionProps(groupLayout.box), data })
     for (const node of group.nodes) {
@@ -91,11 +91,11 @@ function toPositionProps({ x, y, width, height }: Box) {
 }
 
 /** Routes a group's edges. To reduce clutter, a group with a header labels only the selected node's edges. */
-export function drawnEdges(
+export function routeGroupEdges(
   group: GraphGroup,
   { content }: GroupLayout,
   selected: string | null,
-): DrawnEdge[] {
+): RoutedEdge[] {
   const labeled = new Set<string>()
   const edges = group.edges.flatMap(edge => {
     const route = content === null ? null : routeEdge(content, edge.from, edge.to)
@@ -107,15 +107,15 @@ export function drawnEdges(
   return edges
     .sort((a, b) => Number(b.isSelected) - Number(a.isSelected) || Number(b.isFailing) - Number(a.isFailing))
     .map(edge => {
-      const showsLabel = (edge.isSelected || group.header === null) && !labeled.has(edge.route.arrow)
+      const showLabel = (edge.isSelected || group.header === null) && !labeled.has(edge.route.arrow)
       labeled.add(edge.route.arrow)
-      return { ...edge, showsLabel }
+      return { ...edge, showLabel }
     })
     .reverse()
 }
 
-export function edgeLabels(edges: readonly DrawnEdge[]): ReturnType<typeof labelLines> {
-  return edges.flatMap(({ showsLabel, label, route }) => (showsLabel ? labelLines(label, route.label) : []))
+export function getEdgeLabels(edges: readonly RoutedEdge[]): ReturnType<typeof wrapLabel> {
+  return edges.flatMap(({ showLabel, label, route }) => (showLabel ? wrapLabel(label, route.label) : []))
 }
 
 /** A long name is shortened in the middle, because similar names usually differ at the end. */
@@ -209,7 +209,7 @@ function Group({
           {edges.map(edge => (
             <Edge key={`${edge.from} ${edge.to} ${edge.label}`} edge={edge} />
           ))}
-          {edgeLabels(edges).map(({ text, x, y }) => (
+          {getEdgeLabels(edges).map(({ text, x, y }) => (
             <text key={`${x} ${y}`} x={x} y={y}>
               {text}
             </text>
@@ -220,7 +220,7 @@ function Group({
   )
 }
 
-const Edge = memo(function Edge({ edge }: { readonly edge: DrawnEdge }) {
+const Edge = memo(function Edge({ edge }: { readonly edge: RoutedEdge }) {
   const { line, arrow } = edge.route
   const color = edge.isFailing ? styles.failing : edge.isSelected ? styles.adjacent : undefined
   return (

@@ -7,7 +7,7 @@ import { type Box, headerHeight, type Layout, nodeBox } from './layout/geometry.
 import type { GraphProps } from './model.ts'
 
 /** Returns the bounds of each selectable item in reading order. Expanded groups use their header. */
-export function selectableBoxes({ groups }: Layout): ReadonlyMap<string, Box> {
+export function getSelectableBoxes({ groups }: Layout): ReadonlyMap<string, Box> {
   const boxes = new Map<string, Box>()
   for (const [id, group] of groups) {
     if (group.content === null) boxes.set(id, group.box)
@@ -20,7 +20,7 @@ export function selectableBoxes({ groups }: Layout): ReadonlyMap<string, Box> {
 }
 
 /** Returns the ID to select after a navigation command, or null for any other command. */
-export function moveTarget(
+export function getNavigationTarget(
   boxes: ReadonlyMap<string, Box>,
   from: string | null,
   command: string,
@@ -28,12 +28,12 @@ export function moveTarget(
   const ids = [...boxes.keys()]
   const origin = from === null ? undefined : boxes.get(from)
   if (command.startsWith('Arrow'))
-    return origin === undefined ? (ids[0] ?? null) : (nearest(boxes, origin, command) ?? from)
+    return origin === undefined ? (ids[0] ?? null) : (findNearestBox(boxes, origin, command) ?? from)
   const index = stepIndex(command, from === null ? -1 : ids.indexOf(from), ids.length)
   return index === null ? null : (ids[index] ?? null)
 }
 
-function nearest(boxes: ReadonlyMap<string, Box>, origin: Box, arrow: string): string | null {
+function findNearestBox(boxes: ReadonlyMap<string, Box>, origin: Box, arrow: string): string | null {
   let best: string | null = null
   let bestCost = Number.POSITIVE_INFINITY
   for (const [id, box] of boxes) {
@@ -52,7 +52,7 @@ function nearest(boxes: ReadonlyMap<string, Box>, origin: Box, arrow: string): s
 }
 
 /** Handles the keys that act on the selection, in the graph and in the outline. Returns whether it did. */
-export function actOnSelection(event: KeyboardEvent, props: GraphProps): boolean {
+export function handleSelectionKey(event: KeyboardEvent, props: GraphProps): boolean {
   const { selected } = props
   const command = commandOf(event)
   if (selected === null) return false

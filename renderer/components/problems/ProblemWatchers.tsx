@@ -4,9 +4,9 @@ import { useSessions, useStream, ViewActiveContext } from '#renderer/platform/li
 import type { ClusterProblems } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-const reports = create<ReadonlyMap<ContextId, ClusterProblems | null>>()(() => new Map())
+const useReportStore = create<ReadonlyMap<ContextId, ClusterProblems | null>>()(() => new Map())
 /** The contexts that have an Overview page open. A context is listed once per open page. */
-const viewers = create<{ readonly contexts: readonly ContextId[] }>()(() => ({ contexts: [] }))
+const useForegroundStore = create<{ readonly contexts: readonly ContextId[] }>()(() => ({ contexts: [] }))
 
 /** Background checks start this long after connecting, so that the first view loads first. */
 const backgroundDelayMs = 2000
@@ -14,22 +14,24 @@ const noResult = { problems: [], total: 0, risks: 0, isPaused: false, complete: 
 
 /** The problems of a context. Null while they are not being checked. */
 export function useProblems(context: ContextId): ClusterProblems | null {
-  return reports(state => state.get(context) ?? null)
+  return useReportStore(state => state.get(context) ?? null)
 }
 
 /** While enabled, checks the context for problems immediately, even if the cluster is very large. */
 export function useForegroundProblems(context: ContextId, isEnabled: boolean): void {
   useEffect(() => {
     if (!isEnabled) return
-    viewers.setState(({ contexts }) => ({ contexts: [...contexts, context] }))
+    useForegroundStore.setState(({ contexts }) => ({ contexts: [...contexts, context] }))
     return () =>
-      viewers.setState(({ contexts }) => ({ contexts: contexts.toSpliced(contexts.indexOf(context), 1) }))
+      useForegroundStore.setState(({ contexts }) => ({
+        contexts: contexts.toSpliced(contexts.indexOf(context), 1),
+      }))
   }, [context, isEnabled])
 }
 
 /** Owns one subscription per open context, shared by Overview and the badges. Renders nothing. */
 export function ProblemWatchers(): ReactNode {
-  const foreground = viewers(state => state.contexts)
+  const foreground = useForegroundStore(state => state.contexts)
   return useSessions()?.map(({ context, phase }) => (
     <ViewActiveContext key={context} value={foreground.includes(context)}>
       {phase !== 'closed' && (
@@ -76,5 +78,5 @@ function Watcher({ context, isReady, isForeground }: WatcherProps): null {
 }
 
 function publish(context: ContextId, report: ClusterProblems | null): void {
-  reports.setState(state => new Map(state).set(context, report), true)
+  useReportStore.setState(state => new Map(state).set(context, report), true)
 }

@@ -4,7 +4,7 @@ import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf, formatAddress } from '#renderer/routing/index.ts'
 import type { Discovery, Violation } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, parseApiVersion, visibleText } from '#shared/kube/index.ts'
-import { ruleLabel, sourceRule } from '#shared/policy/audit/labels.ts'
+import { getSourceRule, ruleLabel } from '#shared/policy/audit/labels.ts'
 import type { AuditEffect } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './ViolationLine.module.css'
@@ -27,7 +27,7 @@ export const effectDisplay: Readonly<Record<AuditEffect, EffectDisplay>> = {
 
 const sourceLabels = { audit: 'Audit', report: 'Report', constraint: 'Constraint' } as const
 
-export const sourceLabel = ({ source }: Violation): string => sourceLabels[source ?? 'audit']
+export const getSourceLabel = ({ source }: Violation): string => sourceLabels[source ?? 'audit']
 
 function EffectChip({ effect }: { readonly effect: AuditEffect | 'notEvaluated' }): ReactNode {
   if (effect === 'notEvaluated') return <Chip tone="unknown">not evaluated</Chip>
@@ -35,7 +35,7 @@ function EffectChip({ effect }: { readonly effect: AuditEffect | 'notEvaluated' 
 }
 
 /** Null if the cluster does not serve the object's kind. */
-export function violationRef(
+export function resolveViolationRef(
   discovery: Discovery | null,
   { apiVersion, kind, namespace, name }: Violation['object'],
 ): ObjectRef | null {
@@ -50,7 +50,7 @@ export function violationRef(
 
 /** Returns the URL of the violated policy, or null if it is not shown in the Policies view. */
 function getPolicyUrl(context: ContextId, violation: Violation): string | null {
-  const { engine = 'Kubernetes', kind, policy, binding: name } = sourceRule(violation)
+  const { engine = 'Kubernetes', kind, policy, binding: name } = getSourceRule(violation)
   if (!['Kubernetes', 'Kyverno', 'Gatekeeper'].includes(engine) || kind.endsWith('WebhookConfiguration'))
     return null
   const namespace = /^(Policy$|Namespaced)/.test(kind) ? violation.object.namespace : ''
@@ -72,7 +72,7 @@ interface ViolationLineProps {
 /** One result with its whole message, and links to its policy and object. */
 export function ViolationLine({ context, violation, omit }: ViolationLineProps): ReactNode {
   const { effect, object, objects, message, time, change, members, count = 0 } = violation
-  const ref = violationRef(useDiscovery(context), object)
+  const ref = resolveViolationRef(useDiscovery(context), object)
   const policyUrl = change === undefined ? getPolicyUrl(context, violation) : null
   const label = visibleText(ruleLabel(violation))
   const name =
@@ -93,7 +93,7 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
           </span>
         )}
         <span className="caption-text">
-          {sourceLabel(violation)}
+          {getSourceLabel(violation)}
           {time ? (
             <>
               , <Age since={time} /> ago

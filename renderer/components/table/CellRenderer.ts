@@ -26,14 +26,14 @@ export class CellRenderer {
   #className = ''
   #inner: HTMLElement | null = null
   #innerClass = ''
-  #tail: Text | null = null
+  #dimmedText: Text | null = null
   #metric: MetricRenderer | null = null
   #age: Extract<CellModel, { readonly type: 'age' }> | null = null
 
-  readonly #hasHistory: boolean
+  readonly #hasSparkline: boolean
 
   constructor(column: DisplayColumn, columnIndex: number) {
-    this.#hasHistory = column.type === 'figure' && column.hideSparkline !== true
+    this.#hasSparkline = column.type === 'figure' && column.hideSparkline !== true
     const isNumber = column.type === 'cell' && column.isNumber
     this.#baseClass = `${styles.cell} ${styles[column.type]}${isNumber ? ` ${styles.number}` : ''}`
     this.element.setAttribute('role', 'gridcell')
@@ -90,20 +90,21 @@ export class CellRenderer {
     if (this.#age === null) return
     const { head, tail, since, suffix } = this.#age
     const ageText = `${tail}${formatDuration(now - since)}${suffix}`
-    this.#setText(this.#text, this.#tail === null ? head + ageText : head)
-    if (this.#tail !== null) this.#setText(this.#tail, ageText)
+    this.#setText(this.#text, this.#dimmedText === null ? head + ageText : head)
+    if (this.#dimmedText !== null) this.#setText(this.#dimmedText, ageText)
   }
 
   /** Sets the tooltip, such as the timestamp of an age or the full value of truncated text. */
   updateTooltip(): void {
     if (this.#shape === 'custom') return
     const isTruncated = this.element.scrollWidth > this.element.clientWidth
-    const text = this.#shape === 'figure' ? (this.#metric?.description ?? '') : this.#fullText(isTruncated)
+    const text =
+      this.#shape === 'figure' ? (this.#metric?.description ?? '') : this.#getTooltipText(isTruncated)
     if (text === '') this.element.removeAttribute('title')
     else this.element.title = text
   }
 
-  #fullText(isTruncated: boolean): string {
+  #getTooltipText(isTruncated: boolean): string {
     if (this.#age !== null) return formatTimestamp(this.#age.since)
     if (this.#shape === 'context') return currentContexts().find(({ id }) => id === this.#context)?.name ?? ''
     return isTruncated ? this.#text.data : ''
@@ -129,7 +130,7 @@ export class CellRenderer {
   #setShape(shape: Shape): void {
     if (shape === this.#shape) return
     this.#shape = shape
-    this.#tail = null
+    this.#dimmedText = null
     this.#inner = null
     this.#innerClass = ''
     this.#setClass('')
@@ -161,13 +162,13 @@ export class CellRenderer {
         return [this.#inner, this.#text]
       }
       case 'figure':
-        this.#metric ??= new MetricRenderer(this.#hasHistory)
+        this.#metric ??= new MetricRenderer(this.#hasSparkline)
         return [this.#metric.element]
       case 'bracket': {
         const tail = document.createElement('span')
         tail.className = styles.faint ?? ''
-        this.#tail = document.createTextNode('')
-        tail.append(this.#tail)
+        this.#dimmedText = document.createTextNode('')
+        tail.append(this.#dimmedText)
         return [this.#text, tail]
       }
       default:

@@ -12,7 +12,7 @@ export class MetricRenderer {
   readonly #text = document.createTextNode('')
   #current: CellMetric | undefined
 
-  constructor(hasHistory: boolean) {
+  constructor(hasSparkline: boolean) {
     const sparkline = document.createElementNS(svgNamespace, 'svg')
     sparkline.setAttribute('class', styles.spark ?? '')
     sparkline.setAttribute('viewBox', `0 0 ${sparkWidth} ${sparkHeight}`)
@@ -20,7 +20,7 @@ export class MetricRenderer {
     sparkline.append(this.#line)
     this.#value.append(this.#text)
     this.element.className = styles.usage ?? ''
-    this.element.append(...(hasHistory ? [sparkline] : []), this.#value)
+    this.element.append(...(hasSparkline ? [sparkline] : []), this.#value)
     this.element.hidden = true
   }
 

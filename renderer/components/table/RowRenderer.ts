@@ -64,7 +64,7 @@ export class RowRenderer {
       if (cell === undefined) continue
       const isSame =
         column.type === 'cell' &&
-        !column.showsHealth &&
+        !column.isHealthColumn &&
         !needsFullRedraw &&
         previous?.cells[column.index] === row?.cells[column.index]
       if (isSame && options.renderCell === undefined) continue

@@ -95,6 +95,6 @@ it.each([
   ['2/2', 'degraded', 'FailedCreate', { text: '2/2, FailedCreate', tone: 'bad' }],
 ] as const)('a Ready cell of %s shows the health %s %s', (ready, state, reason, chip) => {
   const row = { ...createRow(ready), health: { state, reason, ready } }
-  const column = { ...createColumn('Ready'), showsHealth: true }
+  const column = { ...createColumn('Ready'), isHealthColumn: true }
   expect(getCellModel(row, column, options)).toEqual({ type: 'chip', ...chip })
 })

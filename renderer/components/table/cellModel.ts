@@ -3,7 +3,7 @@ import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Cell, Row } from '#shared/ipc/index.ts'
 import { healthTone, statusTextTone } from '#shared/kinds/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { type DisplayColumn, healthCellText, isStatusColumn } from './columns.ts'
+import { type DisplayColumn, getHealthCellText, isStatusColumn } from './columns.ts'
 import type { CellMetric, RowMetrics } from './metrics.ts'
 
 /** The minimal data needed to render one cell. */
@@ -69,8 +69,8 @@ export function getCellModel(
     case 'figure':
       return { type: 'figure', metric: options.metrics?.get(row, column.name) }
     case 'cell': {
-      const tone = column.showsHealth ? healthTone(row.health?.state ?? null) : null
-      if (tone !== null) return { type: 'chip', text: toDisplayText(healthCellText(row, column)), tone }
+      const tone = column.isHealthColumn ? healthTone(row.health?.state ?? null) : null
+      if (tone !== null) return { type: 'chip', text: toDisplayText(getHealthCellText(row, column)), tone }
       return getValueModel(row.cells[column.index], column.name, column.isDate ?? false)
     }
   }

@@ -13,7 +13,7 @@ export type DisplayColumn =
       /** Numbers are timestamps in milliseconds since the epoch. */
       readonly isDate?: boolean
       /** The column that shows the row's health. */
-      readonly showsHealth?: boolean
+      readonly isHealthColumn?: boolean
       /** Overrides the default width limit, in characters. */
       readonly maxChars?: number
     }
@@ -25,7 +25,7 @@ export type DisplayColumn =
       /** Reserves space for an icon before each name. */
       readonly hasIcon?: boolean
       /** The column does not shrink to make room for others. */
-      readonly keepsWidth?: boolean
+      readonly keepWidth?: boolean
     }
   /** Metrics, which are loaded separately from the rows. */
   | {
@@ -42,14 +42,14 @@ export function isStatusColumn(name: string): boolean {
 }
 
 /** Appends the health reason if the cell text hides a problem, such as `3/3` on a stuck rollout. */
-export function healthCellText(
+export function getHealthCellText(
   { health, cells }: Row,
   column: { readonly name: string; readonly index: number },
 ): string {
   const text = String(cells[column.index] ?? '')
   if (health === undefined) return text
-  const hidesReason = column.name === 'Ready' || (health.state === 'degraded' && text.startsWith('Ready'))
-  return hidesReason ? healthLabel({ ...health, ready: text }) : text || healthText(health)
+  const needsReason = column.name === 'Ready' || (health.state === 'degraded' && text.startsWith('Ready'))
+  return needsReason ? healthLabel({ ...health, ready: text }) : text || healthText(health)
 }
 
 /** Returns a unique key per column. A CRD may define several columns with the same name. */
@@ -92,7 +92,7 @@ export function getDisplayColumns(
     const isDate = column.type === 'date'
     const isNumber = isDate || column.type === 'integer' || column.type === 'number' || name === 'Restarts'
     const maxChars = name === 'Message' ? maxTextChars : undefined
-    const showsHealth = name === healthColumn
+    const isHealthColumn = name === healthColumn
     return [
       {
         type: 'cell',
@@ -102,7 +102,7 @@ export function getDisplayColumns(
         isNumber,
         isDate,
         ...(maxChars && { maxChars }),
-        ...(showsHealth && { showsHealth }),
+        ...(isHealthColumn && { isHealthColumn }),
       },
     ]
   })
@@ -132,7 +132,7 @@ const chipCharWidth = 6.5
 /** Total horizontal cell padding in pixels. Must match VirtualTable.module.css. */
 const padding = 18
 /** A chip's icon, gap and padding, plus slack for short words with wide letters. */
-const chipFrame = 31
+const chipExtraWidth = 31
 /** Includes the gap between the icon and the name. */
 const iconWidth = 16
 const sortArrowWidth = 16
@@ -150,7 +150,7 @@ export function fitWidths(
   columns: readonly DisplayColumn[],
   rows: readonly Row[],
   previous: ReadonlyMap<string, number>,
-  contextName: (row: Row) => string,
+  getContextName: (row: Row) => string,
 ): ReadonlyMap<string, number> {
   const now = Date.now()
   const next = new Map(previous)
@@ -158,7 +158,7 @@ export function fitWidths(
   for (const column of columns) {
     let characters = 0
     for (const row of rows)
-      characters = Math.max(characters, columnText(column, row, now, contextName).length)
+      characters = Math.max(characters, getColumnText(column, row, now, getContextName).length)
     const width = Math.max(getMinWidth(column, characters), next.get(column.name) ?? 0)
     if (width === next.get(column.name)) continue
     next.set(column.name, width)
@@ -171,11 +171,11 @@ function getMinWidth(column: DisplayColumn, characters: number): number {
   const limit =
     ('maxChars' in column ? column.maxChars : undefined) ??
     (column.type === 'context' ? maxTextChars : defaultMaxChars)
-  const content = contentWidth(column, Math.min(characters, limit))
+  const content = getContentWidth(column, Math.min(characters, limit))
   return Math.ceil(Math.max(content, column.name.length * sansCharWidth + sortArrowWidth) + padding)
 }
 
-function contentWidth(column: DisplayColumn, characters: number): number {
+function getContentWidth(column: DisplayColumn, characters: number): number {
   switch (column.type) {
     case 'name':
       return characters * monoCharWidth + (column.hasIcon ? iconWidth : 0)
@@ -185,13 +185,18 @@ function contentWidth(column: DisplayColumn, characters: number): number {
     case 'context':
       return characters * sansCharWidth
     case 'cell':
-      return column.showsHealth || isStatusColumn(column.name)
-        ? characters * chipCharWidth + chipFrame
+      return column.isHealthColumn || isStatusColumn(column.name)
+        ? characters * chipCharWidth + chipExtraWidth
         : characters * monoCharWidth
   }
 }
 
-function columnText(column: DisplayColumn, row: Row, now: number, contextName: (row: Row) => string): string {
+function getColumnText(
+  column: DisplayColumn,
+  row: Row,
+  now: number,
+  getContextName: (row: Row) => string,
+): string {
   switch (column.type) {
     case 'name':
       return row.deleting ? `${row.name} (▲ Terminating)` : row.name
@@ -200,9 +205,9 @@ function columnText(column: DisplayColumn, row: Row, now: number, contextName: (
     case 'namespace':
       return row.namespace
     case 'context':
-      return `${contextName(row)}  `
+      return `${getContextName(row)}  `
     case 'cell':
-      if (column.showsHealth && row.health !== undefined) return healthCellText(row, column)
+      if (column.isHealthColumn && row.health !== undefined) return getHealthCellText(row, column)
       return getSizingText(row.cells[column.index], now, column.isDate)
   }
 }

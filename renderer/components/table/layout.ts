@@ -85,9 +85,9 @@ function shrinkToFit(
 
 function getMinWidth(column: DisplayColumn, width: number, nameRatio: number): number {
   if (column.type === 'name')
-    return column.keepsWidth ? width : Math.max(width * nameRatio, Math.min(width, minTextWidth))
+    return column.keepWidth ? width : Math.max(width * nameRatio, Math.min(width, minTextWidth))
   const isText =
-    column.type === 'cell' && !column.isNumber && !column.showsHealth && !isStatusColumn(column.name)
+    column.type === 'cell' && !column.isNumber && !column.isHealthColumn && !isStatusColumn(column.name)
   return isText ? Math.min(width, minTextWidth) : width
 }
 

@@ -40,11 +40,11 @@ export interface Notice {
 
 export function getLiveness(sources: readonly SourceStatus[]): Liveness {
   const phases = sources.map(source => source.status)
-  const stale = oldest(phases.filter(phase => phase.phase === 'stale'))
+  const stale = findOldest(phases.filter(phase => phase.phase === 'stale'))
   if (stale !== undefined)
     return { state: 'stale', since: stale.since, reason: stale.reason, retryAt: stale.retryAt }
   const relisting = phases.filter(phase => phase.phase === 'relisting')
-  const relist = oldest(relisting)
+  const relist = findOldest(relisting)
   if (relist !== undefined) return { state: 'relisting', since: relist.since, ...sumProgress(relisting) }
   const loading = phases.filter(phase => phase.phase === 'loading')
   if (loading.length > 0) return { state: 'loading', ...sumProgress(loading) }
@@ -54,13 +54,13 @@ export function getLiveness(sources: readonly SourceStatus[]): Liveness {
   )
   if (phases.every(phase => phase.phase === 'live')) return { state: 'live', ...(fallback && { fallback }) }
   if (phases.some(phase => phase.phase === 'live')) return { state: 'partial', ...(fallback && { fallback }) }
-  const oldestData = oldest(
+  const oldestData = findOldest(
     phases.flatMap(phase => ('since' in phase && phase.since !== undefined ? [{ since: phase.since }] : [])),
   )
   return { state: 'absent', ...oldestData }
 }
 
-function oldest<T extends { readonly since: number }>(phases: readonly T[]): T | undefined {
+function findOldest<T extends { readonly since: number }>(phases: readonly T[]): T | undefined {
   return phases.reduce<T | undefined>((a, b) => (a === undefined || b.since < a.since ? b : a), undefined)
 }
 
@@ -113,7 +113,7 @@ export function getNotices(
 
 function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): Notice | null {
   const { status } = source
-  const notice = (error: AppErrorBody, tone: Tone, title: string): Notice => ({
+  const createNotice = (error: AppErrorBody, tone: Tone, title: string): Notice => ({
     tone,
     title,
     detail: ensurePeriod(error.message) + (hasStaleRows(status) ? ' These rows may be out of date.' : ''),
@@ -125,7 +125,7 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
   })
   switch (status.phase) {
     case 'live':
-      return status.partial === undefined ? null : notice(status.partial, 'unknown', 'Incomplete list')
+      return status.partial === undefined ? null : createNotice(status.partial, 'unknown', 'Incomplete list')
     case 'waiting':
     case 'loading':
     case 'stale':
@@ -133,20 +133,20 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
       return null
     case 'denied': {
       const scope = isNamespaced ? ` ${formatScope(source.namespace)}` : ''
-      return notice(status.error, 'unknown', `No permission to list ${plural}${scope}`)
+      return createNotice(status.error, 'unknown', `No permission to list ${plural}${scope}`)
     }
     case 'loginNeeded':
-      return notice(status.error, 'warning', 'Login required')
+      return createNotice(status.error, 'warning', 'Login required')
     case 'kindGone':
       if (isNotInSnapshot(status.error))
-        return notice(status.error, 'unknown', `The snapshot contains no ${plural}`)
+        return createNotice(status.error, 'unknown', `The snapshot contains no ${plural}`)
       return {
-        ...notice(status.error, 'warning', `This cluster does not serve ${plural}`),
+        ...createNotice(status.error, 'warning', `This cluster does not serve ${plural}`),
         detail: 'The resource name may be wrong, or its CRD may have been deleted.',
         causes: [status.error.message],
       }
     case 'failed':
-      return notice(status.error, 'bad', `Could not load ${plural}`)
+      return createNotice(status.error, 'bad', `Could not load ${plural}`)
     default:
       return assertNever(status)
   }

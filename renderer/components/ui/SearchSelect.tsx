@@ -64,14 +64,14 @@ function OptionList(props: SearchSelectProps & { readonly onDone: () => void }) 
   const query = text.trim()
   const canUseCustom = allowsCustomValue && query !== '' && !options.some(({ id }) => id === query)
   const [first] = matches
-  const submitsCustom = canUseCustom && !isExact
-  const submitsFirst = first !== undefined && !submitsCustom
+  const shouldSubmitCustom = canUseCustom && !isExact
+  const shouldSubmitFirst = first !== undefined && !shouldSubmitCustom
   const select = (id: string) => {
     onChange(id)
     onDone()
   }
   const submit = () => {
-    if (submitsCustom) select(query)
+    if (shouldSubmitCustom) select(query)
     else if (first !== undefined) select(first.id)
   }
   const handleInput = (next: string) => {
@@ -95,7 +95,7 @@ function OptionList(props: SearchSelectProps & { readonly onDone: () => void }) 
       <ListBox
         ref={list}
         aria-label={label}
-        className={`${styles.list} ${query !== '' && submitsFirst ? styles.first : ''}`}
+        className={`${styles.list} ${query !== '' && shouldSubmitFirst ? styles.first : ''}`}
         selectionMode="single"
         escapeKeyBehavior="none"
         items={matches.slice(0, maxVisibleOptions)}

@@ -9,7 +9,7 @@ export interface Searchable {
 }
 
 /** Scores a match from 0 (none) to 100. An exact alias wins, so that `po` always means Pods. */
-export function matchScore(item: Searchable, text: string): number {
+export function scoreMatch(item: Searchable, text: string): number {
   const { aliases = [], detail = '', isAbbreviable = false } = item
   const query = text.trim().toLowerCase()
   if (query === '') return 1
@@ -30,17 +30,17 @@ export function matchScore(item: Searchable, text: string): number {
 
 /** Tracks all candidate positions at once, because backtracking is exponential on hostile names. */
 function isAbbreviation(query: string, title: string): boolean {
-  const starts = new Set([...title.matchAll(/^.|\p{Lu}/gu)].map(({ index }) => index))
+  const wordStarts = new Set([...title.matchAll(/^.|\p{Lu}/gu)].map(({ index }) => index))
   const lower = title.toLowerCase()
-  let ends: ReadonlySet<number> = new Set([-1])
+  let matchEnds: ReadonlySet<number> = new Set([-1])
   for (const character of query) {
     const next = new Set<number>()
-    const first = Math.min(...ends)
+    const first = Math.min(...matchEnds)
     for (let position = 0; position < lower.length; position++) {
-      const canContinue = ends.has(position - 1) || (starts.has(position) && position > first)
+      const canContinue = matchEnds.has(position - 1) || (wordStarts.has(position) && position > first)
       if (canContinue && lower[position] === character) next.add(position)
     }
-    ends = next
+    matchEnds = next
   }
-  return ends.size > 0
+  return matchEnds.size > 0
 }

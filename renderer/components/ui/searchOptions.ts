@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { matchScore } from './match.ts'
+import { scoreMatch } from './match.ts'
 
 export interface SearchOption {
   readonly id: string
@@ -27,7 +27,7 @@ export function searchOptions(
     .map(option => ({
       option,
       exact: getExactRank(option, text.trim()),
-      score: matchScore({ title: option.label, aliases: option.aliases, detail: option.detail }, text),
+      score: scoreMatch({ title: option.label, aliases: option.aliases, detail: option.detail }, text),
     }))
     .filter(({ exact, score }) => exact + score > 0)
     .sort((a, b) => b.exact - a.exact || b.score - a.score)

@@ -1,10 +1,10 @@
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
-import type { CelSetup } from '#renderer/components/cel/targets.ts'
+import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
 import { type EditorProblem, ManifestView } from './manifestView.ts'
 import { ProblemList } from './ProblemList.tsx'
-import type { TextForm } from './validation.ts'
+import type { ValidationMode } from './validation.ts'
 import type { SchemaLoader } from './validator.ts'
 import styles from './YamlEditor.module.css'
 
@@ -18,13 +18,13 @@ export interface ManifestEditorProps {
   readonly placeholder?: string
   readonly isReadOnly?: boolean
   readonly autoFocus?: boolean
-  readonly form?: TextForm
+  readonly validationMode?: ValidationMode
   /** External problems, such as server errors. The array must be referentially stable. */
   readonly problems?: readonly EditorProblem[]
   /** Loads a kind's schema for validation, completion and hover text. Called once per kind. */
   readonly loadSchema?: SchemaLoader
   /** Turns on CEL checks and completion in policies and webhook configurations. */
-  readonly cel?: CelSetup | null
+  readonly cel?: CelEditorContext | null
   readonly onProblems?: (problems: readonly EditorProblem[]) => void
   readonly ref?: Ref<ManifestEditorHandle>
 }
@@ -36,7 +36,7 @@ const noProblems: readonly EditorProblem[] = []
  * indents. Escape followed by Tab leaves the editor.
  */
 export function ManifestEditor(props: ManifestEditorProps) {
-  const { text, problems = noProblems, isReadOnly = false, form = 'whole', cel = null, ref } = props
+  const { text, problems = noProblems, isReadOnly = false, validationMode = 'whole', cel = null, ref } = props
   const containerRef = useRef<HTMLDivElement>(null)
   const view = useRef<ManifestView | null>(null)
   const latest = useRef(props)
@@ -56,7 +56,7 @@ export function ManifestEditor(props: ManifestEditorProps) {
   useLayoutEffect(() => view.current?.setText(text), [text])
   useEffect(() => view.current?.applySettings(settings), [settings])
   useEffect(() => view.current?.setReadOnly(isReadOnly), [isReadOnly])
-  useEffect(() => view.current?.setForm(form), [form])
+  useEffect(() => view.current?.setValidationMode(validationMode), [validationMode])
   useEffect(() => view.current?.setCel(cel), [cel])
   useEffect(() => view.current?.setProblems(problems), [problems])
   useImperativeHandle(ref, () => createHandle(view), [])

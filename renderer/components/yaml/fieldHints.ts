@@ -3,20 +3,22 @@ import type { Extension, Text } from '@codemirror/state'
 import { EditorView, hoverTooltip, type Tooltip } from '@codemirror/view'
 import { completeCel, findExpressionAtCursor } from '#renderer/components/cel/completionSource.ts'
 import { findDocumentExpressions, maxParsedLength } from '#renderer/components/cel/locations.ts'
-import type { CelScope, CelSetup, KindName } from '#renderer/components/cel/targets.ts'
+import type { CelEditorContext, CelScope, KindName } from '#renderer/components/cel/targets.ts'
 import { completionStyles } from './appearance.ts'
 import { getFieldHint, getSuggestions, type SchemaLookup } from './suggest.ts'
 
 interface CelHints {
   readonly scopes: readonly CelScope[]
-  readonly functions: CelSetup['functions']
+  readonly functions: CelEditorContext['functions']
 }
 
 /** Schema-based completion and hover documentation. */
-export function fieldHints(getSchema: SchemaLookup, cel: () => CelHints): Extension {
+export function createFieldHints(getSchema: SchemaLookup, getCelHints: () => CelHints): Extension {
   return [
     autocompletion({
-      override: [context => completeExpression(context, getSchema, cel()) ?? complete(context, getSchema)],
+      override: [
+        context => completeExpression(context, getSchema, getCelHints()) ?? complete(context, getSchema),
+      ],
       icons: false,
     }),
     hoverTooltip((view, position) => createHoverTooltip(view.state.doc, position, getSchema), {

@@ -4,12 +4,12 @@ import { foldKeymap } from '@codemirror/language'
 import { searchKeymap } from '@codemirror/search'
 import { Compartment, EditorState, type Extension, StateEffect, Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
-import type { CelScope, CelSetup } from '#renderer/components/cel/targets.ts'
+import type { CelEditorContext, CelScope } from '#renderer/components/cel/targets.ts'
 import { announce } from '#renderer/components/ui/index.ts'
 import type { TextEdit } from '#shared/manifest/problems.ts'
 import { baseYamlExtensions } from './baseExtensions.ts'
 import { editingExtensions } from './editingExtensions.ts'
-import { fieldHints } from './fieldHints.ts'
+import { createFieldHints } from './fieldHints.ts'
 import { normalizeLineEndings, restoreLineEndings, toNormalizedOffset } from './lineEndings.ts'
 import { getMixedEndings, mixedEndingsField, setMixedEndings } from './mixedLineEndings.ts'
 import {
@@ -21,7 +21,7 @@ import {
 } from './problemMarks.ts'
 import { computeReplacement } from './replacement.ts'
 import { TextEditor } from './textEditor.ts'
-import type { TextForm, ValidationResult } from './validation.ts'
+import type { ValidationMode, ValidationResult } from './validation.ts'
 import { ManifestValidator, type SchemaLoader } from './validator.ts'
 import type { YamlTextEditorOptions } from './yamlTextEditor.ts'
 
@@ -64,7 +64,7 @@ export class ManifestView extends TextEditor {
   #validationProblems: readonly EditorProblem[] = []
   #externalProblems: readonly EditorProblem[] = []
   #scopes: readonly CelScope[] = []
-  #functions: CelSetup['functions'] = []
+  #functions: CelEditorContext['functions'] = []
   #timer: number | undefined
 
   constructor(parent: HTMLElement, options: ManifestViewOptions) {
@@ -88,7 +88,10 @@ export class ManifestView extends TextEditor {
       problemMarks,
       editingExtensions,
       placeholder(hint),
-      fieldHints(this.#validator.getSchema, () => ({ scopes: this.#scopes, functions: this.#functions })),
+      createFieldHints(this.#validator.getSchema, () => ({
+        scopes: this.#scopes,
+        functions: this.#functions,
+      })),
       EditorView.updateListener.of(update => {
         if (update.docChanged) this.#scheduleValidation()
       }),
@@ -150,13 +153,13 @@ export class ManifestView extends TextEditor {
     this.view.dispatch({ effects: this.#editable.reconfigure(EditorState.readOnly.of(isReadOnly)) })
   }
 
-  setForm(form: TextForm): void {
-    this.#validator.setForm(form)
+  setValidationMode(mode: ValidationMode): void {
+    this.#validator.setValidationMode(mode)
   }
 
-  setCel(setup: CelSetup | null): void {
-    this.#functions = setup?.functions ?? []
-    this.#validator.setCel(setup)
+  setCel(celContext: CelEditorContext | null): void {
+    this.#functions = celContext?.functions ?? []
+    this.#validator.setCel(celContext)
   }
 
   /** Sets external problems, such as server errors, to show alongside validation results. */

@@ -1,5 +1,5 @@
-import { celProblems } from '#renderer/components/cel/problems.ts'
-import type { CelScope, CelSetup, KindName } from '#renderer/components/cel/targets.ts'
+import { findCelProblems } from '#renderer/components/cel/problems.ts'
+import type { CelEditorContext, CelScope, KindName } from '#renderer/components/cel/targets.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
 import { parseManifest, parsePatch } from '#shared/manifest/parse.ts'
 import type { ManifestProblem } from '#shared/manifest/problems.ts'
@@ -7,7 +7,7 @@ import { schemaProblems } from '#shared/manifest/schemaProblems.ts'
 import { schemaKey } from './schemaKey.ts'
 
 /** A `partial` manifest may omit required fields. A `patch` need not be a Kubernetes object. */
-export type TextForm = 'whole' | 'partial' | 'patch'
+export type ValidationMode = 'whole' | 'partial' | 'patch'
 
 export interface ValidationResult {
   readonly problems: readonly ManifestProblem[]
@@ -20,11 +20,11 @@ export interface ValidationResult {
 export function validateManifest(
   text: string,
   schemas: ReadonlyMap<string, SchemaSet | null>,
-  form: TextForm,
-  cel: CelSetup | null,
+  mode: ValidationMode,
+  cel: CelEditorContext | null,
 ): ValidationResult {
-  if (form === 'patch') return { problems: parsePatch(text).problems, kinds: [], scopes: [] }
-  const isPartial = form === 'partial'
+  if (mode === 'patch') return { problems: parsePatch(text).problems, kinds: [], scopes: [] }
+  const isPartial = mode === 'partial'
   const { documents, problems } = parseManifest(text)
   const allProblems = [...problems]
   const kinds = new Map<string, KindName>()
@@ -39,7 +39,7 @@ export function validateManifest(
     const schema = getSchema(object)
     if (schema) allProblems.push(...schemaProblems(text, index, schema, { isPartial }))
     if (cel === null) continue
-    const celResult = celProblems(text, index, object, cel, getSchema)
+    const celResult = findCelProblems(text, index, object, cel, getSchema)
     allProblems.push(...celResult.problems)
     scopes.push(...celResult.scopes)
   }

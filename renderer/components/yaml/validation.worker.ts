@@ -1,17 +1,18 @@
 import { createBirpc } from 'birpc'
-import type { CelSetup } from '#renderer/components/cel/targets.ts'
+import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { type TextForm, type ValidationResult, validateManifest } from './validation.ts'
+import { type ValidationMode, type ValidationResult, validateManifest } from './validation.ts'
 
 const schemas = new Map<string, SchemaSet | null>()
-let cel: CelSetup | null = null
+let cel: CelEditorContext | null = null
 
 const api = {
   setSchema: (key: string, schema: SchemaSet | null): void => void schemas.set(key, schema),
-  setCel: (setup: CelSetup | null): void => {
-    cel = setup
+  setCel: (celContext: CelEditorContext | null): void => {
+    cel = celContext
   },
-  validate: (text: string, form: TextForm): ValidationResult => validateManifest(text, schemas, form, cel),
+  validate: (text: string, mode: ValidationMode): ValidationResult =>
+    validateManifest(text, schemas, mode, cel),
 }
 
 export type ValidatorApi = typeof api

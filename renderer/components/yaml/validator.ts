@@ -1,8 +1,8 @@
 import { createBirpc } from 'birpc'
-import type { CelSetup } from '#renderer/components/cel/targets.ts'
+import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
 import { schemaKey } from './schemaKey.ts'
-import type { TextForm, ValidationResult } from './validation.ts'
+import type { ValidationMode, ValidationResult } from './validation.ts'
 import type { ValidatorApi } from './validation.worker.ts'
 
 export type SchemaLoader = (apiVersion: string, kind: string) => Promise<SchemaSet | null>
@@ -28,7 +28,7 @@ export class ManifestValidator {
   #pendingText: string | null = null
   #latestText = ''
   #isClosed = false
-  #form: TextForm = 'whole'
+  #mode: ValidationMode = 'whole'
 
   /** @param onResult Receives the result for the latest text. */
   constructor(loadSchema: SchemaLoader, onResult: (result: ValidationResult) => void) {
@@ -50,13 +50,13 @@ export class ManifestValidator {
     else void this.#send(text)
   }
 
-  setForm(form: TextForm): void {
-    this.#form = form
+  setValidationMode(mode: ValidationMode): void {
+    this.#mode = mode
     this.validate(this.#latestText)
   }
 
-  setCel(setup: CelSetup | null): void {
-    void this.#rpc.setCel(setup)
+  setCel(celContext: CelEditorContext | null): void {
+    void this.#rpc.setCel(celContext)
     this.validate(this.#latestText)
   }
 
@@ -68,7 +68,7 @@ export class ManifestValidator {
   async #send(text: string): Promise<void> {
     this.#isBusy = true
     this.#pendingText = null
-    const result = await this.#rpc.validate(text, this.#form).finally(() => {
+    const result = await this.#rpc.validate(text, this.#mode).finally(() => {
       this.#isBusy = false
     })
     if (this.#pendingText !== null) void this.#send(this.#pendingText)

@@ -14,7 +14,7 @@ import type { AccessCheckResult } from '#shared/ipc/index.ts'
 import type { NearGrant } from '#shared/rbac/permissions.ts'
 import { requestText } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
-import { GrantLinks, ruleTargets, ruleVerbs } from './grants.tsx'
+import { formatRuleTargets, formatRuleVerbs, GrantLinks } from './grants.tsx'
 import type { TabProps } from './tab.ts'
 
 const differenceLabels: Readonly<Record<NearGrant['differs'], string>> = {
@@ -104,7 +104,7 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
           <ul className={styles.list}>
             {nearestGrants.map(nearGrant => (
               <li key={JSON.stringify(nearGrant)}>
-                {`${differenceLabels[nearGrant.differs]}: ${ruleVerbs(nearGrant.rule)} on ${ruleTargets(nearGrant.rule)}`}
+                {`${differenceLabels[nearGrant.differs]}: ${formatRuleVerbs(nearGrant.rule)} on ${formatRuleTargets(nearGrant.rule)}`}
                 <div className="hint-text">
                   <GrantLinks context={context} grant={nearGrant} />
                 </div>

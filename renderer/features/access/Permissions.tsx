@@ -80,10 +80,11 @@ function getCellState(
   verb: string,
 ): CellState {
   // A SelfSubjectRulesReview reports the permissions in only one namespace.
-  const covers = ({ isFromReview, rules }: PermissionsResult): boolean =>
+  const coversNamespace = ({ isFromReview, rules }: PermissionsResult): boolean =>
     !isFromReview || rules.some(({ namespace }) => namespace === row.target.namespace)
-  const isAllowed = (side: PermissionsResult): boolean | null =>
-    findAllowingRules(side, row, verb).length > 0 || (side.isComplete && covers(side) ? false : null)
+  const isAllowed = (permissions: PermissionsResult): boolean | null =>
+    findAllowingRules(permissions, row, verb).length > 0 ||
+    (permissions.isComplete && coversNamespace(permissions) ? false : null)
   const first = isAllowed(result)
   const second = other === null ? first : isAllowed(other)
   if (first === null || second === null) return 'unknown'
@@ -91,7 +92,7 @@ function getCellState(
 }
 
 /** Formats a cell's description, such as `Neither subject can get pods.` */
-function cellText(state: CellState, label: string, isComparing: boolean, request: string): string {
+function describeCell(state: CellState, label: string, isComparing: boolean, request: string): string {
   if (!isComparing || state === 'unknown') return `${label}: ${request}.`
   if (state === 'both') return `Both subjects can ${request}.`
   return state === 'neither' ? `Neither subject can ${request}.` : `${label} can ${request}.`
@@ -181,7 +182,12 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
           >
             <div>
               <span>
-                {cellText(state, labels[state] ?? '', other !== null, requestText({ ...row.target, verb }))}
+                {describeCell(
+                  state,
+                  labels[state] ?? '',
+                  other !== null,
+                  requestText({ ...row.target, verb }),
+                )}
               </span>{' '}
               {grant && <GrantLinks context={context} grant={grant} />}
             </div>

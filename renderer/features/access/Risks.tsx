@@ -14,10 +14,10 @@ import type { TabProps } from './tab.ts'
 const maxItems = 100
 
 export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>): ReactNode {
-  const [showsDefaults, setShowsDefaults] = useState(false)
+  const [showDefaults, setShowDefaults] = useState(false)
   const [filter, setFilter] = useState('')
   const isShown = (isDefault: boolean, text: string): boolean =>
-    (showsDefaults || !isDefault) && text.toLowerCase().includes(filter.trim().toLowerCase())
+    (showDefaults || !isDefault) && text.toLowerCase().includes(filter.trim().toLowerCase())
   const paths = result.paths.filter(({ isDefault, subject }) => isShown(isDefault, rbacLabel(subject)))
   const problems = result.problems.filter(({ isDefault, ref, message }) =>
     isShown(isDefault, `${rbacLabel(ref)} ${message}`),
@@ -31,8 +31,8 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
       <div className={styles.summary}>
         <FilterText label="Filter risks" value={filter} onChange={setFilter} />
         <Checkbox
-          isChecked={showsDefaults}
-          onChange={setShowsDefaults}
+          isChecked={showDefaults}
+          onChange={setShowDefaults}
         >{`Show ${pluralize(defaultCount, 'Kubernetes default')}`}</Checkbox>
       </div>
       {paths.length + problems.length === 0 ? (
@@ -111,7 +111,7 @@ function PathItem({ context, path: { subject, steps } }: PathItemProps): ReactNo
         <ol className={styles.steps}>
           {steps.map((step, index) => (
             <li key={subjectKey(step.from)}>
-              {stepText(step, index === steps.length - 1)}
+              {describeStep(step, index === steps.length - 1)}
               {[...Map.groupBy(step.permissions, ({ grant }) => rbacLabel(grant.binding))].map(
                 ([key, permissions]) => (
                   <div key={key} className="hint-text">
@@ -131,7 +131,7 @@ function PathItem({ context, path: { subject, steps } }: PathItemProps): ReactNo
   )
 }
 
-function stepText({ rule, summary, to, isAssumed }: EscalationStep, isLast: boolean): string {
+function describeStep({ rule, summary, to, isAssumed }: EscalationStep, isLast: boolean): string {
   const target =
     to === null
       ? ''

@@ -12,7 +12,7 @@ import type { RbacRef } from '#shared/rbac/model.ts'
 import { rbacLabel, requestText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
-import { ruleTargets, ruleVerbs, toRbacObjectRef } from './grants.tsx'
+import { formatRuleTargets, formatRuleVerbs, toRbacObjectRef } from './grants.tsx'
 import { readVerbs, type TabProps } from './tab.ts'
 
 const columns = ['Name', 'Kind', 'Verbs', 'Where', 'Access review', 'Role'].map(name => column(name))
@@ -63,14 +63,14 @@ export function WhoCan({
       : []),
     ...result.warnings,
   ]
-  const [showsDefaults, setShowsDefaults] = useState(false)
+  const [showDefaults, setShowDefaults] = useState(false)
   const [activeKey, setActiveKey] = useState<string | null>(null)
   const onActive = useCallback((row: LocalRow | null) => setActiveKey(row?.key ?? null), [])
   const defaultCount = subjects.filter(({ isDefault }) => isDefault).length
-  const includesDefaults = showsDefaults || defaultCount === subjects.length
+  const includeDefaults = showDefaults || defaultCount === subjects.length
   const visibleSubjects = useMemo(
-    () => subjects.filter(({ isDefault }) => includesDefaults || !isDefault),
-    [subjects, includesDefaults],
+    () => subjects.filter(({ isDefault }) => includeDefaults || !isDefault),
+    [subjects, includeDefaults],
   )
   const rows = useMemo(() => visibleSubjects.flatMap(toRows), [visibleSubjects])
   const [reveal] = useState(() => ({
@@ -102,8 +102,8 @@ export function WhoCan({
         </h2>
         {defaultCount < subjects.length && (
           <Checkbox
-            isChecked={showsDefaults}
-            onChange={setShowsDefaults}
+            isChecked={showDefaults}
+            onChange={setShowDefaults}
           >{`Show ${pluralize(defaultCount, 'Kubernetes default')}`}</Checkbox>
         )}
         {isIncomplete && (
@@ -172,35 +172,35 @@ function GrantGraph({ context, subject, onOpenSubject }: GrantGraphProps): React
 /** Builds the graph: subject → binding → role → rule. */
 function buildGraphGroup(subject: AllowedSubject): GraphGroup {
   const { kind, name, namespace, grants } = subject
-  const node = (
+  const createNode = (
     id: string,
     icon: GraphNode['icon'],
     caption: string,
     title: string,
     text: string,
   ): GraphNode => ({ id, icon, caption, title, status: { text, tone: null } })
-  const refNode = (ref: RbacRef, icon: GraphNode['icon']): GraphNode =>
-    node(rbacLabel(ref), icon, ref.kind, ref.name, ref.namespace)
+  const createRefNode = (ref: RbacRef, icon: GraphNode['icon']): GraphNode =>
+    createNode(rbacLabel(ref), icon, ref.kind, ref.name, ref.namespace)
   const note =
     grants.length === 0
       ? 'Bypasses authorization'
       : grants.length > maxGrants
         ? `${maxGrants} of ${grants.length} grants shown`
         : namespace
-  const root = { ...node('subject', icons[kind], kind, name, note), isHighlighted: true }
+  const root = { ...createNode('subject', icons[kind], kind, name, note), isHighlighted: true }
   const nodes = new Map<string, GraphNode>([[root.id, root]])
   const edges = new Map<string, GraphEdge>()
   for (const { binding, role, rule, aggregatedFrom } of grants.slice(0, maxGrants)) {
     const caption = aggregatedFrom === '' ? 'Rule' : `Rule of ${aggregatedFrom}`
-    const ruleNode = node(
+    const ruleNode = createNode(
       `${rbacLabel(role)}\n${JSON.stringify(rule)}`,
       ListChecks,
       caption,
-      ruleTargets(rule),
-      ruleVerbs(rule),
+      formatRuleTargets(rule),
+      formatRuleVerbs(rule),
     )
     let from = root.id
-    for (const next of [refNode(binding, Link), refNode(role, Shield), ruleNode]) {
+    for (const next of [createRefNode(binding, Link), createRefNode(role, Shield), ruleNode]) {
       nodes.set(next.id, next)
       edges.set(`${from} ${next.id}`, { from, to: next.id, label: '', isDashed: false, isFailing: false })
       from = next.id

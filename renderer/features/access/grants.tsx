@@ -40,10 +40,15 @@ export function GrantLinks({ context, grant }: GrantLinksProps): ReactNode {
 }
 
 /** Formats a rule's resources or non-resource URLs. */
-export function ruleTargets({ apiGroups, resources, resourceNames, nonResourceURLs }: RoleRule): string {
-  const omitsGroups =
+export function formatRuleTargets({
+  apiGroups,
+  resources,
+  resourceNames,
+  nonResourceURLs,
+}: RoleRule): string {
+  const omitGroups =
     apiGroups.includes('*') || (!resources.includes('*') && apiGroups.every(group => group === ''))
-  const groups = omitsGroups ? '' : ` (${apiGroups.map(group => group || 'core').join(', ')})`
+  const groups = omitGroups ? '' : ` (${apiGroups.map(group => group || 'core').join(', ')})`
   const names = resourceNames.length === 0 ? '' : ` named ${resourceNames.join(', ')}`
   return (
     [...(resources.includes('*') ? ['all resources'] : resources), ...nonResourceURLs].join(', ') +
@@ -52,5 +57,5 @@ export function ruleTargets({ apiGroups, resources, resourceNames, nonResourceUR
   )
 }
 
-export const ruleVerbs = ({ verbs }: RoleRule): string =>
+export const formatRuleVerbs = ({ verbs }: RoleRule): string =>
   verbs.includes('*') ? 'all verbs' : verbs.join(', ')

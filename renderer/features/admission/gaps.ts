@@ -8,8 +8,8 @@ const forbiddenPattern =
  * Formats load errors as lines. Forbidden errors with the same verb, group and scope share a line. Other
  * errors use their message.
  */
-export function formatGaps(gaps: readonly AppErrorBody[]): readonly string[] {
-  const parsed = gaps.map(({ message }) => {
+export function formatGaps(errors: readonly AppErrorBody[]): readonly string[] {
+  const parsed = errors.map(({ message }) => {
     const { verb, resource = '', group, namespace } = forbiddenPattern.exec(message)?.groups ?? {}
     if (verb === undefined) return { prefix: message, resource, suffix: '' }
     const scope = namespace === undefined ? 'cluster scope' : `namespace ${namespace}`

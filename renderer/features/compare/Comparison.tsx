@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { create } from 'zustand'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
-import { unifiedPatch } from '#renderer/components/diff/patch.ts'
+import { createUnifiedPatch } from '#renderer/components/diff/patch.ts'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
 import { Button, copyText, Menu, Select } from '#renderer/components/ui/index.ts'
 import { useSchema } from '#renderer/platform/live/index.ts'
@@ -16,7 +16,7 @@ import { type ContextId, formatPath, type KubeObject, ownValue } from '#shared/k
 import { pluralize } from '#shared/text/index.ts'
 import { ChangeList } from './ChangeList.tsx'
 import styles from './Compare.module.css'
-import { changeRows } from './changeRows.ts'
+import { buildChangeRows } from './changeRows.ts'
 import { setIgnoredPaths, useIgnoreOptions, useIgnoreRules } from './ignoreOptions.ts'
 
 export interface ComparisonProps {
@@ -55,7 +55,7 @@ export function Comparison({
   const paths = ownValue(useIgnoreRules().paths, kind) ?? []
   const { layout } = useLayout()
   const pathRows = useMemo(
-    () => (layout === 'paths' ? changeRows(changes, [before, after]) : []),
+    () => (layout === 'paths' ? buildChangeRows(changes, [before, after]) : []),
     [layout, changes, before, after],
   )
   const Diff = layout === 'unified' ? UnifiedDiff : DiffView
@@ -75,7 +75,10 @@ export function Comparison({
             />
             <Button
               onPress={() =>
-                void copyText(unifiedPatch(rows, `${after.metadata.name ?? after.kind}.yaml`), 'the patch')
+                void copyText(
+                  createUnifiedPatch(rows, `${after.metadata.name ?? after.kind}.yaml`),
+                  'the patch',
+                )
               }
             >
               Copy as patch

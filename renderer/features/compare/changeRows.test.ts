@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { compareObjects, listChanges } from '#shared/diff/index.ts'
-import { changeRows } from './changeRows.ts'
+import { buildChangeRows } from './changeRows.ts'
 
 it('attributes each changed webhook field to its manager', () => {
   const entry = (manager: string, fields: object) => ({
@@ -26,7 +26,7 @@ it('attributes each changed webhook field to its manager', () => {
   const changes = listChanges(
     compareObjects(desired, live, { serverFields: true, defaults: true, paths: [] }),
   )
-  expect(changeRows(changes, [desired, live])).toEqual([
+  expect(buildChangeRows(changes, [desired, live])).toEqual([
     ['webhooks[name=a].clientConfig', 'absent', '{"caBundle":"x"}', 'injector'],
     ['webhooks[name=a].namespaceSelector.a', '1', '2', 'enforcer'],
   ])

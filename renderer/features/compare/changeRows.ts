@@ -2,7 +2,7 @@ import type { Change } from '#shared/diff/index.ts'
 import { type FieldPath, formatPath, type KubeObject, readOwnedFields } from '#shared/kube/index.ts'
 
 /** Returns one row per change, with its path, both values and the field managers on either side. */
-export function changeRows(
+export function buildChangeRows(
   changes: readonly Change[],
   sides: readonly KubeObject[],
 ): readonly (readonly string[])[] {

@@ -27,18 +27,18 @@ export interface Side {
 }
 
 /** Pasted text may be sensitive, so it is kept in memory and never put in the URL. */
-const texts = new Map<string, string>()
+const pastedTexts = new Map<string, string>()
 
-export function useSide(viewContext: ContextId, compared: ComparedObject, name: 'before' | 'after'): Side {
-  const { ref } = compared
-  const context = compared.context || viewContext
-  const [text, setTextState] = useState(texts.get(`${viewContext} ${name}`) ?? null)
+export function useSide(viewContext: ContextId, source: ComparedObject, name: 'before' | 'after'): Side {
+  const { ref } = source
+  const context = source.context || viewContext
+  const [text, setTextState] = useState(pastedTexts.get(`${viewContext} ${name}`) ?? null)
   const [selectedId, select] = useState('')
   const setText = (next: string | null) => {
     setTextState(next)
     if (next === null || text === null) select('')
-    if (next === null) texts.delete(`${viewContext} ${name}`)
-    else texts.set(`${viewContext} ${name}`, next)
+    if (next === null) pastedTexts.delete(`${viewContext} ${name}`)
+    else pastedTexts.set(`${viewContext} ${name}`, next)
   }
   const entry = useContextEntry(context)
   const isObject = text === null && ref !== null

@@ -3,7 +3,7 @@ import { Chip, Icon } from '#renderer/components/ui/index.ts'
 import { useSession } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, Row } from '#shared/ipc/index.ts'
 import styles from './Contexts.module.css'
-import { shortPath, statusChips } from './rows.ts'
+import { getStatusChips, truncatePath } from './rows.ts'
 
 export interface ContextCellProps {
   readonly entry: ContextEntry
@@ -16,7 +16,7 @@ export function ContextCell({ entry, row, column }: ContextCellProps) {
   const cell = column.type === 'cell' ? row.cells[column.index] : null
   switch (column.name) {
     case 'File':
-      return <span title={entry.source}>{shortPath(String(cell))}</span>
+      return <span title={entry.source}>{truncatePath(String(cell))}</span>
     case 'Read-only':
       return entry.isReadOnly ? <Lock /> : null
     case 'Status':
@@ -38,7 +38,7 @@ function NameCell({ entry }: { readonly entry: ContextEntry }) {
 }
 
 function StatusCell({ entry }: { readonly entry: ContextEntry }) {
-  return statusChips(entry, useSession(entry.id) ?? undefined).map(({ text, tone, tooltip }) => (
+  return getStatusChips(entry, useSession(entry.id) ?? undefined).map(({ text, tone, tooltip }) => (
     <Chip key={text} tone={tone} title={tooltip ?? text}>
       {text}
     </Chip>

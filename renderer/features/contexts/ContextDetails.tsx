@@ -18,8 +18,8 @@ import { useSnapshot } from '#renderer/platform/live/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import styles from './ContextDetails.module.css'
 import { ContextOptions } from './ContextOptions.tsx'
-import { assumeComplete, type ContextActionOptions, contextActions } from './contextActions.ts'
-import { signInText, statusOf } from './rows.ts'
+import { type ContextActionOptions, getContextActions, setAssumeComplete } from './contextActions.ts'
+import { getContextStatus, getSignInLabel } from './rows.ts'
 
 /** Shows a context's details and settings without connecting to it. */
 export function ContextDetails({ selection }: { readonly selection: ContextActionOptions | undefined }) {
@@ -32,7 +32,7 @@ export function ContextDetails({ selection }: { readonly selection: ContextActio
   }
   const { entry, session, open } = selection
   const isOpen = session !== undefined && session.phase !== 'closed'
-  const state = statusOf(entry, session)
+  const state = getContextStatus(entry, session)
   const origin = { kubeconfig: null, sample: 'sample', snapshot: 'snapshot, read-only' }[entry.origin]
   return (
     <aside className={styles.details} aria-label="Context details" data-context-color={entry.color}>
@@ -57,7 +57,7 @@ export function ContextDetails({ selection }: { readonly selection: ContextActio
         <Menu
           label={`Actions for ${entry.label}`}
           trigger={<DropdownButton>More</DropdownButton>}
-          entries={contextActions(selection)}
+          entries={getContextActions(selection)}
         />
       </div>
       {entry.problem !== undefined && <p className={styles.problem}>{entry.problem.message}</p>}
@@ -86,7 +86,7 @@ function getDetails(entry: ContextEntry): readonly Definition[] {
     'API server': entry.server && <CopyableValue text={entry.server} label="API server URL" />,
     Cluster: isKubeconfig && <code>{entry.cluster}</code>,
     User: isKubeconfig && <code>{entry.user}</code>,
-    Authentication: isKubeconfig && signInText(entry),
+    Authentication: isKubeconfig && getSignInLabel(entry),
     Namespace: entry.namespace && <code>{entry.namespace}</code>,
     File: isKubeconfig && <CopyableValue text={entry.source} label="path" />,
     'Needs confirmation': entry.needsConsent && entry.consentPrompt,
@@ -106,7 +106,7 @@ function SnapshotDetails({ entry, isOpen }: { readonly entry: ContextEntry; read
       </ul>
       <Checkbox
         isChecked={snapshot.assumeComplete === true}
-        onChange={isChecked => assumeComplete(entry.id, isChecked, isOpen)}
+        onChange={isChecked => setAssumeComplete(entry.id, isChecked, isOpen)}
         description="Treat the files as the whole cluster. Kinds without objects are empty instead of unknown."
       >
         Assume complete

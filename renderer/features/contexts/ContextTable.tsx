@@ -7,15 +7,15 @@ import {
   VirtualTable,
 } from '#renderer/components/table/index.ts'
 import { Button, EmptyState, PopupMenu, SplitPane } from '#renderer/components/ui/index.ts'
-import { actionOf } from '#renderer/platform/keys/keymap.ts'
+import { getBoundAction } from '#renderer/platform/keys/keymap.ts'
 import { useSessions, useSettings } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, ContextList, Row } from '#shared/ipc/index.ts'
 import { ContextCell } from './ContextCell.tsx'
 import { ContextDetails } from './ContextDetails.tsx'
 import { ContextOptionsDialog } from './ContextOptions.tsx'
-import { contextActions } from './contextActions.ts'
+import { getContextActions } from './contextActions.ts'
 import type { ContextListProps } from './props.ts'
-import { contextColumns, contextRows, withRemovedOpenContexts } from './rows.ts'
+import { buildContextRows, contextColumns, withRemovedOpenContexts } from './rows.ts'
 
 const noop = () => undefined
 
@@ -85,7 +85,7 @@ export function ContextTable({
               }}
               onMenu={setMenu}
               onKey={event => {
-                if (actionOf(event) !== 'details') return
+                if (getBoundAction(event) !== 'details') return
                 onToggleDetails()
                 event.preventDefault()
               }}
@@ -101,7 +101,7 @@ export function ContextTable({
         <PopupMenu
           label={`Actions for ${menuEntry.label}`}
           position={menu.position}
-          entries={contextActions(actionOptions(menuEntry))}
+          entries={getContextActions(actionOptions(menuEntry))}
           onClose={() => {
             setMenu(null)
             focusRows()
@@ -120,7 +120,7 @@ function useRows(list: ContextList, filter: string, sort: Sort) {
   const sessions = useSessions()
   const contexts = useMemo(() => withRemovedOpenContexts(list.contexts, sessions ?? []), [list, sessions])
   const snapshot = useMemo(
-    () => contextRows(contexts, sessions ?? [], filter, sort),
+    () => buildContextRows(contexts, sessions ?? [], filter, sort),
     [contexts, sessions, filter, sort],
   )
   const entries = useMemo(() => new Map(contexts.map(entry => [entry.id, entry])), [contexts])

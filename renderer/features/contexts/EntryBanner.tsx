@@ -3,7 +3,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
-import { entryChangeText } from './entryChangeText.ts'
+import { describeEntryChange } from './entryChangeText.ts'
 import { useDismissal } from './useDismissal.tsx'
 import { OpenDialog, useOpenContext } from './useOpenContext.tsx'
 
@@ -19,7 +19,7 @@ export function EntryBanner({ entry, session }: EntryBannerProps) {
   if (change === undefined || isDismissed) return null
   // Do not report the new credentials as a success until the connection is ready.
   if (change.type === 'applied' && session?.phase !== 'ready') return null
-  const { title, detail } = entryChangeText(entry, change)
+  const { title, detail } = describeEntryChange(entry, change)
   return (
     <Banner
       tone={change.type === 'applied' ? 'good' : 'warning'}

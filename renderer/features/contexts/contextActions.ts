@@ -17,7 +17,7 @@ export interface ContextActionOptions {
 }
 
 /** Returns the menu entries for a context. */
-export function contextActions(options: ContextActionOptions): readonly MenuEntry[] {
+export function getContextActions(options: ContextActionOptions): readonly MenuEntry[] {
   const { entry, session, open, configure } = options
   const settings = currentSettings()
   const isOpen = session !== undefined && session.phase !== 'closed'
@@ -72,7 +72,7 @@ export function removeSnapshot(entry: ContextEntry): void {
 }
 
 /** Marks a snapshot as complete or not. This closes the snapshot, so reopen it if it was open. */
-export function assumeComplete(context: ContextId, isComplete: boolean, isOpen: boolean): void {
+export function setAssumeComplete(context: ContextId, isComplete: boolean, isOpen: boolean): void {
   engine
     .call('snapshots.assumeComplete', { context, assumeComplete: isComplete })
     .then(() => (isOpen ? engine.call('contexts.open', { context }) : null))

@@ -4,7 +4,7 @@ import type { ContextEntry, EntryChange } from '#shared/ipc/index.ts'
 const listFormat = new Intl.ListFormat('en', { type: 'conjunction' })
 
 /** Describes a change to an open context's kubeconfig entry and its effect on the connection. */
-export function entryChangeText(
+export function describeEntryChange(
   entry: ContextEntry,
   change: EntryChange,
 ): { readonly title: string; readonly detail: string } {

@@ -22,7 +22,7 @@ export const contextColumns: readonly DisplayColumn[] = [
     description: 'Alias or short name of the context',
     maxChars: 74,
     hasIcon: true,
-    keepsWidth: true,
+    keepWidth: true,
   },
   ...columnWidths.map(
     ([name, maxWidth], index) =>
@@ -40,12 +40,12 @@ const signInLabels = {
 }
 
 /** Returns the label of a context's authentication method. */
-export function signInText({ signIn }: ContextEntry): string {
+export function getSignInLabel({ signIn }: ContextEntry): string {
   return signIn.type === 'exec' ? `exec: ${signIn.command}` : signInLabels[signIn.type]
 }
 
 /** Truncates a path from the start: `…/teams/shop/config`. */
-export function shortPath(path: string, maxLength = 26): string {
+export function truncatePath(path: string, maxLength = 26): string {
   if (path.length <= maxLength) return path
   const parts = path.split(/(?<=[/\\])/)
   let tail = parts.pop() ?? ''
@@ -61,7 +61,10 @@ export interface ContextStatus {
 }
 
 /** The connection status of a context; null if there is nothing to report. */
-export function statusOf(entry: ContextEntry, session: SessionState | undefined): ContextStatus | null {
+export function getContextStatus(
+  entry: ContextEntry,
+  session: SessionState | undefined,
+): ContextStatus | null {
   if (entry.problem !== undefined) return { text: entry.problem.message, tone: 'bad' }
   const change = session?.phase === 'closed' ? undefined : session?.entryChange?.type
   if (change === 'changed') return { text: 'open · kubeconfig changed', tone: 'warning' }
@@ -104,7 +107,7 @@ export function withRemovedOpenContexts(
 }
 
 /** Returns the sorted table rows that contain every filter term. The sample cluster is always last. */
-export function contextRows(
+export function buildContextRows(
   entries: readonly ContextEntry[],
   sessions: readonly SessionState[],
   filter: string,
@@ -153,12 +156,12 @@ function getSearchText(entry: ContextEntry, row: Row): string {
 }
 
 /** The chips in the Status column. */
-export function statusChips(
+export function getStatusChips(
   entry: ContextEntry,
   session: SessionState | undefined,
 ): readonly ContextStatus[] {
   return [
-    statusOf(entry, session),
+    getContextStatus(entry, session),
     entry.origin === 'snapshot' ? { text: 'snapshot, read-only' } : null,
     entry.isCurrent ? { text: 'current' } : null,
     entry.mergeNotes.length > 0
@@ -168,7 +171,7 @@ export function statusChips(
 }
 
 function toRow(entry: ContextEntry, session: SessionState | undefined): Row {
-  const opened = entry.lastOpened ?? 0
+  const lastOpened = entry.lastOpened ?? 0
   return {
     key: entry.id,
     context: entry.id,
@@ -177,17 +180,17 @@ function toRow(entry: ContextEntry, session: SessionState | undefined): Row {
     uid: '',
     cells: [
       entry.isReadOnly ? 'read-only' : '',
-      statusChips(entry, session)
+      getStatusChips(entry, session)
         .map(({ text }) => text)
         .join('\u2003'),
       entry.server,
       entry.user,
-      signInText(entry),
+      getSignInLabel(entry),
       entry.namespace,
       { kubeconfig: entry.source, sample: 'built in', snapshot: `snapshot: ${entry.source}` }[entry.origin],
-      opened === 0 ? '' : { prefix: '', since: opened, suffix: ' ago' },
+      lastOpened === 0 ? '' : { prefix: '', since: lastOpened, suffix: ' ago' },
     ],
-    created: opened,
+    created: lastOpened,
     deleting: false,
     changed: 0,
   }

@@ -19,19 +19,19 @@ import styles from './Diagnostics.module.css'
 
 /** Previews and saves a support bundle. */
 export function SupportTab() {
-  const [hidesNames, setHidesNames] = useState(true)
-  const prepared = useCall('diagnostics.prepareBundle', { hidesNames })
-  if (prepared.error !== null) {
+  const [hideNames, setHideNames] = useState(true)
+  const bundleCall = useCall('diagnostics.prepareBundle', { hideNames })
+  if (bundleCall.error !== null) {
     return (
       <EmptyState
         tone="bad"
         title="Cannot create the support bundle"
-        detail={prepared.error.message}
-        actions={<Button onPress={prepared.refetch}>Retry</Button>}
+        detail={bundleCall.error.message}
+        actions={<Button onPress={bundleCall.refetch}>Retry</Button>}
       />
     )
   }
-  const { value } = prepared
+  const { value } = bundleCall
   return (
     <div className="fill-column">
       <div className={styles.intro}>
@@ -39,13 +39,13 @@ export function SupportTab() {
           A support bundle is one file to attach to a bug report. Gatehouse does not upload it. It contains no
           credentials, kubeconfig contents or cluster objects. You can review its contents before you save it.
         </p>
-        <Checkbox isChecked={hidesNames} onChange={setHidesNames}>
+        <Checkbox isChecked={hideNames} onChange={setHideNames}>
           Hide the names of contexts, clusters, servers, users, namespaces, objects and files
         </Checkbox>
       </div>
-      {value !== null && value.hidesNames === hidesNames && (
+      {value !== null && value.hideNames === hideNames && (
         <>
-          <SaveForm key={`write ${value.id}`} preview={value} onRefresh={prepared.refetch} />
+          <SaveForm key={`write ${value.id}`} preview={value} onRefresh={bundleCall.refetch} />
           <Contents key={value.id} preview={value} />
         </>
       )}

@@ -9,10 +9,10 @@ export interface ExplorerProps extends ContextProps {
 }
 
 /** Browses the API server's operations and schemas. */
-export function ExplorerView({ context, place }: ExplorerProps) {
+export function ExplorerView({ context, place: params }: ExplorerProps) {
   const updateParams = (change: Partial<ExplorerParams>) =>
-    navigate(addressOf.explorer(context, { ...place, ...change }))
-  const Tab = place.tab === 'schema' ? SchemaTab : OperationsTab
+    navigate(addressOf.explorer(context, { ...params, ...change }))
+  const Tab = params.tab === 'schema' ? SchemaTab : OperationsTab
   return (
     <div className="pane">
       <h1 className="visually-hidden">API explorer</h1>
@@ -22,10 +22,10 @@ export function ExplorerView({ context, place }: ExplorerProps) {
           { id: 'operations', title: 'Operations' },
           { id: 'schema', title: 'Schema' },
         ]}
-        selected={place.tab}
+        selected={params.tab}
         onSelect={tab => updateParams({ tab: tab === 'schema' ? 'schema' : 'operations' })}
       >
-        <Tab key={context} context={context} {...place} onNavigate={updateParams} />
+        <Tab key={context} context={context} {...params} onNavigate={updateParams} />
       </Tabs>
     </div>
   )

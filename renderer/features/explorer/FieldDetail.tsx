@@ -11,7 +11,7 @@ import { useCall } from '#renderer/platform/live/index.ts'
 import type { FieldVersion, SchemaField } from '#shared/ipc/index.ts'
 import styles from './Explorer.module.css'
 import { formatSchemaPath } from './FieldSummary.tsx'
-import { fieldPath } from './fieldKey.ts'
+import { parseFieldKey } from './fieldKey.ts'
 import type { ContextKindRef } from './kindRef.ts'
 
 interface FieldDetailProps {
@@ -22,7 +22,7 @@ interface FieldDetailProps {
 /** Shows the schema of a field, or of the kind itself if the path is empty. */
 export function FieldDetail({ kindRef, path: key }: FieldDetailProps) {
   const { context, group, version, kind } = kindRef
-  const path = [...fieldPath(key)]
+  const path = [...parseFieldKey(key)]
   const { value, error } = useCall('explorer.fields', { context, group, version, kind, path })
   const versions = useCall('explorer.fieldVersions', { context, group, kind, path }).value
   if (error !== null) return <EmptyState tone="warning" title="Field not found" detail={error.message} />

@@ -4,15 +4,15 @@ import styles from './Explorer.module.css'
 interface FieldSummaryProps {
   readonly field: SchemaField
   /** Shows the full path instead of only the name, as in search results. */
-  readonly showsPath?: boolean
+  readonly showPath?: boolean
 }
 
 /** A one-line summary of a field: its name, type and flags. */
-export function FieldSummary({ field, showsPath = false }: FieldSummaryProps) {
+export function FieldSummary({ field, showPath = false }: FieldSummaryProps) {
   return (
     <>
-      <code className={showsPath ? styles.pathText : 'break-anywhere'}>
-        {showsPath ? formatSchemaPath(field.path) : field.name}
+      <code className={showPath ? styles.pathText : 'break-anywhere'}>
+        {showPath ? formatSchemaPath(field.path) : field.name}
       </code>
       <span className="caption-text">{field.type}</span>
       {field.isRequired && <span className={styles.required}>required</span>}

@@ -7,11 +7,11 @@ import styles from './Explorer.module.css'
 import { MethodMark } from './MethodMark.tsx'
 import { OperationPanel } from './OperationPanel.tsx'
 import {
-  actionText,
+  buildOperationRows,
+  filterOperations,
+  getActionLabel,
   getAncestorIds,
-  matchingOperations,
   maxSearchResults,
-  operationRows,
 } from './operationTree.ts'
 import { Tree, type TreeRow } from './Tree.tsx'
 
@@ -59,7 +59,7 @@ function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
   const operations = catalog?.operations ?? noOperations
   const [filter, setFilter] = useState('')
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map())
-  const matches = useMemo(() => matchingOperations(operations, filter), [operations, filter])
+  const matches = useMemo(() => filterOperations(operations, filter), [operations, filter])
   const expanded = useMemo(() => {
     const selected = operations.find(({ id }) => id === selectedId)
     const open = new Set(selected === undefined ? [] : getAncestorIds(selected))
@@ -71,7 +71,7 @@ function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
   }, [operations, selectedId, toggled])
   const isSearch = filter.trim() !== ''
   const rows = useMemo(
-    () => (isSearch ? searchRows(matches, selectedId) : treeRows(operations, expanded, selectedId)),
+    () => (isSearch ? buildSearchRows(matches, selectedId) : buildTreeRows(operations, expanded, selectedId)),
     [isSearch, matches, operations, expanded, selectedId],
   )
   const toggle = (id: string) => setToggled(new Map([...toggled, [id, !expanded.has(id)]]))
@@ -125,12 +125,12 @@ function Notes({ catalog, matchCount }: NotesProps) {
   )
 }
 
-function treeRows(
+function buildTreeRows(
   operations: readonly ApiOperationSummary[],
   expanded: ReadonlySet<string>,
   selectedId: string,
 ): readonly TreeRow[] {
-  return operationRows(operations, expanded).map(node =>
+  return buildOperationRows(operations, expanded).map(node =>
     node.type === 'group'
       ? {
           ...{ id: node.id, level: node.level, isExpanded: node.isExpanded, isSelected: false },
@@ -146,7 +146,7 @@ function treeRows(
   )
 }
 
-function searchRows(matches: readonly ApiOperationSummary[], selectedId: string): readonly TreeRow[] {
+function buildSearchRows(matches: readonly ApiOperationSummary[], selectedId: string): readonly TreeRow[] {
   return matches.slice(0, maxSearchResults).map(operation => ({
     ...toRow(operation, 1, selectedId),
     content: (
@@ -165,16 +165,16 @@ function toRow(operation: ApiOperationSummary, level: number, selectedId: string
       <>
         <MethodMark method={operation.method} />
         <span className={operation.resource === '' ? styles.pathText : 'no-shrink'}>
-          {actionText(operation)}
+          {getActionLabel(operation)}
         </span>
-        <span className="truncated caption-text">{scopeText(operation)}</span>
+        <span className="truncated caption-text">{getScopeLabel(operation)}</span>
       </>
     ),
   }
 }
 
 /** Distinguishes namespaced collection operations from cluster-wide ones. */
-function scopeText({ path, action, resource }: ApiOperationSummary): string {
+function getScopeLabel({ path, action, resource }: ApiOperationSummary): string {
   if (resource === '' || action === 'connect') return ''
   if (path.includes('{name}')) return ''
   if (path.includes('{namespace}')) return 'namespaced'

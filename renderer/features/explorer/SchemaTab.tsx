@@ -15,7 +15,7 @@ import { apiVersionOf, type ContextId, parseApiVersion, type ResourceInfo } from
 import styles from './Explorer.module.css'
 import { FieldDetail } from './FieldDetail.tsx'
 import { FieldSummary } from './FieldSummary.tsx'
-import { fieldKey } from './fieldKey.ts'
+import { toFieldKey } from './fieldKey.ts'
 import type { ContextKindRef } from './kindRef.ts'
 import { Tree, type TreeRow } from './Tree.tsx'
 import { useFieldTree } from './useFieldTree.ts'
@@ -34,7 +34,7 @@ export function SchemaTab(props: SchemaTabProps) {
   const discovery = useDiscovery(context)
   const resources = discovery?.resources ?? noResources
   const kindRef = useMemo(() => parseKindId(context, kind), [context, kind])
-  const options = useMemo(() => kindOptions(resources), [resources])
+  const options = useMemo(() => getKindOptions(resources), [resources])
   const versions = useMemo(
     () =>
       resources
@@ -58,7 +58,7 @@ export function SchemaTab(props: SchemaTabProps) {
             label="Version"
             options={versions.map(id => ({ id, label: id }))}
             value={kindRef.version}
-            onChange={version => selectKind(kindId({ ...kindRef, version }))}
+            onChange={version => selectKind(formatKindId({ ...kindRef, version }))}
           />
         )}
       </div>
@@ -74,7 +74,7 @@ export function SchemaTab(props: SchemaTabProps) {
   )
 }
 
-const kindId = (ref: Omit<ContextKindRef, 'context'>): string => `${apiVersionOf(ref)}/${ref.kind}`
+const formatKindId = (ref: Omit<ContextKindRef, 'context'>): string => `${apiVersionOf(ref)}/${ref.kind}`
 
 const noResources: readonly ResourceInfo[] = []
 
@@ -95,7 +95,7 @@ function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewP
   )
   if (tree.error !== null) return <ErrorState tone="warning" title="No schema available" error={tree.error} />
   const isSearch = search.trim() !== ''
-  const rows = isSearch ? searchRows(results.value ?? [], path) : tree.rows
+  const rows = isSearch ? buildSearchRows(results.value ?? [], path) : tree.rows
   return (
     <SplitPane
       direction="columns"
@@ -132,29 +132,29 @@ function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewP
 }
 
 /** The key that `useFieldTree` uses for the kind itself. */
-const rootKey = fieldKey([])
+const rootKey = toFieldKey([])
 
 function formatResultCount(count: number): string {
   if (count === 0) return 'No matching fields.'
   return count >= 300 ? 'Showing the first 300 fields. Refine your search.' : `${count} fields`
 }
 
-function searchRows(fields: readonly SchemaField[], path: string): readonly TreeRow[] {
+function buildSearchRows(fields: readonly SchemaField[], path: string): readonly TreeRow[] {
   return fields.map(field => {
-    const id = fieldKey(field.path)
+    const id = toFieldKey(field.path)
     return {
       ...{ id, level: 1, isSelected: id === path },
-      content: <FieldSummary field={field} showsPath />,
+      content: <FieldSummary field={field} showPath />,
     }
   })
 }
 
-function kindOptions(resources: readonly ResourceInfo[]) {
+function getKindOptions(resources: readonly ResourceInfo[]) {
   const seen = new Set<string>()
   return resources
     .filter(({ preferred }) => preferred)
     .flatMap(info => {
-      const id = kindId(info)
+      const id = formatKindId(info)
       if (seen.has(id)) return []
       seen.add(id)
       return [

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ApiOperationSummary } from '#shared/ipc/index.ts'
-import { getAncestorIds, matchingOperations, operationRows } from './operationTree.ts'
+import { buildOperationRows, filterOperations, getAncestorIds } from './operationTree.ts'
 
 const operation = (id: string, overrides: Partial<ApiOperationSummary> = {}): ApiOperationSummary => {
   const [method = 'GET', path = '/'] = id.split(' ')
@@ -26,12 +26,12 @@ const patchDeployment = operation('PATCH /apis/apps/v1/x', {
 const all = [patchDeployment, log, pods, health]
 
 it('lists collapsed groups with Server first and the core group second', () => {
-  expect(operationRows(all, new Set()).map(({ id }) => id)).toEqual(['Server', 'core/v1', 'apps/v1'])
+  expect(buildOperationRows(all, new Set()).map(({ id }) => id)).toEqual(['Server', 'core/v1', 'apps/v1'])
 })
 
 it('shows an operation when its ancestors are expanded', () => {
   for (const target of all) {
-    const rows = operationRows(all, new Set(getAncestorIds(target)))
+    const rows = buildOperationRows(all, new Set(getAncestorIds(target)))
     expect(rows.map(({ id }) => id)).toContain(target.id)
   }
 })
@@ -42,5 +42,5 @@ it.each([
   ['apps/v1', [patchDeployment]],
   ['nothing of it', []],
 ])('matches every term of “%s”', (filter, expected) => {
-  expect(matchingOperations(all, filter)).toEqual(expected)
+  expect(filterOperations(all, filter)).toEqual(expected)
 })

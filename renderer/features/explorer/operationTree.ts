@@ -21,7 +21,7 @@ export type OperationNode =
     }
 
 /** Groups operations by API version and then by resource. Non-resource endpoints come first. */
-export function operationRows(
+export function buildOperationRows(
   operations: readonly ApiOperationSummary[],
   expanded: ReadonlySet<string>,
 ): readonly OperationNode[] {
@@ -55,7 +55,7 @@ export function getAncestorIds({ group, version, resource, subresource }: ApiOpe
 }
 
 /** Returns the operations whose method, path, kind, action or API version contain every search term. */
-export function matchingOperations(
+export function filterOperations(
   operations: readonly ApiOperationSummary[],
   filter: string,
 ): readonly ApiOperationSummary[] {
@@ -67,7 +67,7 @@ export function matchingOperations(
 }
 
 /** Returns a short label for an operation. */
-export function actionText({ action, method, path, subresource }: ApiOperationSummary): string {
+export function getActionLabel({ action, method, path, subresource }: ApiOperationSummary): string {
   switch (action) {
     case 'watch':
       return 'watch (deprecated)'

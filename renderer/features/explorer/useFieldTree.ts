@@ -4,7 +4,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { FieldSummary } from './FieldSummary.tsx'
-import { fieldKey, fieldPath } from './fieldKey.ts'
+import { parseFieldKey, toFieldKey } from './fieldKey.ts'
 import type { ContextKindRef } from './kindRef.ts'
 import type { TreeRow } from './Tree.tsx'
 
@@ -21,7 +21,7 @@ export function useFieldTree(
 ): FieldTree {
   const [loaded, setLoaded] = useState<ReadonlyMap<string, SchemaFieldDetails>>(new Map())
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(
-    () => new Set([fieldKey([]), ...getAncestorKeys(selectedKey)]),
+    () => new Set([toFieldKey([]), ...getAncestorKeys(selectedKey)]),
   )
   const [error, setError] = useState<AppErrorBody | null>(null)
   const pendingKeys = [...expanded].filter(key => !loaded.has(key)).join('\n')
@@ -29,7 +29,7 @@ export function useFieldTree(
     if (pendingKeys === '') return
     const controller = new AbortController()
     const requests = pendingKeys.split('\n').map(async key => {
-      const path = [...fieldPath(key)]
+      const path = [...parseFieldKey(key)]
       const value = await engine.call(
         'explorer.fields',
         { context, group, version, kind, path },
@@ -57,9 +57,9 @@ export function useFieldTree(
 }
 
 function getAncestorKeys(selectedKey: string): readonly string[] {
-  const path = fieldPath(selectedKey)
+  const path = parseFieldKey(selectedKey)
   return path
-    .map((_step, index) => fieldKey(path.slice(0, index)))
+    .map((_step, index) => toFieldKey(path.slice(0, index)))
     .filter(key => !/(?:^|\.)(?:\[\]|\{\})$/.test(key))
 }
 
@@ -72,7 +72,7 @@ function buildRows(
   if (root === undefined) return []
   const rows: TreeRow[] = []
   const add = (field: SchemaField, level: number): void => {
-    const id = fieldKey(field.path)
+    const id = toFieldKey(field.path)
     const isExpanded = expanded.has(id)
     rows.push({
       ...{ id, level, isSelected: id === (selectedKey || '(kind)') },

@@ -80,7 +80,7 @@ function startCall(
   onState: StateListener,
   onDone: () => void,
 ): () => void {
-  const end = (error?: AppErrorBody) => {
+  const onEnd = (error?: AppErrorBody) => {
     if (error !== undefined) onState({ type: 'failed', error })
     onDone()
   }
@@ -90,19 +90,19 @@ function startCall(
   }
   if (route === 'stream') {
     let buffer: readonly ApiStreamEntry[] = []
-    const value = ({ entries, ...frame }: ApiStreamFrame) => {
+    const onValue = ({ entries, ...frame }: ApiStreamFrame) => {
       buffer = [...buffer, ...entries].slice(-maxBufferedEntries)
       onFrame({ type: 'stream', frame, entries: buffer })
     }
-    return engine.openStream('explorer.stream', { ...call, reveal }, { value, end }).close
+    return engine.openStream('explorer.stream', { ...call, reveal }, { value: onValue, end: onEnd }).close
   }
   if (route === 'channel') {
     let buffer: ChannelFrame['messages'] = []
-    const value = ({ messages, ...frame }: ChannelFrame) => {
+    const onValue = ({ messages, ...frame }: ChannelFrame) => {
       buffer = [...buffer, ...messages].slice(-maxBufferedEntries)
       onFrame({ type: 'channel', frame, messages: buffer, input: text => stream.update({ input: text }) })
     }
-    const stream = engine.openStream('explorer.channel', call, { value, end })
+    const stream = engine.openStream('explorer.channel', call, { value: onValue, end: onEnd })
     return stream.close
   }
   const controller = new AbortController()
@@ -117,6 +117,6 @@ function startCall(
   }
   send()
     .then(onState)
-    .then(onDone, (error: unknown) => isCancelled(error) || end(errorBody(error)))
+    .then(onDone, (error: unknown) => isCancelled(error) || onEnd(errorBody(error)))
   return () => controller.abort()
 }

@@ -18,7 +18,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import type { ForwardChoices } from '#shared/ipc/index.ts'
 import { type ObjectRef, toResource, visibleText } from '#shared/kube/index.ts'
-import { initialDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
+import { createDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
 import styles from './Forwards.module.css'
 import { PortFields } from './PortFields.tsx'
 
@@ -65,7 +65,7 @@ interface FormProps extends ForwardDialogProps {
 }
 
 function Form({ context, objectRef, choices, title, onClose }: FormProps) {
-  const [draft, setDraft] = useState(() => initialDraft(choices))
+  const [draft, setDraft] = useState(() => createDraft(choices))
   const [address, setAddress] = useState<Address>('127.0.0.1')
   const { run, isBusy, error, clearError } = useAction()
   const problems = validateDraft(draft)
@@ -91,7 +91,7 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
         choices={choices}
         draft={draft}
         problems={problems}
-        allowsCustomPort={objectRef.resource.resource !== 'services'}
+        allowCustomPort={objectRef.resource.resource !== 'services'}
         onChange={next => {
           setDraft(next)
           clearError()

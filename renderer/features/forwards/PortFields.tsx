@@ -8,7 +8,7 @@ export interface PortFieldsProps {
   readonly draft: Draft
   readonly problems: DraftProblems
   /** False for a Service. Unlike a Service, a container can listen on ports that it does not declare. */
-  readonly allowsCustomPort: boolean
+  readonly allowCustomPort: boolean
   readonly onChange: (draft: Draft) => void
   readonly onSubmit: () => void
 }
@@ -18,7 +18,7 @@ export function PortFields({
   choices,
   draft,
   problems,
-  allowsCustomPort,
+  allowCustomPort,
   onChange,
   onSubmit,
 }: PortFieldsProps) {
@@ -34,13 +34,13 @@ export function PortFields({
     <fieldset className="spaced-column plain-fieldset small">
       <legend className="visually-hidden">Ports</legend>
       <div className={styles.port} aria-hidden="true">
-        <span className="secondary-text">{allowsCustomPort ? 'Pod port' : 'Service port'}</span>
+        <span className="secondary-text">{allowCustomPort ? 'Pod port' : 'Service port'}</span>
         <span className="secondary-text">Local port</span>
       </div>
       {choices.ports.length === 0 && <p className="secondary-text">The containers declare no ports.</p>}
       {choices.ports.map((port, index) => {
         const { isSelected = false, local = '' } = draft.ports[index] ?? {}
-        const name = portName(port)
+        const name = formatPortName(port)
         return (
           <div key={`${port.container} ${port.protocol} ${port.asked}`} className={styles.port}>
             <Checkbox
@@ -59,7 +59,7 @@ export function PortFields({
                 value={local}
                 onChange={next => updatePort(index, { local: next, isSelected: true })}
                 onSubmit={onSubmit}
-                error={problems.locals.get(index)}
+                error={problems.localPorts.get(index)}
                 autoFocus={index === firstSelected}
                 isMono
               />
@@ -67,7 +67,7 @@ export function PortFields({
           </div>
         )
       })}
-      {allowsCustomPort && (
+      {allowCustomPort && (
         <div className={styles.port}>
           <TextField
             label="Other Pod port"
@@ -98,13 +98,14 @@ export function PortFields({
 
 type Port = ForwardChoices['ports'][number]
 
-function portName({ asked, name, remote }: Port): string {
-  if (name !== '' && name !== asked) return `${asked} ${name}`
-  return name === '' || remote === 0 ? asked : `${remote} ${name}`
+function formatPortName({ asked: requested, name, remote }: Port): string {
+  if (name !== '' && name !== requested) return `${requested} ${name}`
+  return name === '' || remote === 0 ? requested : `${remote} ${name}`
 }
 
-function describePort({ protocol, container, remote, asked, name }: Port): string {
+function describePort({ protocol, container, remote, asked: requested, name }: Port): string {
   if (protocol !== 'TCP') return `${protocol} cannot be forwarded`
-  const targetPort = remote !== 0 && String(remote) !== asked && name !== asked ? `target port ${remote}` : ''
+  const targetPort =
+    remote !== 0 && String(remote) !== requested && name !== requested ? `target port ${remote}` : ''
   return [targetPort, container === '' ? '' : `in ${container}`].filter(part => part !== '').join(', ')
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { initialDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
+import { createDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
 
 const port = (requested: string, local: number, protocol = 'TCP') => ({
   asked: requested,
@@ -10,7 +10,7 @@ const port = (requested: string, local: number, protocol = 'TCP') => ({
   scheme: '' as const,
   local,
 })
-const draft = initialDraft({ ports: [port('53', 0, 'UDP'), port('80', 8080), port('443', 8443)] })
+const draft = createDraft({ ports: [port('53', 0, 'UDP'), port('80', 8080), port('443', 8443)] })
 
 it('preselects the first TCP port', () => {
   expect(isDraftValid(validateDraft(draft))).toBe(true)

@@ -16,7 +16,7 @@ export interface Draft {
 }
 
 /** Preselects the first TCP port, so that the user only has to press Enter. */
-export function initialDraft({ ports }: Pick<ForwardChoices, 'ports'>): Draft {
+export function createDraft({ ports }: Pick<ForwardChoices, 'ports'>): Draft {
   const first = ports.findIndex(({ protocol }) => protocol === 'TCP')
   return {
     ports: ports.map(({ asked, local }, index) => ({
@@ -30,7 +30,7 @@ export function initialDraft({ ports }: Pick<ForwardChoices, 'ports'>): Draft {
 
 export interface DraftProblems {
   /** Local port errors, keyed by the port's index. */
-  readonly locals: ReadonlyMap<number, string>
+  readonly localPorts: ReadonlyMap<number, string>
   readonly customRemote?: string
   readonly customLocal?: string
   /** True if no port is selected. */
@@ -38,7 +38,7 @@ export interface DraftProblems {
 }
 
 export function validateDraft({ ports, custom }: Draft): DraftProblems {
-  const locals = new Map<number, string>()
+  const localPorts = new Map<number, string>()
   const seen = new Set<string>()
   const validateLocalPort = (local: string): string | undefined => {
     const text = local.trim()
@@ -50,20 +50,20 @@ export function validateDraft({ ports, custom }: Draft): DraftProblems {
   }
   for (const [index, port] of ports.entries()) {
     const problem = port.isSelected ? validateLocalPort(port.local) : undefined
-    if (problem !== undefined) locals.set(index, problem)
+    if (problem !== undefined) localPorts.set(index, problem)
   }
   const hasCustom = custom.remote.trim() !== ''
   const customLocal = hasCustom ? validateLocalPort(custom.local) : undefined
   return {
-    locals,
+    localPorts,
     ...(hasCustom && parsePort(custom.remote.trim()) === null ? { customRemote: invalidPortMessage } : {}),
     ...(customLocal === undefined ? {} : { customLocal }),
     isEmpty: !hasCustom && ports.every(({ isSelected }) => !isSelected),
   }
 }
 
-export function isDraftValid({ locals, customRemote, customLocal, isEmpty }: DraftProblems): boolean {
-  return locals.size === 0 && customRemote === undefined && customLocal === undefined && !isEmpty
+export function isDraftValid({ localPorts, customRemote, customLocal, isEmpty }: DraftProblems): boolean {
+  return localPorts.size === 0 && customRemote === undefined && customLocal === undefined && !isEmpty
 }
 
 /**

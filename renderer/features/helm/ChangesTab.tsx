@@ -6,7 +6,7 @@ import type { HelmDiff, HelmRevision } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { DiffList } from './DiffList.tsx'
 import { type RevisionProps, RevisionSelect } from './RevisionSelect.tsx'
-import { InvalidDocuments, statusText } from './status.tsx'
+import { formatStatus, InvalidDocuments } from './status.tsx'
 
 interface ChangesTabProps extends RevisionProps {
   readonly revisions: readonly HelmRevision[]
@@ -70,7 +70,7 @@ function Changes({ diff, ...labels }: ChangesProps): ReactNode {
     rows: change === 'kept' ? null : rows,
     note:
       change === 'kept' ? 'Left the release, but stays in the cluster (helm.sh/resource-policy: keep).' : '',
-    chip: <Chip>{statusText(change)}</Chip>,
+    chip: <Chip>{formatStatus(change)}</Chip>,
   }))
   return (
     <>

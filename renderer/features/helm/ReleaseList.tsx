@@ -8,7 +8,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Helm.module.css'
-import { gapText, StaleBanner, statusText } from './status.tsx'
+import { describeListError, formatStatus, StaleBanner } from './status.tsx'
 
 const columns = [
   column('Namespace'),
@@ -32,7 +32,7 @@ function toRow(release: HelmRevision): LocalRow {
       ? 'Stuck'
       : status.startsWith('pending')
         ? 'Pending'
-        : statusText(status)
+        : formatStatus(status)
   return {
     key: `${namespace}/${name}`,
     namespace,
@@ -84,7 +84,7 @@ export function ReleaseList({ context }: ContextProps): ReactNode {
         <Banner tone="unknown">
           {value.gap.kind === 'denied'
             ? 'Showing only releases whose Secrets or ConfigMaps you can list.'
-            : `This list may be incomplete. ${gapText(value.gap)}`}
+            : `This list may be incomplete. ${describeListError(value.gap)}`}
         </Banner>
       )}
       {rows.length === 0 ? (
@@ -111,7 +111,13 @@ interface NoRowsProps {
 function NoRows({ value, onClear }: NoRowsProps): ReactNode {
   if (value.revisions.length > 0) return <NoMatches title="No matching releases" onReset={onClear} />
   if (value.gap !== null)
-    return <EmptyState tone="unknown" title="Could not list all Helm releases" detail={gapText(value.gap)} />
+    return (
+      <EmptyState
+        tone="unknown"
+        title="Could not list all Helm releases"
+        detail={describeListError(value.gap)}
+      />
+    )
   return (
     <EmptyState
       title="No Helm releases"

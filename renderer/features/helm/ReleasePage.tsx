@@ -15,7 +15,7 @@ import styles from './Helm.module.css'
 import { HistoryTab } from './HistoryTab.tsx'
 import { DriftTab, ResourcesTab } from './ResourceTabs.tsx'
 import { RevisionSelect } from './RevisionSelect.tsx'
-import { gapText, StaleBanner, StatusChip } from './status.tsx'
+import { describeListError, StaleBanner, StatusChip } from './status.tsx'
 
 export interface ReleasePageProps extends ContextProps {
   readonly namespace: string
@@ -38,7 +38,7 @@ export function ReleasePage(props: ReleasePageProps): ReactNode {
         detail={
           value.gap === null
             ? `Namespace ${namespace} has no Helm release named ${name}.`
-            : gapText(value.gap)
+            : describeListError(value.gap)
         }
         actions={<a href={addressOf.helm(context)}>All releases</a>}
       />
@@ -69,7 +69,7 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
   const items = tabTitles.map(title => ({
     id: title.toLowerCase(),
     title,
-    badge: tabBadge(title, resources.value?.resources ?? []),
+    badge: renderTabBadge(title, resources.value?.resources ?? []),
   }))
   const selected = items.some(({ id }) => id === tab) ? tab : revisions.length > 1 ? 'changes' : 'resources'
   const select = (id: string): void =>
@@ -119,7 +119,7 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
   )
 }
 
-function tabBadge(title: string, resources: readonly HelmResource[]): ReactNode {
+function renderTabBadge(title: string, resources: readonly HelmResource[]): ReactNode {
   const degraded = resources.filter(({ health }) => health?.state === 'degraded').length
   const drifted = resources.filter(({ drift }) => ['drifted', 'missing'].includes(drift.state)).length
   if (title === 'Resources' && degraded > 0) return <Chip tone="bad">{`${degraded} degraded`}</Chip>

@@ -17,7 +17,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { type DiffEntry, DiffList } from './DiffList.tsx'
 import styles from './Helm.module.css'
 import type { RevisionProps } from './RevisionSelect.tsx'
-import { InvalidDocuments, statusText } from './status.tsx'
+import { formatStatus, InvalidDocuments } from './status.tsx'
 
 interface ResourcesProps extends RevisionProps {
   readonly value: HelmResources | null
@@ -49,7 +49,7 @@ function HealthChip({ health }: Pick<HelmResource, 'health'>): ReactNode {
   if (health === null || health.state === null) return null
   return (
     <Chip tone={healthTone(health.state) ?? undefined}>
-      {healthLabel(health) || statusText(health.state)}
+      {healthLabel(health) || formatStatus(health.state)}
     </Chip>
   )
 }

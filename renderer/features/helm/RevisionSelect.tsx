@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Select } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
-import { statusText } from './status.tsx'
+import { formatStatus } from './status.tsx'
 
 /** The revision that a tab shows. */
 export interface RevisionProps extends ContextProps {
@@ -29,7 +29,7 @@ export function RevisionSelect({
   const options = revisions.map(({ revision, status, chart }) => ({
     id: String(revision),
     label: String(revision),
-    detail: `${statusText(status)} ${chart}`,
+    detail: `${formatStatus(status)} ${chart}`,
   }))
   return (
     <Select

@@ -5,25 +5,25 @@ import type { HelmRevisions } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
 /** `deployed` is neutral, because it does not mean that the release is healthy. */
-function statusTone(status: string): Tone | undefined {
+function getStatusTone(status: string): Tone | undefined {
   if (status === 'failed') return 'bad'
   if (status.startsWith('pending') || status === 'uninstalling') return 'warning'
   return status === 'unknown' ? 'unknown' : undefined
 }
 
-export const statusText = (status: string): string =>
+export const formatStatus = (status: string): string =>
   status.charAt(0).toUpperCase() + status.slice(1).replace('-', ' ')
 
 export function StatusChip({ status, isFailing }: { status: string; isFailing?: boolean }): ReactNode {
-  return <Chip tone={isFailing ? 'bad' : statusTone(status)}>{statusText(status)}</Chip>
+  return <Chip tone={isFailing ? 'bad' : getStatusTone(status)}>{formatStatus(status)}</Chip>
 }
 
-export function gapText(gap: AppErrorBody): string {
-  if (isNotInSnapshot(gap))
+export function describeListError(error: AppErrorBody): string {
+  if (isNotInSnapshot(error))
     return 'Helm stores releases in Secrets or ConfigMaps, and this snapshot does not include both kinds. Export them with their data to see all releases.'
-  if (gap.kind === 'denied')
-    return `Reading releases requires permission to list and get Secrets, or ConfigMaps if Helm uses that storage driver. ${gap.message}`
-  return gap.message
+  if (error.kind === 'denied')
+    return `Reading releases requires permission to list and get Secrets, or ConfigMaps if Helm uses that storage driver. ${error.message}`
+  return error.message
 }
 
 interface StaleBannerProps {

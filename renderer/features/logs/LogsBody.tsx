@@ -34,7 +34,7 @@ const noHiddenSources: readonly number[] = []
 /** The log viewer with its toolbars, details pane and status bar. */
 export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProps) {
   const targetLabel = useTargetLabel(context, params.target)
-  const [hidden, setHidden] = useState(noHiddenSources)
+  const [hiddenSources, setHidden] = useState(noHiddenSources)
   const [mode, setMode] = useState<FollowMode>('following')
   const [cursor, setCursor] = useState<CursorState>({ entry: undefined, selected: 0 })
   const [isDetailOpen, setIsDetailOpen] = useState(false)
@@ -42,11 +42,11 @@ export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProp
   const [menu, setMenu] = useState<MenuTarget | null>(null)
   const grid = useRef<LogGrid>(null)
   const root = useRef<HTMLDivElement>(null)
-  const logs = useLogSession(context, params, hidden)
+  const logs = useLogSession(context, params, hiddenSources)
   const { feed, tags } = logs
   // Source IDs are specific to a feed, so reset the hidden sources when the feed changes.
   useEffect(() => (feed === null ? undefined : setHidden(noHiddenSources)), [feed])
-  const view = { params, hidden, isDetailOpen, onChange }
+  const view = { params, hidden: hiddenSources, isDetailOpen, onChange }
   const actions = useLogActions({ ...view, feed, grid, setHidden, setIsSaving, setIsDetailOpen })
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.defaultPrevented || !actions.handleKey(event, root.current)) return
@@ -95,9 +95,9 @@ const lineHeights = { compact: 20, comfortable: 24 } as const
 
 function Lines(props: LinesProps) {
   const { targetLabel, params, logs, mode, actions } = props
-  const { looks } = params
+  const { looks: display } = params
   const { stats, feed, tags, findMatches } = logs
-  const columns = useStable(JSON.stringify(looks.columns), looks.columns)
+  const columns = useStable(JSON.stringify(display.columns), display.columns)
   const [isEmpty, setIsEmpty] = useState(true)
   const density = useSettings()?.density ?? 'compact'
   return (
@@ -107,8 +107,8 @@ function Lines(props: LinesProps) {
         label={`Log of ${targetLabel}`}
         feed={feed}
         lineHeight={lineHeights[density]}
-        time={looks.time}
-        isWrapped={looks.isWrapped && looks.columns.length === 0}
+        time={display.time}
+        isWrapped={display.isWrapped && display.columns.length === 0}
         columns={columns}
         tags={tags}
         hasSources={tags.size > 1}

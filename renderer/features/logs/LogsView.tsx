@@ -9,18 +9,18 @@ export interface LogsViewProps extends ContextProps {
 }
 
 /** A standalone log view that stores its options in the URL. */
-export function LogsView({ context, place }: LogsViewProps) {
+export function LogsView({ context, place: params }: LogsViewProps) {
   const moveToDock = () => {
-    savePanelParams(context, place)
-    const { target } = place
+    savePanelParams(context, params)
+    const { target } = params
     openLogs(context, target, target.type === 'object' ? target.ref.name : target.labelSelector)
   }
   return (
     <LogsBody
       context={context}
-      params={place}
+      params={params}
       onChange={patch =>
-        navigate(addressOf.logs(context, place.target, { ...place, ...patch }), { replace: true })
+        navigate(addressOf.logs(context, params.target, { ...params, ...patch }), { replace: true })
       }
       moveAction={{ label: 'Open in dock', open: moveToDock }}
     />

@@ -28,11 +28,11 @@ export interface EmptyLogsState {
 export function getEmptyState(input: EmptyLogsInput): EmptyLogsState {
   const { stats, error, targetLabel } = input
   const toErrorState = (cause: AppErrorBody, otherErrors: readonly AppErrorBody[] = []) =>
-    errorState(input, cause, otherErrors)
+    createErrorState(input, cause, otherErrors)
   if (error !== null) return toErrorState(error)
-  if (stats === null) return transientState('Loading logs', `Source: ${targetLabel}.`)
+  if (stats === null) return createLoadingState('Loading logs', `Source: ${targetLabel}.`)
   if (stats.pending !== undefined)
-    return transientState('Filtering', `${stats.pending.toLocaleString('en')} lines left to check.`)
+    return createLoadingState('Filtering', `${stats.pending.toLocaleString('en')} lines left to check.`)
   if (stats.buffered > 0)
     return {
       title: 'No matching lines',
@@ -51,44 +51,44 @@ function describeSources(input: EmptyLogsInput, sources: readonly LogSource[]): 
   const [reason] = sources.flatMap(source => source.reason ?? [])
   const allInPhase = (phase: LogSource['phase']): boolean => sources.every(source => source.phase === phase)
   if (sources.length === 0)
-    return steadyState(
+    return createState(
       'No containers yet',
       isSnapshot
         ? `The snapshot has no Pods for ${targetLabel}.`
         : `No Pods found for ${targetLabel}. Logs will appear when a Pod starts.`,
     )
   if (options.previous && (allInPhase('failed') || allInPhase('ended')))
-    return steadyState(
+    return createState(
       'No previous logs',
       reason?.message ?? 'No container has restarted, or the node removed the previous logs.',
     )
-  if (allInPhase('failed') && reason !== undefined) return errorState(input, reason)
+  if (allInPhase('failed') && reason !== undefined) return createErrorState(input, reason)
   if (allInPhase('waiting'))
-    return steadyState(
+    return createState(
       'Waiting to start',
       reason?.message ?? 'No container has started yet. Logs will appear when one does.',
     )
-  if (allInPhase('connecting')) return transientState('Loading logs', `Source: ${targetLabel}.`)
+  if (allInPhase('connecting')) return createLoadingState('Loading logs', `Source: ${targetLabel}.`)
   if (allInPhase('retrying'))
     return {
-      ...steadyState('Connection lost', reason?.message ?? 'Reconnecting.'),
+      ...createState('Connection lost', reason?.message ?? 'Reconnecting.'),
       tone: 'warning',
     }
   const since = options.sinceSeconds === null ? '' : ' in the selected time range'
-  if (allInPhase('ended')) return steadyState('No logs', `The containers exited and logged nothing${since}.`)
-  return steadyState('No logs yet', `Nothing was logged${since}. New lines will appear here.`)
+  if (allInPhase('ended')) return createState('No logs', `The containers exited and logged nothing${since}.`)
+  return createState('No logs yet', `Nothing was logged${since}. New lines will appear here.`)
 }
 
-function errorState(
+function createErrorState(
   { params, targetLabel }: EmptyLogsInput,
   error: AppErrorBody,
   otherErrors: readonly AppErrorBody[] = [],
 ): EmptyLogsState {
-  if (isNotInSnapshot(error)) return steadyState('No logs in this snapshot', error.message)
+  if (isNotInSnapshot(error)) return createState('No logs in this snapshot', error.message)
   const causes = [...(error.causes ?? []), ...otherErrors.map(({ message }) => message)]
   if (error.kind === 'denied')
     return {
-      ...steadyState(
+      ...createState(
         'No permission to read logs',
         `You need permission to list pods and get pods/log in ${describeScope(params)}. Ask your cluster administrator.`,
       ),
@@ -96,7 +96,7 @@ function errorState(
       causes: [error.message, ...causes],
     }
   return {
-    ...steadyState(error.kind === 'gone' ? `Not found: ${targetLabel}` : 'Cannot load logs', error.message),
+    ...createState(error.kind === 'gone' ? `Not found: ${targetLabel}` : 'Cannot load logs', error.message),
     tone: error.kind === 'gone' ? 'warning' : 'bad',
     causes: causes.length === 0 ? undefined : causes,
   }
@@ -107,10 +107,10 @@ function describeScope({ target }: LogParams): string {
   return namespace === '' ? 'all namespaces' : `namespace ${namespace}`
 }
 
-function steadyState(title: string, detail: string): EmptyLogsState {
+function createState(title: string, detail: string): EmptyLogsState {
   return { title, detail, isTransient: false, canClear: false }
 }
 
-function transientState(title: string, detail: string): EmptyLogsState {
+function createLoadingState(title: string, detail: string): EmptyLogsState {
   return { title, detail, isTransient: true, canClear: false }
 }

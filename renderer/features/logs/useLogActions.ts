@@ -68,7 +68,7 @@ function createActions(getContext: () => LogActionContext): LogActions {
   }
   const actions: LogActions = {
     handleKey: (event, root) => {
-      const run = keyAction(event, root, actions, getContext())
+      const run = getKeyAction(event, root, actions, getContext())
       run?.()
       return run !== null
     },
@@ -113,7 +113,7 @@ function createActions(getContext: () => LogActionContext): LogActions {
 }
 
 /** Returns the action for a shortcut. Keys pressed in inputs, menus and dialogs are ignored. */
-function keyAction(
+function getKeyAction(
   event: KeyboardEvent,
   root: HTMLElement | null,
   actions: LogActions,

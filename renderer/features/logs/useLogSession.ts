@@ -25,14 +25,14 @@ const noSources: readonly LogSource[] = []
  */
 export function useLogSession(
   context: ContextId,
-  { target, options, filter, looks }: LogParams,
+  { target, options, filter, looks: display }: LogParams,
   hidden: readonly number[],
 ): LogSessionState {
-  const problems = { filter: getPatternError(filter), search: getPatternError(looks.search) }
+  const problems = { filter: getPatternError(filter), search: getPatternError(display.search) }
   // The last valid filter stays active while the user is typing an invalid one.
   const lastValid = useLastLoaded(problems.filter === null ? { ...filter, hidden: [...hidden] } : null)
   const validFilter = lastValid ?? { ...filter, text: '', hidden: [] }
-  const search = problems.search === null && looks.search.text !== '' ? looks.search : null
+  const search = problems.search === null && display.search.text !== '' ? display.search : null
   const feedState = useLogFeed({ context, target, options, filter: validFilter, search }, useIsViewActive())
   const sources = feedState.stats?.sources ?? noSources
   const sourceKey = JSON.stringify(
@@ -42,8 +42,8 @@ export function useLogSession(
   const tags = useMemo(() => buildSourceTags(sources), [sourceKey])
   const searchKey = JSON.stringify(search)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the search options
-  const matcher = useMemo(() => createMatcher(search), [searchKey])
+  const findMatches = useMemo(() => createMatcher(search), [searchKey])
   const { text, levels, fields } = validFilter
   const isFiltered = text !== '' || levels.length + fields.length + hidden.length > 0
-  return { ...feedState, problems, isFiltered, tags, findMatches: matcher }
+  return { ...feedState, problems, isFiltered, tags, findMatches }
 }

@@ -46,7 +46,7 @@ export function ConnectionResult({ context, result, isIncomplete }: ConnectionRe
           key={JSON.stringify(path)}
           context={context}
           path={path}
-          showsVerdict={singlePath === undefined && !isIncomplete}
+          showVerdict={singlePath === undefined && !isIncomplete}
           isIncomplete={isIncomplete}
         />
       ))}
@@ -59,11 +59,11 @@ export function ConnectionResult({ context, result, isIncomplete }: ConnectionRe
 
 interface PathProps extends ContextProps {
   readonly path: NetworkPath
-  readonly showsVerdict: boolean
+  readonly showVerdict: boolean
   readonly isIncomplete: boolean
 }
 
-function Path({ context, path, showsVerdict, isIncomplete }: PathProps): ReactNode {
+function Path({ context, path, showVerdict, isIncomplete }: PathProps): ReactNode {
   return (
     <dl className={styles.path}>
       {(['egress', 'ingress'] as const).map(direction => (
@@ -86,7 +86,7 @@ function Path({ context, path, showsVerdict, isIncomplete }: PathProps): ReactNo
           </dd>
         </Fragment>
       ))}
-      {showsVerdict && (
+      {showVerdict && (
         <>
           <dt>Result</dt>
           <dd>
@@ -107,10 +107,11 @@ interface DecisionLineProps extends ContextProps {
 }
 
 function DecisionLine({ context, decision, isCatchAll, isIncomplete }: DecisionLineProps): ReactNode {
-  const { ports, policies, field, ruleName, doubt } = decision
+  const { ports, policies, field, ruleName, doubt: uncertainty } = decision
   return (
     <div>
-      {isCatchAll && doubt === '' ? 'Other ports' : formatPorts(ports)}: {doubt === '' ? '' : 'possibly '}
+      {isCatchAll && uncertainty === '' ? 'Other ports' : formatPorts(ports)}:{' '}
+      {uncertainty === '' ? '' : 'possibly '}
       {describeDecision(decision, isIncomplete)}
       {policies.map((policy, index) => (
         <Fragment key={policy.name}>
@@ -120,7 +121,7 @@ function DecisionLine({ context, decision, isCatchAll, isIncomplete }: DecisionL
       ))}
       <span className={styles.note}>
         {' '}
-        {[field, ruleName && `(${ruleName})`, doubt].filter(Boolean).join(' ')}
+        {[field, ruleName && `(${ruleName})`, uncertainty].filter(Boolean).join(' ')}
       </span>
     </div>
   )

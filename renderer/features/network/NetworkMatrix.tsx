@@ -35,10 +35,10 @@ interface Grid {
   getCell(cell: MatrixCell): { readonly reach: keyof typeof marks; readonly detail: string }
 }
 
-const scopeName = (namespace: string): string => namespace || 'Outside the cluster'
+const formatNamespace = (namespace: string): string => namespace || 'Outside the cluster'
 
-function namespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['matrix']>): Grid {
-  const headers = namespaces.map(id => ({ id, title: scopeName(id) }))
+function buildNamespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['matrix']>): Grid {
+  const headers = namespaces.map(id => ({ id, title: formatNamespace(id) }))
   return {
     rows: headers,
     columns: headers,
@@ -48,11 +48,11 @@ function namespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['matrix'
         number,
       ][]
       if (counts.length === 0) return { reach: 'outside', detail: '' }
-      const reaches = counts.map(([reach]) => reach)
+      const reachValues = counts.map(([reach]) => reach)
       const reach =
-        reaches.length === 1
-          ? reaches[0]
-          : reaches.some(value => value === 'all' || value === 'some')
+        reachValues.length === 1
+          ? reachValues[0]
+          : reachValues.some(value => value === 'all' || value === 'some')
             ? 'some'
             : 'unknown'
       return {
@@ -66,14 +66,14 @@ function namespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['matrix'
   }
 }
 
-function workloadGrid({ from, to, cells, outcomes }: NonNullable<NetworkResult['cell']>): Grid {
-  const header = (id: string): MatrixHeader => {
+function buildWorkloadGrid({ from, to, cells, outcomes }: NonNullable<NetworkResult['cell']>): Grid {
+  const toHeader = (id: string): MatrixHeader => {
     const [, kind = '', name] = id.split('/')
     return name === undefined ? { id, title: id } : { id, title: name, detail: kind }
   }
   return {
-    rows: from.map(header),
-    columns: to.map(header),
+    rows: from.map(toHeader),
+    columns: to.map(toHeader),
     getCell({ row, column }) {
       const { reach = 'unknown', ports = '' } = outcomes[cells[row]?.[column] ?? -1] ?? {}
       return { reach, detail: reach === 'some' ? `${ports}.` : '' }
@@ -91,7 +91,9 @@ export function NetworkMatrix({
 }: NetworkMatrixProps): ReactNode {
   const [selectedCell, setSelectedCell] = useState<MatrixCell>({ row: 0, column: 0 })
   const grid =
-    cell === null ? result.matrix && namespaceGrid(result.matrix) : result.cell && workloadGrid(result.cell)
+    cell === null
+      ? result.matrix && buildNamespaceGrid(result.matrix)
+      : result.cell && buildWorkloadGrid(result.cell)
   if (grid === undefined || isLoading) return <EmptyState title="Computing connections…" />
   const backButton = cell && <Button onPress={() => onChange({ cell: '' })}>All namespaces</Button>
   const active = {
@@ -122,13 +124,17 @@ export function NetworkMatrix({
       )}
       <Matrix
         label="Connections"
-        corner={cell === null ? 'From ↓  To →' : `From ${scopeName(cell.from)} ↓  To ${scopeName(cell.to)} →`}
+        corner={
+          cell === null
+            ? 'From ↓  To →'
+            : `From ${formatNamespace(cell.from)} ↓  To ${formatNamespace(cell.to)} →`
+        }
         isNarrow
         rows={grid.rows}
         columns={grid.columns}
         cellAt={position => {
-          const found = grid.getCell(position)
-          return { ...marks[found.reach], detail: found.detail }
+          const gridCell = grid.getCell(position)
+          return { ...marks[gridCell.reach], detail: gridCell.detail }
         }}
         active={active}
         onActive={setSelectedCell}

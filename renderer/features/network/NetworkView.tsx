@@ -28,8 +28,8 @@ function toQuery({ from, to, port, tab, cell, focus }: NetworkParams): NetworkQu
 }
 
 /** The Network view: a connection check, the connectivity matrix and the peer graph. */
-export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
-  const query = toQuery(place)
+export function NetworkView({ context, place: routeParams }: NetworkViewProps): ReactNode {
+  const query = toQuery(routeParams)
   const {
     value,
     params: streamParams,
@@ -40,9 +40,9 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
   // Track which cell the result belongs to, so that a stale grid is not shown for a new cell.
   const shownCell = useRef('')
   const isCurrent = value?.result != null && JSON.stringify(streamParams?.query) === JSON.stringify(query)
-  if (isCurrent) shownCell.current = place.cell
-  const change = (changes: Partial<NetworkParams>): void =>
-    navigate(formatAddress({ view: 'network', context, place: { ...place, ...changes } }), {
+  if (isCurrent) shownCell.current = routeParams.cell
+  const updateParams = (changes: Partial<NetworkParams>): void =>
+    navigate(formatAddress({ view: 'network', context, place: { ...routeParams, ...changes } }), {
       replace: changes.cell === undefined,
     })
   if (result === null) return <Pending subject="network policies" error={error} />
@@ -63,7 +63,7 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
       {result.incomplete.length > 0 && (
         <Banner tone="unknown">Results are incomplete. {result.incomplete.slice(0, 3).join(' ')}</Banner>
       )}
-      <QueryBar {...{ context, params: place, result, onChange: change }} />
+      <QueryBar {...{ context, params: routeParams, result, onChange: updateParams }} />
       {query.check && (
         <section className={styles.result} aria-label="Answer" aria-live="polite">
           {isCurrent && result.check !== undefined ? (
@@ -76,22 +76,22 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
       <Tabs
         label="Network"
         items={tabs}
-        selected={place.tab || 'matrix'}
-        onSelect={tab => change({ tab: tab === 'matrix' ? '' : tab })}
+        selected={routeParams.tab || 'matrix'}
+        onSelect={tab => updateParams({ tab: tab === 'matrix' ? '' : tab })}
       >
-        {place.tab === 'peers' ? (
+        {routeParams.tab === 'peers' ? (
           <PeerGraph
-            {...{ context, result, onChange: change }}
+            {...{ context, result, onChange: updateParams }}
             focus={query.peersOf ?? ''}
             isLoading={!isCurrent}
           />
-        ) : place.tab === 'problems' ? (
+        ) : routeParams.tab === 'problems' ? (
           <Problems context={context} problems={result.problems} isIncomplete={isIncomplete} />
         ) : (
           <NetworkMatrix
-            key={place.cell}
-            {...{ result, onChange: change, isIncomplete }}
-            isLoading={shownCell.current !== place.cell}
+            key={routeParams.cell}
+            {...{ result, onChange: updateParams, isIncomplete }}
+            isLoading={shownCell.current !== routeParams.cell}
             cell={query.cell ?? null}
           />
         )}

@@ -35,7 +35,7 @@ export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps
     () => toSearchOptions([...result.workloads, ...result.policies]),
     [result.workloads, result.policies],
   )
-  const explain = (id: string): void => {
+  const checkConnection = (id: string): void => {
     const [side, index] = id.split(' ')
     if (typeof peers !== 'object' || (side !== 'sources' && side !== 'targets')) return
     const [peer, subject] = [peers[side][Number(index)]?.example, peers.subjects.map(refId)[0]]
@@ -71,14 +71,14 @@ export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps
       placeholder={<EmptyState title={placeholder} />}
       selected={selected}
       onSelect={id => setSelection({ focus, id })}
-      onOpen={explain}
+      onOpen={checkConnection}
     />
   )
 }
 
 function buildGraphGroup(peers: NetworkPeers): GraphGroup {
   const { subjects, sources, targets } = peers
-  const side = (name: 'sources' | 'targets'): readonly GraphNode[] => [
+  const buildPeerNodes = (name: 'sources' | 'targets'): readonly GraphNode[] => [
     ...peers[name].slice(0, maxPeers).map(
       ({ type, title, kind, ports, isUncertain }, index): GraphNode => ({
         id: `${name} ${index}`,
@@ -121,7 +121,7 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
     isHighlighted: true,
   }
   const edge = { label: '', isDashed: false, isFailing: false }
-  const [from, to] = [side('sources'), side('targets')]
+  const [from, to] = [buildPeerNodes('sources'), buildPeerNodes('targets')]
   return {
     id: 'peers',
     header: null,

@@ -8,7 +8,7 @@ import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
 
 const resourceNames = ['cpu', 'memory'] as const
-const sides = ['requests', 'limits'] as const
+const requirementTypes = ['requests', 'limits'] as const
 
 /** Edits each container's image, environment and resources, in a Pod template or a running Pod. */
 export function ContainersForm(props: FormProps<'resize' | 'containers'>) {
@@ -48,16 +48,23 @@ function ContainerFields({
 }: ContainerFieldsProps) {
   const name = textAt(container, 'name')
   const isPod = object?.kind === 'Pod'
-  const quantity = (side: Side, resource: string) =>
-    operation.containers[name]?.[side]?.[resource] ?? textsAt(container, 'resources', side)?.[resource] ?? ''
-  const setQuantity = (side: Side, resource: string, value: string) => {
+  const getQuantity = (requirement: RequirementType, resource: string) =>
+    operation.containers[name]?.[requirement]?.[resource] ??
+    textsAt(container, 'resources', requirement)?.[resource] ??
+    ''
+  const setQuantity = (requirement: RequirementType, resource: string, value: string) => {
     if (operation.type === 'containers') {
-      const before = operation.containers[name] ?? {}
-      onChange(withContainer(operation, name, { ...before, [side]: { ...before[side], [resource]: value } }))
+      const previous = operation.containers[name] ?? {}
+      onChange(
+        withContainer(operation, name, {
+          ...previous,
+          [requirement]: { ...previous[requirement], [resource]: value },
+        }),
+      )
       return
     }
-    const before = operation.containers[name] ?? { requests: {}, limits: {} }
-    const next = { ...before, [side]: { ...before[side], [resource]: value } }
+    const previous = operation.containers[name] ?? { requests: {}, limits: {} }
+    const next = { ...previous, [requirement]: { ...previous[requirement], [resource]: value } }
     onChange({ ...operation, containers: { ...operation.containers, [name]: next } })
   }
   return (
@@ -74,14 +81,14 @@ function ContainerFields({
       )}
       {(operation.type === 'resize' || !isPod) && (
         <div className={styles.row}>
-          {sides.flatMap(side =>
+          {requirementTypes.flatMap(requirement =>
             resourceNames.map(resource => (
               <TextField
-                key={`${resource} ${side}`}
-                label={`${resource} ${side}`}
-                value={quantity(side, resource)}
+                key={`${resource} ${requirement}`}
+                label={`${resource} ${requirement}`}
+                value={getQuantity(requirement, resource)}
                 isMono
-                onChange={value => setQuantity(side, resource, value.trim())}
+                onChange={value => setQuantity(requirement, resource, value.trim())}
                 onSubmit={onSubmit}
               />
             )),
@@ -100,28 +107,32 @@ function ContainerFields({
   )
 }
 
-type Side = (typeof sides)[number]
-type Containers = Extract<Operation, { readonly type: 'containers' }>
-type ContainerChange = Containers['containers'][string]
+type RequirementType = (typeof requirementTypes)[number]
+type ContainersOperation = Extract<Operation, { readonly type: 'containers' }>
+type ContainerChange = ContainersOperation['containers'][string]
 
 /** Sets a container's change. An empty change is removed, so that the form still counts as unmodified. */
-function withContainer(operation: Containers, name: string, change: ContainerChange): Containers {
+function withContainer(
+  operation: ContainersOperation,
+  name: string,
+  change: ContainerChange,
+): ContainersOperation {
   const others = omitKeys(operation.containers, name)
   const isEmpty = Object.keys(change).length === 0
   return { ...operation, containers: isEmpty ? others : { ...others, [name]: change } }
 }
 
-function withImage(operation: Containers, container: unknown, image: string): Containers {
+function withImage(operation: ContainersOperation, container: unknown, image: string): ContainersOperation {
   const name = textAt(container, 'name')
   const { image: _before, ...rest } = operation.containers[name] ?? {}
   return withContainer(operation, name, image === textAt(container, 'image') ? rest : { ...rest, image })
 }
 
 function withEnvironment(
-  operation: Containers,
+  operation: ContainersOperation,
   name: string,
   env: NonNullable<ContainerChange['env']>,
-): Containers {
+): ContainersOperation {
   const { env: _before, ...rest } = operation.containers[name] ?? {}
   return withContainer(operation, name, Object.keys(env).length === 0 ? rest : { ...rest, env })
 }

@@ -15,15 +15,15 @@ export function DrainForm(props: FormProps<'drain'>) {
         skipped. The next step lists the affected Pods.
       </p>
       <Checkbox
-        isChecked={operation.deletesEmptyDir}
-        onChange={deletesEmptyDir => onChange({ ...operation, deletesEmptyDir })}
+        isChecked={operation.deleteEmptyDir}
+        onChange={deletesEmptyDir => onChange({ ...operation, deleteEmptyDir: deletesEmptyDir })}
         description="Evicts Pods that use emptyDir volumes. Their data is lost."
       >
         Delete emptyDir data
       </Checkbox>
       <Checkbox
-        isChecked={operation.deletesUnmanaged}
-        onChange={deletesUnmanaged => onChange({ ...operation, deletesUnmanaged })}
+        isChecked={operation.deleteUnmanaged}
+        onChange={deletesUnmanaged => onChange({ ...operation, deleteUnmanaged: deletesUnmanaged })}
         description="Pods without a controller are not recreated after eviction."
       >
         Evict Pods without a controller

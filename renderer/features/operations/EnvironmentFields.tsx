@@ -68,12 +68,12 @@ interface VariableProps {
 function Variable({ name, variable, newValue, onSet, onRemove, onRevert }: VariableProps) {
   const source = isMapping(at(variable, 'valueFrom')) ? describeValueFrom(at(variable, 'valueFrom')) : null
   const original = variable === undefined || source !== null ? null : textAt(variable, 'value')
-  const isSource = source !== null && newValue === undefined
+  const isReference = source !== null && newValue === undefined
   return (
     <div className={styles.row}>
       {newValue === null ? (
         <span className={`growing-cell mono ${styles.removed}`}>{name}</span>
-      ) : isSource ? (
+      ) : isReference ? (
         <span className="growing-cell mono">
           {name} <span className="hint-text">{source}</span>
         </span>
@@ -96,7 +96,7 @@ function Variable({ name, variable, newValue, onSet, onRemove, onRevert }: Varia
           onChange={value => onSet(value, original)}
         />
       )}
-      {isSource && (
+      {isReference && (
         <Button variant="quiet" label={`Set value of ${name}`} onPress={() => onSet('', original)}>
           Set value
         </Button>

@@ -6,14 +6,14 @@ import { decodeUtf8, formatHex } from '#shared/text/index.ts'
 import { FileButton } from './FileButton.tsx'
 import keyStyles from './Keys.module.css'
 import type { KeyBytes } from './keyBytes.ts'
-import type { KeyLine } from './keyEdits.ts'
+import type { KeyRow } from './keyEdits.ts'
 import { normalizeLineEndings, restoreLineEndings } from './lineEndings.ts'
 import styles from './Operations.module.css'
 import { type DataKeyRef, SaveKeyForm } from './SaveKeyForm.tsx'
 
 export interface KeyPanelProps {
   readonly keyRef: DataKeyRef
-  readonly line: KeyLine
+  readonly line: KeyRow
   /** The pending value. Null if the key is unchanged or removed. */
   readonly pendingValue: KeyBytes | null
   readonly validateName: (key: string) => string | null

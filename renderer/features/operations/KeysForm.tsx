@@ -15,7 +15,14 @@ import type { FormProps } from './form.ts'
 import { KeyPanel } from './KeyPanel.tsx'
 import keyStyles from './Keys.module.css'
 import type { KeyBytes } from './keyBytes.ts'
-import { type KeyChanges, type KeyLine, keyLines, renameKey, withChange, withoutChange } from './keyEdits.ts'
+import {
+  buildKeyRows,
+  type KeyChanges,
+  type KeyRow,
+  renameKey,
+  withChange,
+  withoutChange,
+} from './keyEdits.ts'
 import styles from './Operations.module.css'
 
 /** The filter is shown above this number of keys. */
@@ -33,34 +40,34 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
   const [loadedValues] = useState(() => new Map<string, KeyBytes>())
   if (error !== null) return <ErrorState title="Could not load keys" error={error} onRetry={refetch} />
   if (value === null || ref === undefined) return <EmptyState title="Loading…" />
-  const { set } = operation
-  const change = (next: KeyChanges) =>
+  const { set: changes } = operation
+  const updateChanges = (next: KeyChanges) =>
     onChange({
       ...operation,
       set: next,
       expected: { ...operation.expected, ...Object.fromEntries(loadedValues) },
     })
-  const allLines = keyLines(value, set)
-  const visibleLines = allLines.filter(({ key }) => key.toLowerCase().includes(filter.toLowerCase()))
-  const line = allLines.find(({ key }) => key === selectedKey)
+  const allRows = buildKeyRows(value, changes)
+  const visibleRows = allRows.filter(({ key }) => key.toLowerCase().includes(filter.toLowerCase()))
+  const line = allRows.find(({ key }) => key === selectedKey)
   const validateName = (key: string) =>
-    allLines.some(item => item.key === key) ? 'This key already exists.' : validateDataKey(key)
+    allRows.some(item => item.key === key) ? 'This key already exists.' : validateDataKey(key)
   const add = (key: string, bytes: KeyBytes) => {
-    change(withChange(set, key, bytes))
+    updateChanges(withChange(changes, key, bytes))
     setFilter('')
     setSelectedKey(key)
   }
   return (
     <>
       <AddKey validate={validateName} onAdd={add} />
-      {allLines.length > filterThreshold && (
+      {allRows.length > filterThreshold && (
         <FilterField label="Filter keys" value={filter} onChange={setFilter} />
       )}
-      {visibleLines.length === 0 ? (
-        <p className="hint-text">{allLines.length === 0 ? 'No keys.' : 'No matching keys.'}</p>
+      {visibleRows.length === 0 ? (
+        <p className="hint-text">{allRows.length === 0 ? 'No keys.' : 'No matching keys.'}</p>
       ) : (
         <KeyList
-          keys={visibleLines.map(line => ({
+          keys={visibleRows.map(line => ({
             key: line.key,
             detail: describeKey(line),
             isRemoved: line.state === 'removed',
@@ -72,7 +79,7 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
         />
       )}
       <p className="hint-text">
-        {`${visibleLines.length.toLocaleString()} of ${allLines.length.toLocaleString()} keys. Select a key to view or edit its value.`}
+        {`${visibleRows.length.toLocaleString()} of ${allRows.length.toLocaleString()} keys. Select a key to view or edit its value.`}
       </p>
       {line !== undefined && (
         <KeyPanel
@@ -80,13 +87,15 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
           key={line.key}
           keyRef={{ context: request.context, ref, key: line.key }}
           line={line}
-          pendingValue={ownValue(set, line.key) ?? null}
+          pendingValue={ownValue(changes, line.key) ?? null}
           validateName={validateName}
           onRead={bytes => loadedValues.set(line.key, bytes)}
-          onSet={bytes => change(withChange(set, line.key, bytes))}
-          onRevert={() => change(withoutChange(set, line.key))}
+          onSet={bytes => updateChanges(withChange(changes, line.key, bytes))}
+          onRevert={() => updateChanges(withoutChange(changes, line.key))}
           onRename={(to, bytes) => {
-            change(renameKey(set, { from: line.key, to, bytes, existsOnServer: line.state !== 'added' }))
+            updateChanges(
+              renameKey(changes, { from: line.key, to, bytes, existsOnServer: line.state !== 'added' }),
+            )
             setFilter('')
             setSelectedKey(to)
           }}
@@ -146,7 +155,7 @@ function AddKey({ validate, onAdd }: AddKeyProps) {
   )
 }
 
-function describeKey({ bytes, format, state }: KeyLine): string {
+function describeKey({ bytes, format, state }: KeyRow): string {
   const size = `${bytes.toLocaleString()} ${bytes === 1 ? 'byte' : 'bytes'}`
   return [size, format, state === 'unchanged' ? null : state].filter(item => item !== null).join(' · ')
 }

@@ -18,7 +18,7 @@ import { useCall, useContextEntry, useStream } from '#renderer/platform/live/ind
 import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { describeMissingInput, formlessTypes, initialOperation } from './draft.ts'
+import { createOperation, describeMissingInput, formlessTypes } from './draft.ts'
 import { OperationForm } from './OperationForm.tsx'
 import styles from './Operations.module.css'
 import { getOperationTitle } from './operationTitle.ts'
@@ -37,7 +37,7 @@ export function OperationDialog({ request, onClose }: OperationDialogProps) {
   )
   const title = getOperationTitle(request)
   if (formlessTypes.has(request.type))
-    return <PlanDialog {...{ request, title, onClose }} object={null} isReadable skipsForm />
+    return <PlanDialog {...{ request, title, onClose }} object={null} isReadable skipForm />
   const failure =
     error ?? (value?.status.phase === 'failed' || value?.status.phase === 'deleted' ? value.status : null)
   const object = value?.object ?? null
@@ -48,7 +48,7 @@ export function OperationDialog({ request, onClose }: OperationDialogProps) {
       </ConfirmDialog>
     )
   return (
-    <PlanDialog {...{ request, title, onClose, object }} isReadable={failure === null} skipsForm={false} />
+    <PlanDialog {...{ request, title, onClose, object }} isReadable={failure === null} skipForm={false} />
   )
 }
 
@@ -70,25 +70,25 @@ interface PlanDialogProps extends OperationDialogProps {
   readonly title: string
   readonly object: KubeObject | null
   readonly isReadable: boolean
-  readonly skipsForm: boolean
+  readonly skipForm: boolean
 }
 
-function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: PlanDialogProps) {
+function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: PlanDialogProps) {
   const [operation, setOperation] = useState<Operation>(
-    () => request.initial ?? initialOperation(request.type, object),
+    () => request.initial ?? createOperation(request.type, object),
   )
   const [problems, setProblems] = useState<Readonly<Record<string, string | null>>>({})
   const problem = Object.values(problems).find(message => message !== null) ?? null
   const { plan, isPlanning, isHidden, failure } = usePlanning(request, onClose)
   const denial = useCall(
     'operations.denial',
-    skipsForm ? null : { context: request.context, type: request.type, targets: [...request.targets] },
+    skipForm ? null : { context: request.context, type: request.type, targets: [...request.targets] },
   ).value
   useEffect(() => {
-    if (skipsForm) plan(initialOperation(request.type, null))
-  }, [skipsForm, request.type, plan])
-  const missing = problem ?? describeMissingInput(operation)
-  const canPlan = missing === null && !isPlanning
+    if (skipForm) plan(createOperation(request.type, null))
+  }, [skipForm, request.type, plan])
+  const validationError = problem ?? describeMissingInput(operation)
+  const canPlan = validationError === null && !isPlanning
   const submit = () => canPlan && plan(operation)
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || !canPlan) return
@@ -96,7 +96,7 @@ function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: 
     event.stopPropagation()
     submit()
   }
-  const { showsDiscardWarning, dismiss } = useDismissal(operation, onClose)
+  const { showDiscardWarning, dismiss } = useDiscardGuard(operation, onClose)
   if (isHidden) return null
   return (
     <Dialog
@@ -105,7 +105,7 @@ function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: 
       onClose={dismiss}
       actions={
         <>
-          {missing !== null && !skipsForm && <span className={styles.missing}>{missing}</span>}
+          {validationError !== null && !skipForm && <span className={styles.missing}>{validationError}</span>}
           <Button onPress={onClose}>Cancel</Button>
         </>
       }
@@ -129,7 +129,7 @@ function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: 
             Could not load {request.targets[0]?.name ?? ''}. Its current values are not shown.
           </Banner>
         )}
-        {!skipsForm && (
+        {!skipForm && (
           <OperationForm
             {...{ request, object, operation }}
             onChange={setOperation}
@@ -138,7 +138,7 @@ function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: 
           />
         )}
       </div>
-      {showsDiscardWarning && (
+      {showDiscardWarning && (
         <Banner tone="warning">You have unapplied changes. Select Cancel to discard them.</Banner>
       )}
       {isPlanning && (
@@ -155,13 +155,13 @@ function PlanDialog({ request, title, object, isReadable, skipsForm, onClose }: 
 const guardedTypes: ReadonlySet<Operation['type']> = new Set(['keys', 'containers', 'annotations'])
 
 /** Guards against losing edits through an accidental Escape or outside click. */
-function useDismissal(operation: Operation, onClose: () => void) {
+function useDiscardGuard(operation: Operation, onClose: () => void) {
   const initial = useRef(operation).current
   const [warnedOperation, setWarnedOperation] = useState<Operation | null>(null)
   const isDirty = () =>
     guardedTypes.has(operation.type) && JSON.stringify(operation) !== JSON.stringify(initial)
   return {
-    showsDiscardWarning: warnedOperation === operation,
+    showDiscardWarning: warnedOperation === operation,
     dismiss: () => (isDirty() ? setWarnedOperation(operation) : onClose()),
   }
 }

@@ -21,8 +21,8 @@ export function usePair(field: string, onProblem: FormProps['onProblem']) {
 }
 
 /** Validates a pair. Set `allowAnyValue` for annotations. */
-export function validatePair({ key, value }: Pair, allowsAnyValue = false) {
-  return { key: validatePairKey(key), value: allowsAnyValue ? null : validateLabelValue(value) }
+export function validatePair({ key, value }: Pair, allowAnyValue = false) {
+  return { key: validatePairKey(key), value: allowAnyValue ? null : validateLabelValue(value) }
 }
 
 export interface PairFieldsProps {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
+  createOperation,
   describeMissingInput,
-  initialOperation,
   validateDataKey,
   validateLabelValue,
   validatePairKey,
@@ -25,8 +25,8 @@ describe('form validation', () => {
   })
 
   it('requires a change before planning', () => {
-    expect(describeMissingInput(initialOperation('labels', null))).not.toBeNull()
+    expect(describeMissingInput(createOperation('labels', null))).not.toBeNull()
     expect(describeMissingInput({ type: 'labels', changes: { app: '' } })).toBeNull()
-    expect(describeMissingInput(initialOperation('delete', null))).toBeNull()
+    expect(describeMissingInput(createOperation('delete', null))).toBeNull()
   })
 })

@@ -13,14 +13,14 @@ export const formlessTypes: ReadonlySet<OperationType> = new Set([
 ])
 
 /** Returns a form's initial values. `object` is the first target, or null if it could not be loaded. */
-export function initialOperation(type: OperationType, object: KubeObject | null): Operation {
+export function createOperation(type: OperationType, object: KubeObject | null): Operation {
   switch (type) {
     case 'scale':
       return { type, replicas: numberAt(object, 'spec', 'replicas') ?? 1 }
     case 'rollBack':
       return { type, revision: 0 }
     case 'drain':
-      return { type, grace: -1, timeout: 0, deletesEmptyDir: false, deletesUnmanaged: false, podSelector: '' }
+      return { type, grace: -1, timeout: 0, deleteEmptyDir: false, deleteUnmanaged: false, podSelector: '' }
     case 'labels':
     case 'annotations':
       return { type, changes: {} }

@@ -5,7 +5,7 @@ import type { KeyBytes } from './keyBytes.ts'
 export type KeyChanges = Extract<Operation, { readonly type: 'keys' }>['set']
 
 /** A row in the key list. */
-export interface KeyLine {
+export interface KeyRow {
   readonly key: string
   readonly bytes: number
   readonly state: 'unchanged' | 'changed' | 'added' | 'removed'
@@ -13,7 +13,7 @@ export interface KeyLine {
 }
 
 /** Merges the existing keys with the pending changes, sorted by key. */
-export function keyLines(existing: readonly KeyValue[], changes: KeyChanges): readonly KeyLine[] {
+export function buildKeyRows(existing: readonly KeyValue[], changes: KeyChanges): readonly KeyRow[] {
   const byKey = new Map(existing.map(entry => [entry.key, entry]))
   return [...new Set([...byKey.keys(), ...Object.keys(changes)])].sort().map(key => {
     const before = byKey.get(key)

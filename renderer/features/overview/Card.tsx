@@ -57,7 +57,7 @@ function SourceState({ sources }: { readonly sources: readonly OverviewSource[] 
     )
   }
   const loading = sources.filter(({ state }) => state === 'loading')
-  if (loading.length > 0) return <Chip>{progressText(loading)}</Chip>
+  if (loading.length > 0) return <Chip>{formatLoadProgress(loading)}</Chip>
   const partial = sources.find(({ state, error }) => state === 'live' && error !== null)
   if (partial === undefined) return null
   return (
@@ -67,7 +67,7 @@ function SourceState({ sources }: { readonly sources: readonly OverviewSource[] 
   )
 }
 
-function progressText(loading: readonly OverviewSource[]): string {
+function formatLoadProgress(loading: readonly OverviewSource[]): string {
   const received = loading.reduce((sum, source) => sum + source.received, 0)
   const expected = loading.reduce((sum, source) => sum + (source.expected ?? 0), 0)
   if (received === 0) return 'loading…'
@@ -84,24 +84,24 @@ interface UnavailableNoticeProps {
 /** Explains why a source has no data: it is forbidden, not served or still loading. */
 export function UnavailableNotice({ source, plural }: UnavailableNoticeProps) {
   const { state, error } = source
-  if (state === 'notServed') return <Remark>{`This cluster does not serve ${plural}.`}</Remark>
-  if (state === 'loading') return <Remark>{`Loading ${plural}…`}</Remark>
+  if (state === 'notServed') return <CardNote>{`This cluster does not serve ${plural}.`}</CardNote>
+  if (state === 'loading') return <CardNote>{`Loading ${plural}…`}</CardNote>
   if (state !== 'unreadable') return null
   const failure = error?.kind === 'denied' ? `No permission to list ${plural}.` : `Could not load ${plural}.`
   const text = isNotInSnapshot(error) ? `The snapshot contains no ${plural}.` : failure
-  return <Remark tone="unknown">{text}</Remark>
+  return <CardNote tone="unknown">{text}</CardNote>
 }
 
 export function isUnavailable({ state }: OverviewSource): boolean {
   return state === 'unreadable' || state === 'notServed'
 }
 
-interface RemarkProps {
+interface CardNoteProps {
   readonly children: ReactNode
   readonly tone?: Tone | undefined
 }
 
-export function Remark({ children, tone }: RemarkProps) {
+export function CardNote({ children, tone }: CardNoteProps) {
   return (
     <p className={styles.remark}>
       {tone !== undefined && <StatusIcon tone={tone} />}

@@ -7,7 +7,7 @@ import { commonName, formatTimeUntil } from '#shared/admission/model/certificate
 import type { ClusterCertificate, ControlPlane, TlsSecretCertificates } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { Card, CardLink, Remark } from './Card.tsx'
+import { Card, CardLink, CardNote } from './Card.tsx'
 import { getCertificateLabel, getExpiryTone, getWebhookCaCertificates } from './certificates.ts'
 import styles from './Overview.module.css'
 
@@ -17,9 +17,9 @@ export interface CertificatesCardProps extends ContextProps {
 
 /** All certificates by expiry date, collapsed at first. TLS Secrets are read only on request. */
 export function CertificatesCard({ context, certificates }: CertificatesCardProps) {
-  const [checksSecrets, setChecksSecrets] = useState(false)
+  const [includeSecrets, setIncludeSecrets] = useState(false)
   const [isExpanded, setIsExpanded] = useState(false)
-  const secrets = useCall('overview.tlsSecrets', checksSecrets ? { context } : null)
+  const secrets = useCall('overview.tlsSecrets', includeSecrets ? { context } : null)
   const webhooks = useStream('admission.webhooks', { context }).value
   const allCertificates = [
     ...certificates.items,
@@ -28,8 +28,8 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
   ].sort((a, b) => a.notAfter - b.notAfter)
   const checkSecrets = () => {
     setIsExpanded(true)
-    if (checksSecrets) secrets.refetch()
-    else setChecksSecrets(true)
+    if (includeSecrets) secrets.refetch()
+    else setIncludeSecrets(true)
   }
   return (
     <Card title="Certificates" sources={certificates.sources}>
@@ -48,11 +48,11 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
           }
         />
       )}
-      <ConnectionRemark connection={certificates.connection} />
+      <ConnectionNote connection={certificates.connection} />
       {certificates.undecodable.length > 0 && (
-        <Remark tone="warning">{`No valid certificate in the CA bundle of ${certificates.undecodable.join(', ')}.`}</Remark>
+        <CardNote tone="warning">{`No valid certificate in the CA bundle of ${certificates.undecodable.join(', ')}.`}</CardNote>
       )}
-      {secrets.error !== null && <Remark tone="unknown">{secrets.error.message}</Remark>}
+      {secrets.error !== null && <CardNote tone="unknown">{secrets.error.message}</CardNote>}
       {secrets.value !== null && <SecretsSummary result={secrets.value} />}
       <div className={styles.wrap}>
         {allCertificates.length > 0 && (
@@ -63,12 +63,12 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
         <Button isDisabled={secrets.isLoading} onPress={checkSecrets}>
           {secrets.isLoading
             ? 'Checking TLS Secrets…'
-            : checksSecrets
+            : includeSecrets
               ? 'Recheck TLS Secrets'
               : 'Check TLS Secrets'}
         </Button>
       </div>
-      {isExpanded && !checksSecrets && (
+      {isExpanded && !includeSecrets && (
         <p className="faint-text">
           TLS Secrets are not loaded automatically. “Check TLS Secrets” uses only the <code>tls.crt</code> key
           of each Secret.
@@ -81,8 +81,9 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
 function renderExpiry(certificate: ClusterCertificate) {
   const { notAfter, notBefore } = certificate
   const now = Date.now()
-  const span = formatTimeUntil(notAfter, now)
-  const expiry = notBefore > now ? 'not yet valid' : notAfter <= now ? `expired ${span}` : `in ${span}`
+  const duration = formatTimeUntil(notAfter, now)
+  const expiry =
+    notBefore > now ? 'not yet valid' : notAfter <= now ? `expired ${duration}` : `in ${duration}`
   return (
     <span className={styles.line}>
       <StatusIcon tone={getExpiryTone(certificate, now)} />
@@ -106,19 +107,19 @@ function renderName(context: ContextId, certificate: ClusterCertificate) {
   )
 }
 
-function ConnectionRemark({ connection }: Pick<ControlPlane['certificates'], 'connection'>) {
+function ConnectionNote({ connection }: Pick<ControlPlane['certificates'], 'connection'>) {
   switch (connection) {
     case '':
     case 'plain':
       return null
     case 'notVerified':
       return (
-        <Remark tone="warning">
+        <CardNote tone="warning">
           The API server's certificate is unknown because the kubeconfig disables TLS verification.
-        </Remark>
+        </CardNote>
       )
     case 'notYetSeen':
-      return <Remark>The API server's certificate will be shown after the next TLS handshake.</Remark>
+      return <CardNote>The API server's certificate will be shown after the next TLS handshake.</CardNote>
   }
 }
 
@@ -128,6 +129,6 @@ function SecretsSummary({ result }: { readonly result: TlsSecretCertificates }) 
   const invalidText =
     undecodable.length === 0 ? '' : `. No valid certificate in ${undecodable.map(visibleText).join(', ')}`
   return (
-    <Remark>{`${count}${invalidText}${isComplete ? '' : '. Some TLS Secrets were not checked'}.`}</Remark>
+    <CardNote>{`${count}${invalidText}${isComplete ? '' : '. Some TLS Secrets were not checked'}.`}</CardNote>
   )
 }

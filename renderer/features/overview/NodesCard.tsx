@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { Overview, Tally } from '#shared/ipc/index.ts'
-import { Card, CardLink, formatNumber, isUnavailable, Remark, UnavailableNotice } from './Card.tsx'
+import { Card, CardLink, CardNote, formatNumber, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
 import { getListUrl, TallyTag } from './TallyTag.tsx'
 
@@ -35,7 +35,7 @@ export function NodesCard({ context, overview }: NodesCardProps) {
       {isUnavailable(source) ? (
         <UnavailableNotice source={source} plural="nodes" />
       ) : total === 0 && source.state !== 'loading' ? (
-        <Remark>No nodes.</Remark>
+        <CardNote>No nodes.</CardNote>
       ) : (
         <dl className={styles.details}>
           {parts.map(({ label, tallies }) => (

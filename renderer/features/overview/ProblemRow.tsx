@@ -20,8 +20,8 @@ const stateLabels: Readonly<Record<ClusterProblem['state'], string>> = {
   progressing: 'Warning',
   unknown: 'Unknown',
 }
-const collapsedAffected = 2
-const collapsedChain = 3
+const maxCollapsedAffected = 2
+const maxCollapsedChain = 3
 
 /**
  * A row for one cluster problem. Expanding it shows the objects involved, the supporting messages
@@ -56,7 +56,7 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
         <span>
           {(isExpanded
             ? problem.chain
-            : problem.chain.toSpliced(1, problem.chain.length - collapsedChain)
+            : problem.chain.toSpliced(1, problem.chain.length - maxCollapsedChain)
           ).map((object, index) => (
             <span key={objectKey(object)}>
               {index > 0 && ' → '}
@@ -65,10 +65,10 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
             </span>
           ))}
         </span>
-        <Affected
+        <AffectedObjects
           context={context}
           problem={problem}
-          limit={isExpanded ? problem.affected.length : collapsedAffected}
+          limit={isExpanded ? problem.affected.length : maxCollapsedAffected}
         />
       </p>
       {isExpanded && (
@@ -99,7 +99,11 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
   )
 }, isEqual)
 
-function Affected({ context, problem, limit }: ProblemRowProps & { readonly limit: number }): ReactNode {
+function AffectedObjects({
+  context,
+  problem,
+  limit,
+}: ProblemRowProps & { readonly limit: number }): ReactNode {
   const { responsible, chain, affected, affectedCount, podCount } = problem
   const others = affected.filter(object => !chain.some(link => objectKey(link) === objectKey(object)))
   const visible = others.slice(0, limit)

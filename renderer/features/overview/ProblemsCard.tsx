@@ -24,9 +24,9 @@ const initialRows = 10
 
 /** Lists the cluster's problems by root cause, most severe first. */
 export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps): ReactNode {
-  const [showsAll, setShowsAll] = useState(false)
-  const { problems = [], total: count = 0, risks = 0, unreadable: gaps = [] } = report ?? {}
-  const visible = showsAll ? problems : problems.slice(0, initialRows)
+  const [showAll, setShowAll] = useState(false)
+  const { problems = [], total: count = 0, risks = 0, unreadable = [] } = report ?? {}
+  const visible = showAll ? problems : problems.slice(0, initialRows)
   return (
     <Card
       title="Problems"
@@ -50,9 +50,9 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
       )}
       {problems.length > initialRows && (
         <div className="wrapping-row hint-text">
-          <Button onPress={() => setShowsAll(!showsAll)}>{showsAll ? 'Show fewer' : 'Show all'}</Button>
+          <Button onPress={() => setShowAll(!showAll)}>{showAll ? 'Show fewer' : 'Show all'}</Button>
           {`Showing ${formatNumber(visible.length)} of ${formatNumber(count)}.`}
-          {showsAll && count > visible.length && (
+          {showAll && count > visible.length && (
             <CardLink to={addressOf.map(context)}>See the rest on the map</CardLink>
           )}
         </div>
@@ -65,7 +65,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
         </p>
       )}
       <ViolationsRow context={context} />
-      {gaps.length > 0 && <Gaps gaps={gaps} namespaces={namespaces} />}
+      {unreadable.length > 0 && <UnreadableKinds gaps={unreadable} namespaces={namespaces} />}
     </Card>
   )
 }
@@ -81,30 +81,31 @@ function moveFocus(event: KeyboardEvent): void {
 
 function NoProblems({ report }: { readonly report: ClusterProblems | null }): ReactNode {
   if (report === null || !report.complete) return <p className={styles.verdict}>Checking for problems…</p>
-  const isChecked = report.unreadable.length === 0 && report.staleSince === null
+  const isFullyChecked = report.unreadable.length === 0 && report.staleSince === null
   return (
-    <p className={styles.verdict} data-tone={isChecked ? 'good' : 'unknown'}>
-      <StatusIcon tone={isChecked ? 'good' : 'unknown'} />
-      {isChecked ? 'No problems found' : 'No problems in the objects that could be checked'}
+    <p className={styles.verdict} data-tone={isFullyChecked ? 'good' : 'unknown'}>
+      <StatusIcon tone={isFullyChecked ? 'good' : 'unknown'} />
+      {isFullyChecked ? 'No problems found' : 'No problems in the objects that could be checked'}
     </p>
   )
 }
 
-function Gaps({
-  gaps,
+function UnreadableKinds({
+  gaps: unreadable,
   namespaces,
 }: Pick<ProblemsCardProps, 'namespaces'> & { readonly gaps: Coverage['unreadable'] }): ReactNode {
-  const groups = Map.groupBy(gaps, ({ error }) =>
+  const groups = Map.groupBy(unreadable, ({ error }) =>
     isNotInSnapshot(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
   )
   const namesOf = (group: Coverage['unreadable']): readonly string[] => group.map(({ kind }) => kind)
   // With namespace-limited access, Forbidden errors are expected, so list only other errors.
-  const listedGaps = namespaces.length === 0 ? gaps : gaps.filter(({ error }) => error.kind !== 'denied')
+  const listedKinds =
+    namespaces.length === 0 ? unreadable : unreadable.filter(({ error }) => error.kind !== 'denied')
   return (
     <details className={styles.gaps}>
       <summary>
         {namespaces.length > 0 && `Your access is limited to ${formatNameList(namespaces, 6)}. `}
-        {listedGaps.length > 0 && `Not fully checked: ${formatNameList(namesOf(listedGaps), 4)}`}
+        {listedKinds.length > 0 && `Not fully checked: ${formatNameList(namesOf(listedKinds), 4)}`}
       </summary>
       <ul>
         {[...groups].map(([reason, group]) => (

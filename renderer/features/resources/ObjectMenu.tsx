@@ -5,10 +5,10 @@ import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { resourceInfo } from '#shared/kinds/index.ts'
-import { operationEntries } from './OperationButtons.tsx'
+import { toMenuEntries } from './OperationButtons.tsx'
 import type { OperationAction } from './operationActions.ts'
 import { usePermissions } from './permissions.ts'
-import { offeredActions, streamActions } from './streamActions.ts'
+import { filterAvailableActions, getStreamActions } from './streamActions.ts'
 
 interface ObjectMenuProps extends ObjectProps {
   /** In window coordinates. */
@@ -28,13 +28,13 @@ const rarePodActions = new Set(['attach', 'debug', 'files', 'resize', 'container
 export function ObjectMenu(props: ObjectMenuProps): ReactNode {
   const { context, objectRef: ref, position, selection, operations, inapplicable, onClose } = props
   const [isExpanded, setIsExpanded] = useState(false)
-  const staysOpen = useRef(false)
+  const keepOpen = useRef(false)
   const entry = useContextEntry(context)
   const isSingle = selection === undefined
   const subject = selection ?? ref.name
   const open = (tab?: string) => navigate(addressOf.object(context, ref, tab))
   const edit = { id: 'edit', label: 'Edit', keys: 'e', run: () => editObject(context, ref) } as const
-  const streams = offeredActions(streamActions(context, ref, entry), entry)
+  const streams = filterAvailableActions(getStreamActions(context, ref, entry), entry)
   const objectActions = isSingle ? [edit, ...streams].filter(({ id }) => !inapplicable.has(id)) : []
   const { allows, isLoading } = usePermissions(context, ref, [...objectActions, ...operations])
   // Wait briefly for the access reviews, so that entries do not move under the pointer.
@@ -50,17 +50,17 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
         ]
       : [{ id: 'what', label: subject, isDisabled: true, run: onClose }]),
     ...objectActions.filter(allows),
-    ...operationEntries(operations.filter(allows)),
+    ...toMenuEntries(operations.filter(allows)),
   ]
-  const isFolded = isSingle && !isExpanded && resourceInfo(ref.resource)?.kind === 'Pod'
-  const visibleEntries = isFolded ? entries.filter(({ id }) => !rarePodActions.has(id)) : entries
+  const isCollapsed = isSingle && !isExpanded && resourceInfo(ref.resource)?.kind === 'Pod'
+  const visibleEntries = isCollapsed ? entries.filter(({ id }) => !rarePodActions.has(id)) : entries
   const expand = () => {
-    staysOpen.current = true
+    keepOpen.current = true
     setIsExpanded(true)
   }
   const close = () => {
-    if (!staysOpen.current) onClose()
-    staysOpen.current = false
+    if (!keepOpen.current) onClose()
+    keepOpen.current = false
   }
   return (
     <PopupMenu

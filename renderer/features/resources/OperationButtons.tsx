@@ -27,7 +27,7 @@ export function OperationButtons({ actions, maxButtons }: OperationButtonsProps)
               {buttonActions.length === 0 ? 'Actions' : 'More'} <Icon name="chevronDown" />
             </Button>
           }
-          entries={operationEntries(menuActions)}
+          entries={toMenuEntries(menuActions)}
         />
       )}
     </>
@@ -35,7 +35,7 @@ export function OperationButtons({ actions, maxButtons }: OperationButtonsProps)
 }
 
 /** Converts operations to menu entries. If they are disabled, the first entry gives the reason. */
-export function operationEntries(actions: readonly OperationAction[]): readonly MenuEntry[] {
+export function toMenuEntries(actions: readonly OperationAction[]): readonly MenuEntry[] {
   const reason = actions[0]?.disabledReason ?? null
   return [
     ...(reason === null ? [] : [{ id: 'why', label: reason, isDisabled: true, run: () => undefined }]),

@@ -3,8 +3,8 @@
  * loaded lazily and is not exported here.
  */
 export { FeatureSlots } from './featureSlots.ts'
-export { groupKinds, type KindGroup, kindKey, kindMatches, preferredKinds } from './kinds.ts'
-export { listActions } from './list/listActions.ts'
+export { getPreferredKinds, groupKinds, type KindGroup, kindKey, kindMatches } from './kinds.ts'
+export { getListActions } from './list/listActions.ts'
 export { ResourceListView } from './list/ResourceListView.tsx'
 export { withoutLinkedFilters } from './list/typedFilters.ts'
 export { type ListStats, listKey, useListStats } from './listStats.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ResourceInfo } from '#shared/kube/index.ts'
-import { groupKinds, kindMatches, preferredKinds } from './kinds.ts'
+import { getPreferredKinds, groupKinds, kindMatches } from './kinds.ts'
 
 const kind = (
   group: string,
@@ -41,7 +41,7 @@ describe('kind grouping', () => {
   })
 
   it('lists each kind once, in its preferred version', () => {
-    const kinds = preferredKinds([
+    const kinds = getPreferredKinds([
       kind('autoscaling', 'v1', 'horizontalpodautoscalers', 'HPA', { preferred: false }),
       kind('autoscaling', 'v2', 'horizontalpodautoscalers', 'HPA'),
     ])

@@ -20,7 +20,7 @@ function isListable(kind: ResourceInfo): boolean {
 export function groupKinds(resources: readonly ResourceInfo[]): readonly KindGroup[] {
   const groups = new Map<string, ResourceInfo[]>(navGroups.map(title => [title, []]))
   const customGroups = new Map<string, ResourceInfo[]>()
-  for (const kind of preferredKinds(resources)) {
+  for (const kind of getPreferredKinds(resources)) {
     const title = kindInfo(kind).navGroup
     const list = title === undefined ? customGroups.get(kind.group) : groups.get(title)
     if (list === undefined) customGroups.set(kind.group, [kind])
@@ -33,7 +33,7 @@ export function groupKinds(resources: readonly ResourceInfo[]): readonly KindGro
 }
 
 /** Returns each listable kind once, in its preferred version if it has one. */
-export function preferredKinds(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
+export function getPreferredKinds(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
   const kinds = new Map<string, ResourceInfo>()
   for (const kind of resources) {
     if (!isListable(kind)) continue

@@ -1,7 +1,7 @@
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
 import { announce } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, OperationType } from '#shared/ipc/index.ts'
-import { type ActionId, inapplicableToPod, resourceInfo, summarizePod } from '#shared/kinds/index.ts'
+import { type ActionId, getUnavailablePodActions, resourceInfo, summarizePod } from '#shared/kinds/index.ts'
 import {
   at,
   type ContextId,
@@ -46,7 +46,7 @@ const singleTargetTypes: ReadonlySet<OperationType> = new Set([
 ])
 
 /** Returns the operations for the targets, most common first. Empty until discovery has loaded. */
-export function operationActions(
+export function getOperationActions(
   context: ContextId,
   targets: readonly ObjectRef[],
   kind: ResourceInfo | null,
@@ -67,7 +67,7 @@ export function operationActions(
 }
 
 /** The actions that do not apply to an object in its current state. */
-export function inapplicableTo(object: KubeObject): ReadonlySet<ActionId> {
+export function getInapplicableActions(object: KubeObject): ReadonlySet<ActionId> {
   const isSpecTrue = (field: string) => at(object, 'spec', field) === true
   const conditions = listAt(object, 'status', 'conditions')
   const hasNoPods = at(object, 'spec', 'replicas') === 0 && !at(object, 'status', 'replicas')
@@ -88,7 +88,7 @@ export function inapplicableTo(object: KubeObject): ReadonlySet<ActionId> {
     ...(revision === '1' ? (['rollBack'] as const) : []),
     ...(hasCondition('Approved', 'Denied') ? (['approve', 'deny'] as const) : []),
     ...(object.kind === 'Pod'
-      ? inapplicableToPod(textAt(object, 'spec', 'nodeName') !== '', summarizePod(object).status)
+      ? getUnavailablePodActions(textAt(object, 'spec', 'nodeName') !== '', summarizePod(object).status)
       : []),
   ])
 }
@@ -115,14 +115,14 @@ export function getWriteDisabledReason(entry: ContextEntry | null): string | nul
 }
 
 function getOperationTypes(kind: ResourceInfo): readonly OperationType[] {
-  const serves = (name: string) => kind.subresources.some(entry => entry.name === name)
+  const hasSubresource = (name: string) => kind.subresources.some(entry => entry.name === name)
   const kindSpecific = (resourceInfo(kind)?.operations ?? []).filter(id => {
     const subresource = requiredSubresources[id]
-    return subresource === undefined ? kind.verbs.includes('patch') : serves(subresource)
+    return subresource === undefined ? kind.verbs.includes('patch') : hasSubresource(subresource)
   })
   const isPatchable = kind.verbs.includes('patch')
   return [
-    ...(serves('scale') ? (['scale'] as const) : []),
+    ...(hasSubresource('scale') ? (['scale'] as const) : []),
     ...kindSpecific,
     ...(isPatchable ? (['labels', 'annotations'] as const) : []),
     ...(kind.verbs.includes('delete') ? (['delete'] as const) : []),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { resourceInfo } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
-import { inapplicableTo } from './operationActions.ts'
+import { getInapplicableActions } from './operationActions.ts'
 import { getAccessChecks } from './permissions.ts'
 
 const ref = (group: string, resource: string): ObjectRef => ({
@@ -41,7 +41,7 @@ it.each([
     spec: { nodeName },
     status: { phase },
   }
-  const inapplicable = inapplicableTo(pod)
+  const inapplicable = getInapplicableActions(pod)
   expect((['bind', 'logs', 'shell', 'evict'] as const).filter(id => !inapplicable.has(id))).toEqual(expected)
 })
 
@@ -50,7 +50,7 @@ it.each([
   [2, '1', ['shell']],
   [0, '2', ['rollBack']],
 ])('a Deployment with %i replicas at revision %s offers %j', (replicas, revision, expected) => {
-  const inapplicable = inapplicableTo({
+  const inapplicable = getInapplicableActions({
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name: 'web', annotations: { 'deployment.kubernetes.io/revision': revision } },
@@ -61,7 +61,7 @@ it.each([
 
 it.each(['deployments', 'statefulsets', 'replicasets'])('rows of %s scaled to 0 offer no shell', resource => {
   const inapplicable = (ready: string) =>
-    resourceInfo(ref('apps', resource).resource)?.inapplicable?.(() => '', {
+    resourceInfo(ref('apps', resource).resource)?.unavailableActions?.(() => '', {
       state: 'progressing',
       reason: '',
       ready,

@@ -23,18 +23,18 @@ export function getAccessChecks(
   const pods = { group: '', resource: 'pods', name: resource.resource === 'pods' ? name : '' }
   const anyOf = (verbs: readonly string[], target: Partial<AccessCheck> = {}) =>
     verbs.map(verb => ({ ...base, verb, ...target }))
-  const modify = ['patch', 'update']
-  const connect = ['create', 'get']
+  const modifyVerbs = ['patch', 'update']
+  const connectVerbs = ['create', 'get']
   switch (id) {
     case 'logs':
       return anyOf(['get'], { ...pods, subresource: 'log' })
     case 'shell':
     case 'files':
-      return anyOf(connect, { ...pods, subresource: 'exec' })
+      return anyOf(connectVerbs, { ...pods, subresource: 'exec' })
     case 'attach':
-      return anyOf(connect, { ...pods, subresource: 'attach' })
+      return anyOf(connectVerbs, { ...pods, subresource: 'attach' })
     case 'forward':
-      return anyOf(connect, { ...pods, subresource: 'portforward' })
+      return anyOf(connectVerbs, { ...pods, subresource: 'portforward' })
     case 'debug':
       // The namespace of a node's debug Pod is chosen later, in the dialog.
       return namespace === ''
@@ -42,10 +42,10 @@ export function getAccessChecks(
         : [...anyOf(['patch'], { subresource: 'ephemeralcontainers' }), ...anyOf(['create'], { name: '' })]
     case 'scale':
     case 'resize':
-      return anyOf(modify, { subresource: id })
+      return anyOf(modifyVerbs, { subresource: id })
     case 'approve':
     case 'deny':
-      return anyOf(modify, { subresource: 'approval' })
+      return anyOf(modifyVerbs, { subresource: 'approval' })
     case 'evict':
       return anyOf(['create'], { subresource: 'eviction' })
     case 'bind':
@@ -59,7 +59,7 @@ export function getAccessChecks(
     case 'deleteCollection':
       return anyOf(['deletecollection'], { name: '' })
     default:
-      return anyOf(modify)
+      return anyOf(modifyVerbs)
   }
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
-import { hasLogs, offeredActions, streamActions } from './streamActions.ts'
+import { filterAvailableActions, getStreamActions, hasLogs } from './streamActions.ts'
 
 const entry = { label: 'prod', origin: 'kubeconfig', isReadOnly: false } as ContextEntry
 const ref = (group: string, resource: string): ObjectRef => ({
@@ -10,7 +10,9 @@ const ref = (group: string, resource: string): ObjectRef => ({
   name: 'web',
 })
 const ids = (group: string, resource: string, contextEntry: ContextEntry = entry) =>
-  offeredActions(streamActions('c', ref(group, resource), contextEntry), contextEntry).map(({ id }) => id)
+  filterAvailableActions(getStreamActions('c', ref(group, resource), contextEntry), contextEntry).map(
+    ({ id }) => id,
+  )
 
 it.each([
   ['', 'pods', ['logs', 'shell', 'attach', 'debug', 'forward', 'files']],
@@ -32,8 +34,8 @@ it('offers only logs for snapshots and the sample cluster', () => {
 
 it('keeps actions visible in a read-only context and explains why they are disabled', () => {
   const readOnlyEntry = { ...entry, isReadOnly: true }
-  const actions = streamActions('c', ref('', 'pods'), readOnlyEntry)
-  expect(offeredActions(actions, readOnlyEntry)).toHaveLength(6)
+  const actions = getStreamActions('c', ref('', 'pods'), readOnlyEntry)
+  expect(filterAvailableActions(actions, readOnlyEntry)).toHaveLength(6)
   expect(actions.filter(({ disabledReason }) => disabledReason === null).map(({ id }) => id)).toEqual([
     'logs',
   ])

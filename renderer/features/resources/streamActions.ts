@@ -29,7 +29,7 @@ export function hasLogs(resource: Resource): boolean {
 }
 
 /** Returns the actions for an object, most common first. Most kinds have none. */
-export function streamActions(
+export function getStreamActions(
   context: ContextId,
   ref: ObjectRef,
   entry: ContextEntry | null,
@@ -59,7 +59,7 @@ export function streamActions(
 }
 
 /** Hides unavailable actions for snapshots and the sample cluster, which run no containers. */
-export function offeredActions(
+export function filterAvailableActions(
   actions: readonly StreamAction[],
   entry: ContextEntry | null,
 ): readonly StreamAction[] {

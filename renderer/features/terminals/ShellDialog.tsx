@@ -49,7 +49,7 @@ export function ShellDialog(props: ShellDialogProps) {
     choices.error?.message ??
     (choices.value !== null && pods.length === 0 ? `${objectRef.name} has no Pods.` : null)
   const title = `${actionLabels[kind]} in ${objectRef.name}`
-  if (errorText !== null) return errorDialog(title, errorText, onClose)
+  if (errorText !== null) return renderErrorDialog(title, errorText, onClose)
   if (pod === undefined) return <LoadingDialog title={title} onClose={onClose} />
   return (
     <ContainerPicker
@@ -107,9 +107,9 @@ function ContainerPicker(props: ContainerPickerProps) {
   }, [isUnambiguous])
   if (isUnambiguous) return null
   const failure = getWatchFailure({ value, error })
-  if (failure !== null) return errorDialog(title, failure.message, onClose)
+  if (failure !== null) return renderErrorDialog(title, failure.message, onClose)
   if (containers === null) return <LoadingDialog title={title} onClose={onClose} />
-  if (option === undefined) return errorDialog(title, `No container in ${pod} is running.`, onClose)
+  if (option === undefined) return renderErrorDialog(title, `No container in ${pod} is running.`, onClose)
   return (
     <ConfirmDialog
       title={title}
@@ -168,7 +168,7 @@ function LoadingDialog({ title, onClose }: { readonly title: string; readonly on
   )
 }
 
-function errorDialog(title: string, message: string, onClose: () => void) {
+function renderErrorDialog(title: string, message: string, onClose: () => void) {
   return (
     <MessageDialog title={title} onClose={onClose}>
       <p>{message}</p>

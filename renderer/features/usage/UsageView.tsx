@@ -13,11 +13,11 @@ import type { ClusterUsage, OverviewSource } from '#shared/ipc/index.ts'
 import {
   allMetricColumns,
   namespaceColumns,
-  namespaceRows,
   nodeColumns,
-  nodeRows,
   podColumns,
-  podRows,
+  toNamespaceRows,
+  toNodeRows,
+  toPodRows,
   usageColumns,
 } from './rows.ts'
 
@@ -104,7 +104,7 @@ const tables = {
     title: 'Nodes',
     label: 'nodes',
     resource: { group: '', version: 'v1', resource: 'nodes' },
-    getRows: (usage: ClusterUsage) => nodeRows(usage.nodes),
+    getRows: (usage: ClusterUsage) => toNodeRows(usage.nodes),
     columns: nodeColumns,
     metricColumns: allMetricColumns,
     sort: byName,
@@ -115,7 +115,7 @@ const tables = {
     title: 'Namespaces',
     label: 'namespaces',
     resource: { group: '', version: 'v1', resource: 'namespaces' },
-    getRows: (usage: ClusterUsage) => namespaceRows(usage.namespaces),
+    getRows: (usage: ClusterUsage) => toNamespaceRows(usage.namespaces),
     columns: namespaceColumns,
     metricColumns: allMetricColumns,
 
@@ -126,7 +126,7 @@ const tables = {
     title: 'Pods without requests or limits',
     label: 'Pods',
     resource: { group: '', version: 'v1', resource: 'pods' },
-    getRows: (usage: ClusterUsage) => podRows(usage.incomplete),
+    getRows: (usage: ClusterUsage) => toPodRows(usage.incomplete),
     columns: podColumns,
     metricColumns: usageColumns,
 

@@ -98,7 +98,7 @@ function toMetricCell(
   }
 }
 
-export function nodeRows(nodes: readonly NodeUsage[]): readonly LocalRow[] {
+export function toNodeRows(nodes: readonly NodeUsage[]): readonly LocalRow[] {
   return nodes.map(node => ({
     key: node.name,
     namespace: '',
@@ -111,7 +111,7 @@ export function nodeRows(nodes: readonly NodeUsage[]): readonly LocalRow[] {
   }))
 }
 
-export function namespaceRows(namespaces: readonly NamespaceUsage[]): readonly LocalRow[] {
+export function toNamespaceRows(namespaces: readonly NamespaceUsage[]): readonly LocalRow[] {
   return namespaces.map(namespace => ({
     key: namespace.name,
     namespace: '',
@@ -121,7 +121,7 @@ export function namespaceRows(namespaces: readonly NamespaceUsage[]): readonly L
   }))
 }
 
-export function podRows(pods: readonly PodUsage[]): readonly LocalRow[] {
+export function toPodRows(pods: readonly PodUsage[]): readonly LocalRow[] {
   return pods.map(pod => ({
     key: `${pod.namespace}/${pod.name}`,
     namespace: pod.namespace,
@@ -141,7 +141,7 @@ function findQuota(quotas: readonly QuotaEntry[], unit: Unit, field: 'requests' 
   const names = field === 'requests' ? [unit, `requests.${unit}`] : [`limits.${unit}`]
   const matching = quotas.filter(({ resource }) => names.includes(resource))
   const tightest = matching.reduce<QuotaEntry | null>(
-    (min, line) => (min === null || line.hard < min.hard ? line : min),
+    (min, quota) => (min === null || quota.hard < min.hard ? quota : min),
     null,
   )
   return tightest === null ? null : { value: tightest.hard, name: `in quota ${tightest.quota}` }
@@ -149,7 +149,7 @@ function findQuota(quotas: readonly QuotaEntry[], unit: Unit, field: 'requests' 
 
 function formatQuotaUsage(quotas: readonly QuotaEntry[]): string {
   const fullest = quotas.reduce<QuotaEntry | null>(
-    (max, line) => (max === null || line.used / line.hard > max.used / max.hard ? line : max),
+    (max, quota) => (max === null || quota.used / quota.hard > max.used / max.hard ? quota : max),
     null,
   )
   return fullest === null ? '' : `${fullest.resource} ${formatShare(fullest.used, fullest.hard) || '0%'}`

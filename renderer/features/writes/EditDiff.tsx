@@ -8,7 +8,7 @@ import { getStepStatus } from './format.ts'
 import { ImpactSection } from './ImpactSection.tsx'
 import { PatchMenu } from './PatchMenu.tsx'
 import { Steps } from './StepTable.tsx'
-import { getMainStep, getSendableSteps, listedSteps } from './sendable.ts'
+import { getListedSteps, getMainStep, getSendableSteps } from './sendable.ts'
 import type { DraftState } from './useDraft.ts'
 import styles from './Writes.module.css'
 
@@ -57,7 +57,7 @@ interface DryRunResultProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isRe
 function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunResultProps) {
   const mainStep = getMainStep(plan.steps)
   const states = Map.groupBy(
-    listedSteps(plan.steps).map(step => getStepStatus(step)),
+    getListedSteps(plan.steps).map(step => getStepStatus(step)),
     ({ text }) => text,
   )
   return (

@@ -1,5 +1,5 @@
 import { Chip, Select, TextField } from '#renderer/components/ui/index.ts'
-import { type MethodName, methodOptions } from './methods.ts'
+import { getMethodOptions, type MethodName } from './methods.ts'
 import type { EditorProps, Validation } from './usePlanner.ts'
 import styles from './Writes.module.css'
 
@@ -15,7 +15,7 @@ export function EditHeader({ draftState, planner }: EditorProps) {
       <Select
         label="Method"
         value={choices.name}
-        options={methodOptions(draft?.ref !== null)}
+        options={getMethodOptions(draft?.ref !== null)}
         onChange={name => updateChoices({ name: name as MethodName })}
       />
       <Select

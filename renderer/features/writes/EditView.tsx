@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import type { CelSetup } from '#renderer/components/cel/targets.ts'
+import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
 import {
   announce,
   announceError,
@@ -57,8 +57,8 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
   const { draft, text, change } = draftState
   const editor = useRef<ManifestEditorHandle>(null)
   const planner = usePlanner(context, draftState)
-  const shared = { context, draftState, planner }
-  const cel = useCelSetup(context)
+  const editorProps = { context, draftState, planner }
+  const cel = useCelOptions(context)
   const { plan } = planner
   const form = getTextForm(planner.choices.name, draft?.ref !== null)
   const [reviewPlan, setReviewPlan] = useState<Plan | null>(null)
@@ -75,11 +75,11 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
       tabIndex={-1}
       onKeyDown={event => onKeyDown(event, context, isSending ? {} : { s: review, Enter: planner.dryRun })}
     >
-      <EditHeader {...shared} />
-      <EditNotices {...shared} liveMerge={liveMerge} />
+      <EditHeader {...editorProps} />
+      <EditNotices {...editorProps} liveMerge={liveMerge} />
       {recreate.plan !== null && (
         <RecreateDialog
-          {...shared}
+          {...editorProps}
           plan={recreate.plan}
           onCreate={recreate.create}
           onClose={recreate.close}
@@ -97,7 +97,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
               text={text}
               autoFocus
               placeholder="Paste or type YAML. Separate documents with ---"
-              form={form}
+              validationMode={form}
               cel={cel}
               isReadOnly={isSending}
               problems={planner.problems}
@@ -123,7 +123,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
         showObjectNames={draft?.ref === null}
         onResolve={planner.resolveConflicts}
       />
-      <EditFooter {...shared} onReview={review} />
+      <EditFooter {...editorProps} onReview={review} />
       {reviewPlan !== null && (
         <PlanReview plan={reviewPlan} onSent={planner.clearPlan} onClose={() => setReviewPlan(null)} />
       )}
@@ -196,13 +196,13 @@ async function fetchSchema(context: ContextId, apiVersion: string, kind: string)
 }
 
 /** Null until API discovery has finished. */
-export function useCelSetup(context: ContextId): CelSetup | null {
-  const minor = minorOf(useSession(context)?.serverVersion)
+export function useCelOptions(context: ContextId): CelEditorContext | null {
+  const minorVersion = minorOf(useSession(context)?.serverVersion)
   const discovery = useDiscovery(context)
   const resources = discovery !== null && discovery.readAt > 0 ? discovery.resources : null
-  const { value: functions } = useCall('admission.functions', { minor })
+  const { value: functions } = useCall('admission.functions', { minor: minorVersion })
   return useMemo(
-    () => resources && { minor, resources, functions: functions ?? [] },
-    [minor, resources, functions],
+    () => resources && { minor: minorVersion, resources, functions: functions ?? [] },
+    [minorVersion, resources, functions],
   )
 }

@@ -15,7 +15,7 @@ interface ImpactSectionProps {
   readonly onNavigate?: () => void
 }
 
-interface Links {
+interface LinkOptions {
   readonly context: ContextId
   readonly onNavigate: (() => void) | undefined
 }
@@ -45,7 +45,7 @@ export function ImpactSection({ plan, steps, onNavigate }: ImpactSectionProps): 
       </section>
     )
   if (value === null || value.state === 'none' || value.state === 'pending') return null
-  const { state, effects, gaps, assumptions } = value
+  const { state, effects, gaps: uncheckedReasons, assumptions } = value
   const isEmpty = state === 'done' && effects.length === 0
   const links = { context: plan.context, onNavigate }
   return (
@@ -55,8 +55,10 @@ export function ImpactSection({ plan, steps, onNavigate }: ImpactSectionProps): 
         {effects.map(effect => (
           <Effect key={effect.id} effect={effect} links={links} />
         ))}
-        {isEmpty && gaps.length === 0 && <Row tone={null} headline="No existing objects are affected" />}
-        {gaps.length > 0 && (
+        {isEmpty && uncheckedReasons.length === 0 && (
+          <Row tone={null} headline="No existing objects are affected" />
+        )}
+        {uncheckedReasons.length > 0 && (
           <Row
             tone="unknown"
             headline={
@@ -65,7 +67,7 @@ export function ImpactSection({ plan, steps, onNavigate }: ImpactSectionProps): 
                 : 'Not checked'
             }
           >
-            <Lines lines={gaps} />
+            <Lines lines={uncheckedReasons} />
           </Row>
         )}
       </div>
@@ -144,7 +146,13 @@ function ShowMore({ count, noun, children }: ShowMoreProps): ReactNode {
   )
 }
 
-function Effect({ effect, links }: { readonly effect: ImpactEffect; readonly links: Links }): ReactNode {
+function Effect({
+  effect,
+  links,
+}: {
+  readonly effect: ImpactEffect
+  readonly links: LinkOptions
+}): ReactNode {
   const { severity, headline, causes, omittedCauses } = effect
   const rows = causes.map(cause => (
     <Cause key={`${cause.source} ${cause.message}`} cause={cause} links={links} />
@@ -162,7 +170,7 @@ function Effect({ effect, links }: { readonly effect: ImpactEffect; readonly lin
   )
 }
 
-function Cause({ cause, links }: { readonly cause: ImpactCause; readonly links: Links }): ReactNode {
+function Cause({ cause, links }: { readonly cause: ImpactCause; readonly links: LinkOptions }): ReactNode {
   const { source, message, count, examples } = cause
   return (
     <div className={styles.cause}>
@@ -184,7 +192,7 @@ function Cause({ cause, links }: { readonly cause: ImpactCause; readonly links: 
 interface ExamplesProps {
   readonly objects: readonly ImpactObject[]
   readonly omittedCount: number
-  readonly links: Links
+  readonly links: LinkOptions
 }
 
 function Examples({ objects, omittedCount, links }: ExamplesProps): ReactNode {

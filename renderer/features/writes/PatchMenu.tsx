@@ -1,4 +1,4 @@
-import { mergePatch, unifiedPatch } from '#renderer/components/diff/patch.ts'
+import { createMergePatch, createUnifiedPatch } from '#renderer/components/diff/patch.ts'
 import { announce, copyText, DropdownButton, Menu } from '#renderer/components/ui/index.ts'
 import type { DiffRow } from '#shared/diff/index.ts'
 
@@ -14,7 +14,7 @@ export interface PatchMenuProps {
 export function PatchMenu({ rows, file, getVersions }: PatchMenuProps) {
   const copyMergePatch = () => {
     const [before, after] = getVersions?.() ?? []
-    if (before && after) void copyText(JSON.stringify(mergePatch(before, after)), 'the merge patch')
+    if (before && after) void copyText(JSON.stringify(createMergePatch(before, after)), 'the merge patch')
     else announce('Cannot create a patch. Fix the YAML errors first.')
   }
   return (
@@ -25,7 +25,7 @@ export function PatchMenu({ rows, file, getVersions }: PatchMenuProps) {
         {
           id: 'diff',
           label: 'Unified diff (git apply)',
-          run: () => void copyText(unifiedPatch(rows, file), 'the patch'),
+          run: () => void copyText(createUnifiedPatch(rows, file), 'the patch'),
         },
         {
           id: 'merge',

@@ -32,8 +32,12 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
   const { error, isBusy, ...action } = useAction()
   const send = () =>
     action.run(async () => {
-      const only = [...getRunSteps(plan.steps, selected)]
-      const { run } = await engine.call('writes.send', { plan: plan.id, typed: confirmation, only })
+      const stepIndexes = [...getRunSteps(plan.steps, selected)]
+      const { run } = await engine.call('writes.send', {
+        plan: plan.id,
+        typed: confirmation,
+        only: stepIndexes,
+      })
       showRun(run)
       onSent?.(run)
       onClose()

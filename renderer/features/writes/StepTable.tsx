@@ -6,7 +6,7 @@ import { refKey, visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getStepStatus } from './format.ts'
 import { StepDetail, type StepLinks } from './StepDetail.tsx'
-import { findBlockers, getMainStep, getSendableSteps, listedSteps } from './sendable.ts'
+import { findBlockers, getListedSteps, getMainStep, getSendableSteps } from './sendable.ts'
 import styles from './Writes.module.css'
 
 interface StepSelection {
@@ -37,7 +37,7 @@ function StepTable({ steps, links, selection }: StepsProps) {
   const query = filter.toLowerCase()
   const sendable = useMemo(() => new Set(getSendableSteps(steps)), [steps])
   const blockers = useMemo(() => findBlockers(steps), [steps])
-  const visibleSteps = listedSteps(steps)
+  const visibleSteps = getListedSteps(steps)
   const rows = visibleSteps.filter(step =>
     `${step.title} ${getStepStatus(step, blockers).text}`.toLowerCase().includes(query),
   )

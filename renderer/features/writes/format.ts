@@ -52,14 +52,14 @@ export function getStepStatus(
   if (step.immutable.length > 0) return { text: 'immutable field', tone: 'bad' }
   if (step.problem !== undefined) return { text: 'rejected', tone: 'bad' }
   if (blockers.has(step.index)) return { text: 'blocked', tone: 'warning' }
-  const outlook = step.pods?.outlook ?? 'allowed'
-  if (outlook === 'denied') return { text: podResults.denied.label, tone: 'bad' }
+  const podOutcome = step.pods?.outlook ?? 'allowed'
+  if (podOutcome === 'denied') return { text: podResults.denied.label, tone: 'bad' }
   if (step.conflicts.length > 0) return { text: 'takes ownership', tone: 'warning' }
   if (!step.isPreviewed && step.dependsOn.length > 0) return { text: 'has dependencies', tone: undefined }
   if (!step.isPreviewed) return { text: 'no dry run', tone: 'unknown' }
   if (step.isStatusIgnored) return { text: 'status ignored', tone: 'warning' }
   if (step.isUnchanged) return { text: 'unchanged', tone: undefined }
   if (step.warnings.length > 0) return { text: 'warnings', tone: 'warning' }
-  if (outlook !== 'allowed') return { text: `accepted · ${podResults[outlook].label}`, tone: 'unknown' }
+  if (podOutcome !== 'allowed') return { text: `accepted · ${podResults[podOutcome].label}`, tone: 'unknown' }
   return { text: 'accepted', tone: 'good' }
 }

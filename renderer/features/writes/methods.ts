@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react'
 import type { Select } from '#renderer/components/ui/index.ts'
-import type { TextForm } from '#renderer/components/yaml/index.ts'
+import type { ValidationMode } from '#renderer/components/yaml/index.ts'
 import type { DraftChoices, WriteMethod } from '#shared/ipc/index.ts'
 
 type Option = ComponentProps<typeof Select>['options'][number]
@@ -31,14 +31,14 @@ const patchMethods: readonly Option[] = [
 ]
 
 /** Returns the form of manifest that a write method expects. */
-export function getTextForm(name: MethodName, hasObject: boolean): TextForm {
+export function getTextForm(name: MethodName, hasObject: boolean): ValidationMode {
   // When editing an existing object, fields missing from the text are removed.
   if (name === 'apply') return hasObject ? 'whole' : 'partial'
   return name === 'create' || name === 'replace' ? 'whole' : 'patch'
 }
 
 /** Patch methods require an existing object. */
-export function methodOptions(hasObject: boolean): readonly Option[] {
+export function getMethodOptions(hasObject: boolean): readonly Option[] {
   return hasObject ? [...objectMethods, ...patchMethods] : objectMethods
 }
 

@@ -1,13 +1,13 @@
 import type { PlanStep } from '#shared/ipc/index.ts'
 
 /** Returns the steps to list in a review. Ownership-only steps are listed only if they fail. */
-export function listedSteps(steps: readonly PlanStep[]): readonly PlanStep[] {
+export function getListedSteps(steps: readonly PlanStep[]): readonly PlanStep[] {
   return steps.filter(step => !step.isOwnershipOnly || step.problem !== undefined)
 }
 
 /** The only step of a plan that changes values, or null if there are several. */
 export function getMainStep(steps: readonly PlanStep[]): PlanStep | null {
-  const [first = null, ...rest] = listedSteps(steps)
+  const [first = null, ...rest] = getListedSteps(steps)
   return rest.length === 0 ? first : null
 }
 
@@ -29,7 +29,7 @@ export function findBlockers(steps: readonly PlanStep[]): ReadonlyMap<number, Pl
 /** Returns the indexes of steps that were accepted, are not blocked and change something. */
 export function getSendableSteps(steps: readonly PlanStep[]): readonly number[] {
   const blockers = findBlockers(steps)
-  return listedSteps(steps)
+  return getListedSteps(steps)
     .filter(
       ({ index, problem, isUnchanged }) => problem === undefined && !isUnchanged && !blockers.has(index),
     )

@@ -80,8 +80,8 @@ export function useDraft(id: string): DraftState {
   useEventListener(window, 'pagehide', () => save().catch(ignoreError))
   useEffect(() => () => void save().catch(ignoreError), [save])
   // Browser only, because Electron would silently refuse to close the window.
-  const confirmsUnload = saveError !== null && !isDesktop()
-  useEventListener(confirmsUnload ? window : null, 'beforeunload', event => event.preventDefault())
+  const shouldConfirmUnload = saveError !== null && !isDesktop()
+  useEventListener(shouldConfirmUnload ? window : null, 'beforeunload', event => event.preventDefault())
   // Adopt text saved by another window, so that this window does not overwrite it.
   useEffect(() => {
     if (value === null || pending.current !== null || value.version <= knownVersion.current) return

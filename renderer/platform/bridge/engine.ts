@@ -1,8 +1,8 @@
 import { systemClock } from '#shared/async/index.ts'
 import { EngineClient } from './client.ts'
 import { browserPaintScheduler } from './paint.ts'
-import { type PreloadBridge, preloadTransport } from './preload.ts'
-import { type KeyStore, type SocketLike, socketTransport } from './socket.ts'
+import { createPreloadTransport, type PreloadBridge } from './preload.ts'
+import { createSocketTransport, type KeyStore, type SocketLike } from './socket.ts'
 import type { Transport } from './transport.ts'
 
 declare global {
@@ -28,10 +28,10 @@ export function getFilePath(file: File): string {
 }
 
 function createTransport(): Transport {
-  if (window.gatehouse !== undefined) return preloadTransport(window.gatehouse)
+  if (window.gatehouse !== undefined) return createPreloadTransport(window.gatehouse)
   const token = consumeToken()
   reloadOnNewToken()
-  return socketTransport({
+  return createSocketTransport({
     connect: () => new WebSocket(`${location.origin.replace(/^http/, 'ws')}/ws`) as SocketLike,
     token,
     session: sessionKey,

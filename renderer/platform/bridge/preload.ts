@@ -9,7 +9,7 @@ export interface PreloadBridge {
 }
 
 /** A transport over the preload script's channel. It stays connected for the lifetime of the window. */
-export function preloadTransport(bridge: PreloadBridge): Transport {
+export function createPreloadTransport(bridge: PreloadBridge): Transport {
   return {
     start: events => {
       bridge.receive(frame => events.frame(frame))

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type SocketLike, socketTransport } from './socket.ts'
+import { createSocketTransport, type SocketLike } from './socket.ts'
 
 function setUp(token: string | null, storedKey: string | null) {
   const sockets: (SocketLike & { sent: string[] })[] = []
@@ -7,7 +7,7 @@ function setUp(token: string | null, storedKey: string | null) {
   const delays: number[] = []
   const timers: (() => void)[] = []
   let key = storedKey
-  const transport = socketTransport({
+  const transport = createSocketTransport({
     connect: () => {
       const sent: string[] = []
       const socket = {

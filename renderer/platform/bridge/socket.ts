@@ -33,9 +33,9 @@ const backoff: Backoff = { initial: 250, factor: 1.7, maximum: 5000, jitter: 0.4
  * A WebSocket transport. The first connection exchanges the token for a session key, and reconnects
  * authenticate with that key. Frames are sent only after the server has responded.
  */
-export function socketTransport({ connect, token, session, clock, random }: SocketOptions): Transport {
+export function createSocketTransport({ connect, token, session, clock, random }: SocketOptions): Transport {
   let unusedToken = token
-  let authenticated: SocketLike | null = null
+  let authenticatedSocket: SocketLike | null = null
   let delays = backoffDelays(backoff, random)
   const start = (events: TransportEvents): void => {
     const credentials = unusedToken === null ? { session: session.read() } : { token: unusedToken }
@@ -47,17 +47,17 @@ export function socketTransport({ connect, token, session, clock, random }: Sock
     socket.onopen = () => socket.send(JSON.stringify(credentials))
     socket.onmessage = ({ data }) => {
       if (typeof data !== 'string') return
-      if (authenticated !== null) return events.frame(data)
+      if (authenticatedSocket !== null) return events.frame(data)
       const response: unknown = JSON.parse(data)
       if (typeof response !== 'object' || response === null || !('session' in response)) return
       unusedToken = null
       session.write(String(response.session))
-      authenticated = socket
+      authenticatedSocket = socket
       delays = backoffDelays(backoff, random)
       events.ready()
     }
     socket.onclose = ({ code }) => {
-      authenticated = null
+      authenticatedSocket = null
       if (code !== unauthorizedCloseCode) {
         events.lost()
         clock.after(delays.next().value ?? backoff.maximum, () => start(events))
@@ -68,5 +68,5 @@ export function socketTransport({ connect, token, session, clock, random }: Sock
       } else events.rejected()
     }
   }
-  return { start, send: frame => authenticated?.send(frame) }
+  return { start, send: frame => authenticatedSocket?.send(frame) }
 }

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { type KeyPress, shortcutKey } from './keyEvents.ts'
-import { actionOf, chordOf } from './keymap.ts'
+import { chordOf, getBoundAction } from './keymap.ts'
 
 it.each([
   ['Russian', { key: 'л', code: 'KeyK' }, 'k'],
@@ -20,7 +20,7 @@ it.each([
 ])('on %s Control+K is %s, and Mod K opens the palette', (platform, chord) => {
   vi.stubGlobal('navigator', { platform })
   expect(chordOf({ key: 'k', code: 'KeyK', ctrlKey: true } as KeyPress)).toBe(chord)
-  expect(actionOf({ key: 'k', code: 'KeyK', [platform === 'MacIntel' ? 'metaKey' : 'ctrlKey']: true })).toBe(
-    'palette',
-  )
+  expect(
+    getBoundAction({ key: 'k', code: 'KeyK', [platform === 'MacIntel' ? 'metaKey' : 'ctrlKey']: true }),
+  ).toBe('palette')
 })

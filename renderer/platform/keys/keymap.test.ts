@@ -1,5 +1,12 @@
 import { describe, expect, it, test, vi } from 'vitest'
-import { actionOf, chordOf, findConflict, getBoundKeys, getKeyHintOverrides, isReserved } from './keymap.ts'
+import {
+  chordOf,
+  findConflict,
+  getBoundAction,
+  getBoundKeys,
+  getKeyHintOverrides,
+  isReserved,
+} from './keymap.ts'
 import { shortcutGroups } from './shortcuts.ts'
 
 vi.stubGlobal('navigator', { platform: 'Linux x86_64' })
@@ -37,21 +44,21 @@ test.each([
   // Dvorak
   [{ key: 'k', code: 'KeyV', ctrlKey: true }, 'palette'],
   [{ key: 't', code: 'KeyK', ctrlKey: true }, null],
-])('%j is bound to %s by default', (event, action) => expect(actionOf(event, {})).toBe(action))
+])('%j is bound to %s by default', (event, action) => expect(getBoundAction(event, {})).toBe(action))
 
 test('a rebound action responds to its new keys only', () => {
   const overrides = { yaml: ['v', 'Mod Y'], palette: [':'] }
-  expect(actionOf({ key: 'v' }, overrides)).toBe('yaml')
-  expect(actionOf({ key: 'y', code: 'KeyY', ctrlKey: true }, overrides)).toBe('yaml')
-  expect(actionOf({ key: 'y' }, overrides)).toBeNull()
-  expect(actionOf({ key: 'k', code: 'KeyK', ctrlKey: true }, overrides)).toBeNull()
-  expect(actionOf({ key: ':' }, overrides)).toBe('palette')
+  expect(getBoundAction({ key: 'v' }, overrides)).toBe('yaml')
+  expect(getBoundAction({ key: 'y', code: 'KeyY', ctrlKey: true }, overrides)).toBe('yaml')
+  expect(getBoundAction({ key: 'y' }, overrides)).toBeNull()
+  expect(getBoundAction({ key: 'k', code: 'KeyK', ctrlKey: true }, overrides)).toBeNull()
+  expect(getBoundAction({ key: ':' }, overrides)).toBe('palette')
 })
 
 test("an action can be rebound to another action's key", () => {
   const overrides = { tree: ['y'], yaml: [] }
-  expect(actionOf({ key: 'y' }, overrides)).toBe('tree')
-  expect(actionOf({ key: 't' }, overrides)).toBeNull()
+  expect(getBoundAction({ key: 'y' }, overrides)).toBe('tree')
+  expect(getBoundAction({ key: 't' }, overrides)).toBeNull()
 })
 
 test('hints show the overridden keys', () => {

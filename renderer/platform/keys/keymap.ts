@@ -13,14 +13,14 @@ export function getBoundKeys({ id, keys }: Shortcut, overrides: KeyOverrides): r
 }
 
 /** The action that a key press is bound to, with the user's overrides applied. */
-export function actionOf(
+export function getBoundAction(
   event: Partial<KeyPress>,
   overrides: KeyOverrides = currentSettings()?.shortcuts ?? {},
 ): ActionId | null {
-  const recorded = chordOf(event)
-  if (recorded === null) return null
+  const physicalChord = chordOf(event)
+  if (physicalChord === null) return null
   // Overrides are recorded by physical key. Defaults follow the layout, so Mod K is the K key on Dvorak.
-  const typed = recorded.replace(/(?<=^Mod (Shift )?).$/, () => shortcutKey(event).toUpperCase())
+  const layoutChord = physicalChord.replace(/(?<=^Mod (Shift )?).$/, () => shortcutKey(event).toUpperCase())
   const findBinding = (isDefault: boolean, chord: Chord) =>
     allShortcuts.find(
       shortcut =>
@@ -29,7 +29,8 @@ export function actionOf(
           key => key === chord && shortcut.keys.includes(key) === isDefault,
         ),
     )
-  return ((findBinding(false, recorded) ?? findBinding(true, typed))?.id ?? null) as ActionId | null
+  return ((findBinding(false, physicalChord) ?? findBinding(true, layoutChord))?.id ??
+    null) as ActionId | null
 }
 
 /**
@@ -37,7 +38,7 @@ export function actionOf(
  * string for an unbound key pressed with Ctrl, Alt or Command.
  */
 export function commandOf(event: Partial<KeyPress>): string {
-  return actionOf(event) ?? (event.ctrlKey || event.metaKey || event.altKey ? '' : (event.key ?? ''))
+  return getBoundAction(event) ?? (event.ctrlKey || event.metaKey || event.altKey ? '' : (event.key ?? ''))
 }
 
 /** Maps each overridden default key to the key that hints show instead; empty for none. */
@@ -57,13 +58,13 @@ export function getKeyHintOverrides(overrides: KeyOverrides): ReadonlyMap<Chord,
 export function findConflict(chord: Chord, id: string, overrides: KeyOverrides): Shortcut | null {
   return (
     allShortcuts.find(
-      other => other.id !== id && getBoundKeys(other, overrides).some(key => covers(key, chord)),
+      other => other.id !== id && getBoundKeys(other, overrides).some(key => matchesChord(key, chord)),
     ) ?? null
   )
 }
 
 /** Returns whether a key or a range of keys, such as `Mod 1 … 9`, includes the chord. */
-function covers(key: Chord, chord: Chord): boolean {
+function matchesChord(key: Chord, chord: Chord): boolean {
   const range = /^(.*?)(\d) … (\d)$/.exec(key)
   if (range === null) return key === chord
   const [, prefix = '', first = '', last = ''] = range

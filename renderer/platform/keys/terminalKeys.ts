@@ -1,5 +1,5 @@
 import { hasMod, isMac, shortcutKey } from './keyEvents.ts'
-import { actionOf, chordOf } from './keymap.ts'
+import { chordOf, getBoundAction } from './keymap.ts'
 import type { Chord } from './shortcuts.ts'
 
 /** Fixed shortcuts that also work in a terminal. */
@@ -18,7 +18,7 @@ export const keysInTerminals: ReadonlySet<Chord> = new Set([
  */
 export function shouldBypassTerminal(event: KeyboardEvent): boolean {
   if (event.metaKey) return true
-  const action = event.ctrlKey || (event.altKey && !isMac()) ? actionOf(event) : null
+  const action = event.ctrlKey || (event.altKey && !isMac()) ? getBoundAction(event) : null
   if (action === 'dock' || action === 'maximiseDock') return true
   const key = shortcutKey(event)
   const chord = hasMod(event) && !event.altKey && /^\d$/.test(key) ? `Mod ${key}` : chordOf(event)

@@ -9,12 +9,12 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { useSession } from './stores.ts'
 import type { StreamState } from './stream.ts'
 
-type SharedName = 'resources.discovery' | 'admission.findings'
+type SharedStreamName = 'resources.discovery' | 'admission.findings'
 
 interface SharedStream {
   state: StreamState<unknown>
   /** Null after the stream ends. The next subscriber opens it again. */
-  stream: OpenedStream<UpdateOf<Contract[SharedName]>> | null
+  stream: OpenedStream<UpdateOf<Contract[SharedStreamName]>> | null
   readonly listeners: Set<() => void>
 }
 
@@ -25,26 +25,26 @@ const lingerMs = 2000
 
 /** The API resources of an open context. Null until they are known. */
 export function useDiscovery(context: ContextId | null): Discovery | null {
-  return useShared('resources.discovery', context).value
+  return useSharedStream('resources.discovery', context).value
 }
 
 export function useFindings(context: ContextId | null): StreamState<FindingsView> {
-  return useShared('admission.findings', context)
+  return useSharedStream('admission.findings', context)
 }
 
 /**
  * Tells the admission checks to read webhook serving certificates from Secrets, until the context is closed.
  */
 export function readSecretsForFindings(context: ContextId): void {
-  sharedStreams.get(`admission.findings ${context}`)?.stream?.update({ readsSecrets: true })
+  sharedStreams.get(`admission.findings ${context}`)?.stream?.update({ readSecrets: true })
 }
 
 /** Checks serving certificates with TLS handshakes until the context is closed. */
 export function probeServersForFindings(context: ContextId): void {
-  sharedStreams.get(`admission.findings ${context}`)?.stream?.update({ probesServers: true })
+  sharedStreams.get(`admission.findings ${context}`)?.stream?.update({ probeServers: true })
 }
 
-function useShared<Name extends SharedName>(
+function useSharedStream<Name extends SharedStreamName>(
   name: Name,
   context: ContextId | null,
 ): StreamState<ValueOf<Contract[Name]>> {
@@ -62,7 +62,7 @@ function useShared<Name extends SharedName>(
   return state as StreamState<ValueOf<Contract[Name]>>
 }
 
-function subscribe(name: SharedName, context: ContextId, listener: () => void): () => void {
+function subscribe(name: SharedStreamName, context: ContextId, listener: () => void): () => void {
   const key = `${name} ${context}`
   const shared: SharedStream = sharedStreams.get(key) ?? {
     state: initialState,

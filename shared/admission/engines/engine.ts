@@ -9,7 +9,7 @@ import { compareNames, getListError, identityOf, itemsOf, type ResourceInfo } fr
 import { gatekeeper } from './gatekeeper/engine.ts'
 import { kyverno } from './kyverno/engine.ts'
 import { findUserRoles } from './kyverno/roles.ts'
-import { requestSubject } from './matcher.ts'
+import { createSubject } from './matcher.ts'
 import type {
   EngineCheck,
   EngineContext,
@@ -30,7 +30,7 @@ import { mismatchToOutcome } from './outcomes.ts'
 export const policyEngines: Readonly<Record<EngineId, PolicyEngine>> = { kyverno, gatekeeper }
 
 /** Returns the served policy, constraint and exception resources, one version each. */
-export function engineResources({ resources }: ServedResources): readonly ResourceInfo[] {
+export function getEngineResources({ resources }: ServedResources): readonly ResourceInfo[] {
   const engines = Object.values(policyEngines)
   const owned = resources.filter(info => engines.some(engine => engine.owns(info)))
   return [...Map.groupBy(owned, ({ group, kind }) => `${group}/${kind}`).values()].flatMap(
@@ -44,7 +44,7 @@ export function engineResources({ resources }: ServedResources): readonly Resour
  * @param isOffline the objects come from test files, so no engine is installed and exceptions are enabled
  */
 export function readEngines(source: EngineObjects, isOffline = false): EngineState {
-  const resources = engineResources(source.served)
+  const resources = getEngineResources(source.served)
   const gaps: EngineState['gaps'][number][] = []
   const installations = Object.values(policyEngines).flatMap(engine => {
     const owned = resources.filter(engine.owns)
@@ -76,7 +76,7 @@ export function findWebhookEngine(webhook: Webhook): EngineId | null {
   return Object.values(policyEngines).find(engine => engine.ownsWebhook(webhook))?.id ?? null
 }
 
-export function webhookPath({ client }: Webhook): string {
+export function getWebhookPath({ client }: Webhook): string {
   if (client.type === 'neither') return ''
   return client.type === 'service' ? client.service.path : client.url.replace(/^\w+:\/\/[^/]*/, '')
 }
@@ -92,7 +92,7 @@ function getDefaultPath({ name, phase }: Webhook): string {
 export function isServedBy(policy: EnginePolicy, check: EngineCheck, webhook: Webhook): boolean {
   if (check.webhook?.phase !== webhook.phase || !policyEngines[policy.engine].ownsWebhook(webhook))
     return false
-  const actual = webhookPath(webhook) || getDefaultPath(webhook)
+  const actual = getWebhookPath(webhook) || getDefaultPath(webhook)
   const { path } = check.webhook
   if (actual === path || (/^\/(validate|mutate)$/.test(actual) && path.startsWith(actual))) return true
   // Kyverno's CEL policies share a webhook, whose path lists all their names.
@@ -105,7 +105,7 @@ export function isServedBy(policy: EnginePolicy, check: EngineCheck, webhook: We
 }
 
 /** The check's namespace scope with the engine-wide exclusions. `isComplete` is false if those are unknown. */
-export function namespaceConditions(
+export function getNamespaceConditions(
   state: EngineState,
   policy: EnginePolicy,
   check: EngineCheck,
@@ -133,7 +133,7 @@ export function evaluateEngines(
   const roles = once(() => options.roles ?? findUserRoles(original.user, cluster))
   const results: EngineResult[] = []
   let request = original
-  let subject = requestSubject(request, cluster, roles)
+  let subject = createSubject(request, cluster, roles)
   for (const installation of state.installations)
     for (const policy of [
       ...installation.policies,
@@ -146,7 +146,7 @@ export function evaluateEngines(
           results.push({ actions: check.actions, ...outcome, policy, check })
           if (outcome.object === undefined || point === 'audit') continue
           request = { ...request, object: outcome.object }
-          subject = requestSubject(request, cluster, roles)
+          subject = createSubject(request, cluster, roles)
         }
       }
   return results
@@ -164,18 +164,18 @@ function evaluateCheck(check: EngineCheck, context: EngineContext): readonly Out
     const { kind, name } = policy.generated
     return [{ outcome: 'skip', field: 'status', reason: `The generated ${kind} ${name} applies instead.` }]
   }
-  const filtered = installation.filter(check, point)(subject)
-  if (filtered?.type === 'no') return [mismatchToOutcome(filtered)]
+  const exclusion = installation.filter(check, point)(subject)
+  if (exclusion?.type === 'no') return [mismatchToOutcome(exclusion)]
   const isNotReady =
     point === 'admission' &&
     [policy, check.binding].some(resource => resource?.readiness.state === 'notReady')
   const uncertainty =
-    filtered?.reason ?? (isNotReady ? 'The policy is not ready, so the engine may not enforce it.' : null)
+    exclusion?.reason ?? (isNotReady ? 'The policy is not ready, so the engine may not enforce it.' : null)
   return uncertainty === null ? outcomes : outcomes.map(outcome => ({ ...outcome, uncertainty }))
 }
 
 /** Predicts a webhook's response from the results of the checks that it serves. */
-export function engineResponse(
+export function predictEngineResponse(
   state: EngineState,
   engine: EngineId,
   results: readonly EngineResult[],

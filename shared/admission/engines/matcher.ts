@@ -6,9 +6,9 @@
 import { findNamespace } from '#shared/admission/matching/namespace.ts'
 import {
   describeRequirement,
+  findUnmetRequirement,
   type LabelSelector,
   selectorMatches,
-  unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { once } from '#shared/async/index.ts'
@@ -21,7 +21,7 @@ export interface UserRoles {
 }
 
 /** The input to a matcher. */
-export interface Subject {
+export interface MatchSubject {
   readonly request: TraceRequest
   /** The new object, or the old one for a deletion. Null if unknown. */
   readonly object: JsonObject | null
@@ -42,7 +42,7 @@ export interface Mismatch {
 }
 
 /** Returns null for a match. */
-export type Matcher = (subject: Subject) => Mismatch | null
+export type Matcher = (subject: MatchSubject) => Mismatch | null
 
 export const always: Matcher = () => null
 
@@ -95,7 +95,7 @@ export function excluding(field: string, matcher: Matcher): Matcher {
   }
 }
 
-export const onObject =
+export const matchObject =
   (field: string, test: (object: JsonObject) => Mismatch | null): Matcher =>
   ({ object }) =>
     object === null ? unknown(field, 'the object') : test(object)
@@ -115,15 +115,15 @@ export function testSelector(
   if (labels === null) return unknown(field, `the labels of ${owner}`)
   const matches = selectorMatches(selector, labels)
   if (matches === null) return { type: 'unknown', field, reason: `${field} is invalid.` }
-  const unmet = matches ? null : unmetRequirement(selector, labels)
+  const unmet = matches ? null : findUnmetRequirement(selector, labels)
   return unmet && noMatch(field, `${field} (${describeRequirement(unmet)}) does not match ${owner}.`)
 }
 
-export function requestSubject(
+export function createSubject(
   request: TraceRequest,
   cluster: ClusterState,
-  roles: Subject['roles'],
-): Subject {
+  roles: MatchSubject['roles'],
+): MatchSubject {
   const object = request.isObjectKnown ? (request.object ?? request.oldObject) : null
   const isNamespace = request.kind.group === '' && request.kind.kind === 'Namespace'
   const namespace = isNamespace ? request.name : request.namespace

@@ -11,7 +11,7 @@ import type {
   TraceStatus,
 } from '#shared/apiserver/request/types.ts'
 import type { JsonObject, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
-import type { Matcher, Subject, UserRoles } from './matcher.ts'
+import type { Matcher, MatchSubject, UserRoles } from './matcher.ts'
 
 export type EngineId = 'kyverno' | 'gatekeeper'
 
@@ -174,7 +174,7 @@ export interface EngineOptions {
   /** Returns undefined for a query that has not run yet. The result then carries the query. */
   readonly rego?: (query: RegoQuery) => RegoResult | undefined
   /** Omits sub-expression values from traces, which speeds up evaluating many objects. */
-  readonly isBrief?: boolean
+  readonly omitValues?: boolean
   readonly isCancelled?: () => boolean
   /** Passes only the object to Gatekeeper, without an admission operation. Always true in an audit. */
   readonly isBareObject?: boolean
@@ -190,7 +190,7 @@ export interface EngineContext extends EngineOptions {
   readonly cluster: ClusterState
   readonly policy: EnginePolicy
   readonly installation: Installation
-  readonly subject: Subject
+  readonly subject: MatchSubject
 }
 
 export interface Outcome {

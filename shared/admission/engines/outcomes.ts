@@ -6,7 +6,7 @@ import { evaluateValidatingPolicy, type PolicyDecision } from '#shared/admission
 import type { EvaluationContext } from '#shared/admission/evaluation/evaluate.ts'
 import {
   createEvaluationContext,
-  requestNamespace,
+  findRequestNamespace,
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import type { LabelSelector, NamespaceCondition } from '#shared/admission/model/selectors.ts'
@@ -16,7 +16,7 @@ import type { Mismatch } from './matcher.ts'
 import type { EngineContext, EngineExpression, Outcome } from './model.ts'
 
 /** The Kubernetes minor version used for CEL. Fixed, because engines bundle their own libraries. */
-export const engineMinor = 36
+export const engineMinorVersion = 36
 
 export function notEvaluated(reason: string, field: string): Outcome {
   return {
@@ -27,7 +27,7 @@ export function notEvaluated(reason: string, field: string): Outcome {
   }
 }
 
-export const needsObject = (field: string): Outcome => ({
+export const objectRequired = (field: string): Outcome => ({
   outcome: 'notEvaluated',
   field,
   remedy: 'provideObject',
@@ -39,7 +39,7 @@ export const needsObject = (field: string): Outcome => ({
  * without a final period.
  */
 export const unknownInput = (reason: string, field: string, { request }: EngineContext): Outcome =>
-  request.isObjectKnown ? notEvaluated(`Result unknown: ${reason}.`, field) : needsObject(field)
+  request.isObjectKnown ? notEvaluated(`Result unknown: ${reason}.`, field) : objectRequired(field)
 
 export function mismatchToOutcome({ type, ...mismatch }: Mismatch): Outcome {
   if (type === 'no') return { outcome: 'notMatched', ...mismatch }
@@ -60,7 +60,7 @@ export function readExpressions(
 }
 
 /** Memoizes a function by Kubernetes object, using a WeakMap. */
-export function cachedByObject<Source extends { readonly object: KubeObject }, Value extends object>(
+export function memoizeByObject<Source extends { readonly object: KubeObject }, Value extends object>(
   read: (source: Source) => Value,
 ): (source: Source) => Value {
   const cache = new WeakMap<KubeObject, Value>()
@@ -78,22 +78,22 @@ const nativePrograms = new LRUCache<string, CompiledPolicy>({ max: 4000 })
 export function compileAsNative(spec: Fields): CompiledPolicy {
   const key = goJson(spec)
   const object = { apiVersion: '', kind: 'ValidatingAdmissionPolicy', metadata: { name: '' }, spec }
-  const program = nativePrograms.get(key) ?? new CompiledPolicies().policy(object, engineMinor)
+  const program = nativePrograms.get(key) ?? new CompiledPolicies().policy(object, engineMinorVersion)
   nativePrograms.set(key, program)
   return program
 }
 
-export function celInput(
+export function createCelContext(
   context: EngineContext,
   variables: EvaluationContext['variables'],
   params: JsonObject | null = null,
 ): EvaluationContext {
-  const { request, cluster, isCancelled, isBrief = false } = context
+  const { request, cluster, isCancelled, omitValues = false } = context
   const base = createEvaluationContext({ request, cluster, isCancelled }, request, variables, params)
-  const lookup = requestNamespace(request, cluster)
+  const lookup = findRequestNamespace(request, cluster)
   const namespace =
     lookup.type === 'missing' ? ({ type: 'unknown', reason: lookup.status.message } as const) : lookup
-  return { ...withNamespace(base, namespace), isBrief }
+  return { ...withNamespace(base, namespace), omitValues }
 }
 
 /** Runs a program from `compileAsNative`. `mapField` converts native field paths to engine paths. */
@@ -103,14 +103,17 @@ export function evaluateAsNative(
   mapField: (field: string) => string,
   context: EngineContext,
 ): Outcome {
-  const result = evaluateValidatingPolicy(program, celInput(context, program.expressions().variables, params))
-  const outcome = nativeOutcome(result, context)
+  const result = evaluateValidatingPolicy(
+    program,
+    createCelContext(context, program.expressions().variables, params),
+  )
+  const outcome = toOutcome(result, context)
   const expressions = result.expressions.map(item => ({ ...item, field: mapField(item.field) }))
   const evidence = (result.evidence ?? []).map(item => ({ ...item, field: mapField(item.field) }))
   return { ...outcome, field: mapField(outcome.field), expressions, ...(evidence.length > 0 && { evidence }) }
 }
 
-function nativeOutcome(
+function toOutcome(
   { conditions, failures, ignored, unknown }: PolicyDecision,
   context: EngineContext,
 ): Outcome {
@@ -139,11 +142,14 @@ function nativeOutcome(
   return { outcome: 'pass', field: 'spec.validations', reason: 'All validations pass.' }
 }
 
-export const namesCondition = (
+export const toNameConditions = (
   field: string,
   names: readonly string[],
   excludes = false,
 ): readonly NamespaceCondition[] => (names.length === 0 ? [] : [{ type: 'names', field, names, excludes }])
 
-export const selectorCondition = (field: string, selector: LabelSelector): readonly NamespaceCondition[] =>
+export const toSelectorConditions = (
+  field: string,
+  selector: LabelSelector,
+): readonly NamespaceCondition[] =>
   selector.requirements.length === 0 ? [] : [{ type: 'selector', field, selector }]

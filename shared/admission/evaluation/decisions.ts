@@ -9,7 +9,7 @@ import {
   evaluateConditions,
   TracedGroup,
 } from './evaluate.ts'
-import { forConditions } from './evaluationContext.ts'
+import { toConditionContext } from './evaluationContext.ts'
 import { hiddenText } from './redaction.ts'
 
 export interface ValidationFailure {
@@ -62,7 +62,7 @@ export function evaluateValidatingPolicy(
   const conditions = evaluateConditions(
     policy.matchConditions,
     expressions.matchConditions,
-    policy.matchConditions.length === 0 ? context : forConditions(context),
+    policy.matchConditions.length === 0 ? context : toConditionContext(context),
     'spec.matchConditions',
   )
   const base = { conditions, annotations: [], unknown: null, expressions: conditions.expressions }

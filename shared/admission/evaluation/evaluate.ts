@@ -16,7 +16,7 @@ import {
   EvaluationGroup,
   type Outcome,
 } from '#shared/cel/kubernetes/index.ts'
-import { accessedFields } from './evidence.ts'
+import { findAccessedFields } from './evidence.ts'
 import { createValueFormatter, type ValueFormatter } from './redaction.ts'
 
 export interface EvaluationContext {
@@ -26,7 +26,7 @@ export interface EvaluationContext {
   readonly variables: DeclaredVariables
   readonly isCancelled?: () => boolean
   /** Computes only the outcome, without formatted values or subexpression traces. */
-  readonly isBrief?: boolean
+  readonly omitValues?: boolean
 }
 
 export type ExpressionResult = { readonly evidence?: Evidence } & (
@@ -61,12 +61,12 @@ export class TracedGroup {
   }
 
   get #evaluations(): EvaluationGroup {
-    const { input, variables, isCancelled, isBrief = false } = this.#context
+    const { input, variables, isCancelled, omitValues = false } = this.#context
     this.#group ??= new EvaluationGroup({
       input,
       variables,
       budget: this.#budget,
-      trace: !isBrief,
+      trace: !omitValues,
       ...(isCancelled === undefined ? {} : { isCancelled }),
     })
     return this.#group
@@ -79,7 +79,7 @@ export class TracedGroup {
     if (reason !== null) return unknownResult(reason, field, source)
     const outcome = this.#evaluations.evaluate(compiled)
     const formatter = createValueFormatter(this.#context.input, compiled)
-    if (this.#context.isBrief === true && outcome.kind === 'value') {
+    if (this.#context.omitValues === true && outcome.kind === 'value') {
       const result = { type: 'value', text: '' } as const
       const { isHidden } = formatter
       return { type: 'value', value: outcome.value, isHidden, trace: { field, source, result } }
@@ -95,7 +95,7 @@ export class TracedGroup {
       end,
       value: formatter.value(value, expr),
     }))
-    const paths = accessedFields(
+    const paths = findAccessedFields(
       compiled.expr,
       parts.map(({ expr }) => expr),
       { object: input.object, variables, trace },

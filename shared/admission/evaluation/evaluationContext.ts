@@ -57,7 +57,7 @@ export function createEvaluationContext(
 }
 
 /** Match conditions see the originally requested resource and no `namespaceObject`. */
-export function forConditions(context: EvaluationContext): EvaluationContext {
+export function toConditionContext(context: EvaluationContext): EvaluationContext {
   const { input } = context
   const request = { ...input.request, resource: input.request.requestResource }
   return { ...context, input: { ...input, request, namespaceObject: null } }
@@ -66,7 +66,10 @@ export function forConditions(context: EvaluationContext): EvaluationContext {
 /** A missing namespace fails the request regardless of `failurePolicy`. */
 export type RequestNamespace = { readonly type: 'none' } | NamespaceLookup
 
-export function requestNamespace({ kind, namespace }: TraceRequest, cluster: ClusterState): RequestNamespace {
+export function findRequestNamespace(
+  { kind, namespace }: TraceRequest,
+  cluster: ClusterState,
+): RequestNamespace {
   const isNamespace = kind.group === '' && kind.version === 'v1' && kind.kind === 'Namespace'
   if (isNamespace || namespace === '') return { type: 'none' }
   return findNamespace(namespace, cluster)

@@ -20,7 +20,7 @@ interface Evaluation {
 }
 
 /** The fields of `object` that the given operands of an evaluated expression read. A field may not exist. */
-export function accessedFields(
+export function findAccessedFields(
   root: Expr,
   operands: readonly Expr[],
   evaluation: Evaluation,
@@ -48,7 +48,7 @@ class FieldFinder {
       return childrenOf(expr).flatMap(child => this.find(child, operands, scope))
     const inner = new Map(scope)
       .set(expr.variable, [])
-      .set(expr.second ?? expr.variable, this.#elementPaths(expr, scope))
+      .set(expr.second ?? expr.variable, this.#getElementPaths(expr, scope))
     return [...this.find(expr.range, operands, scope), ...this.find(expr.step, operands, inner)]
   }
 
@@ -80,7 +80,7 @@ class FieldFinder {
       case '_?._':
         return collectPaths(first).map(path => [
           ...path,
-          second?.kind === 'ident' ? loopKey(path, collectPaths(second)) : literalKey(second),
+          second?.kind === 'ident' ? getLoopKey(path, collectPaths(second)) : getLiteralKey(second),
         ])
       case '_+_':
         return collectPaths(first, second)
@@ -104,7 +104,7 @@ class FieldFinder {
    * Returns the paths of the element at which a macro such as `all` stopped. If the list is computed (e.g.
    * filtered), the element is looked up in the original list by its `name`.
    */
-  #elementPaths(macro: Expr & { kind: 'comprehension' }, scope: Scope): readonly Path[] {
+  #getElementPaths(macro: Expr & { kind: 'comprehension' }, scope: Scope): readonly Path[] {
     const { object, trace } = this.#evaluation
     const element = trace.get(macro.id)?.element
     if (element === undefined) return []
@@ -124,7 +124,7 @@ class FieldFinder {
   }
 }
 
-function literalKey(expr: Expr | undefined): string | number | null {
+function getLiteralKey(expr: Expr | undefined): string | number | null {
   if (expr?.kind !== 'literal') return null
   const { literal } = expr
   if (literal.type === 'string') return literal.value
@@ -132,7 +132,7 @@ function literalKey(expr: Expr | undefined): string | number | null {
 }
 
 /** The key in `map[key]`, where `key` is the variable of a macro over the same map. */
-function loopKey(map: Path, [element = []]: readonly Path[]): string | number | null {
+function getLoopKey(map: Path, [element = []]: readonly Path[]): string | number | null {
   const isEntry = element.length === map.length + 1 && map.every((key, index) => element[index] === key)
   return isEntry ? (element.at(-1) ?? null) : null
 }

@@ -3,7 +3,7 @@ import { checkTexts } from './texts/index.ts'
 import type { EntryFinding } from './types.ts'
 
 /** Creates a finding with its check's title. Severity is capped at medium unless `fields` overrides it. */
-export function entryFinding(
+export function createEntryFinding(
   id: FindingId,
   label: string,
   detail: string,
@@ -14,6 +14,6 @@ export function entryFinding(
 }
 
 /** Creates a finding that reports that a check could not run. */
-export function unchecked(label: string, title: string, detail: string): EntryFinding {
+export function createUncheckedFinding(label: string, title: string, detail: string): EntryFinding {
   return { id: 'unchecked', severity: 'info', label, title, detail }
 }

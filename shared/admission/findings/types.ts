@@ -78,7 +78,7 @@ export interface EntryFinding extends Pick<Finding, 'severity' | 'title'> {
 }
 
 /** Stable sort, most severe first. */
-export function bySeverity<Item extends Pick<Finding, 'severity'>>(
+export function sortBySeverity<Item extends Pick<Finding, 'severity'>>(
   findings: readonly Item[],
 ): readonly Item[] {
   return findings.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity))

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import { known, namespace, served, service, slice, webhooks } from '#test/support/admission/cluster.ts'
 import { findWebhookEvents, indexEvents } from './events.ts'
-import { webhookHealth } from './health.ts'
+import { getWebhookHealth } from './health.ts'
 import { AdmissionMetrics, formatLatency, quantile } from './metrics.ts'
 import { checkServingCertificate, matchesHostname } from './serving.ts'
 import type { CallEvidence, Observation, ServingCertificate } from './types.ts'
@@ -163,7 +163,7 @@ describe('webhook status', () => {
     all = [subject],
     serving: object = { state: 'notChecked' },
   ): string => {
-    const health = webhookHealth(subject, all, {
+    const health = getWebhookHealth(subject, all, {
       now,
       services: () => known(),
       slices: () => known(),

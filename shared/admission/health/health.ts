@@ -21,7 +21,7 @@ const noEvidence: CallEvidence = { observations: [], changedAt: 0, isChangeObser
  * Computes a webhook's status from its configuration, its serving certificate and the observed calls
  * (`evidence`).
  */
-export function webhookHealth(
+export function getWebhookHealth(
   entry: WebhookEntry,
   allEntries: readonly WebhookEntry[],
   sources: HealthSources,
@@ -31,7 +31,7 @@ export function webhookHealth(
   const revision = computeRevision([webhook.caBundle, webhook.timeoutSeconds], webhook.writers, path, sources)
   const evidence = calls?.getEvidence({ ...getCallIdentifiers(webhook), ...revision }) ?? noEvidence
   const serving = sources.serving(entry)
-  const failure = failureReason(entry) ?? getCertificateFailure(serving, now)
+  const failure = getFailureReason(entry) ?? getCertificateFailure(serving, now)
   const intervals = evidence.observations.filter(({ source }) => source === 'metrics')
   const totals =
     intervals.length > 0
@@ -41,7 +41,7 @@ export function webhookHealth(
   return {
     id: entry.id,
     ...(failure === undefined
-      ? getOwnVerdict(entry, findSameNamedWebhooks(entry, allEntries), evidence, now)
+      ? getAttributedVerdict(entry, findSameNamedWebhooks(entry, allEntries), evidence, now)
       : { status: 'failing', reason: failure, observedAt: 0 }),
     serving,
     counts: totals?.counts ?? recent.reduce((sum, { counts }) => addCounts(sum, counts), {}),
@@ -51,7 +51,7 @@ export function webhookHealth(
 }
 
 /** Returns why a webhook is failing, if it is. Falls back to configuration problems. */
-export function failureReason({ problems }: WebhookEntry, health?: WebhookHealth): string | undefined {
+export function getFailureReason({ problems }: WebhookEntry, health?: WebhookHealth): string | undefined {
   return health?.status === 'failing' ? health.reason : problems.find(problem => problem.failure)?.failure
 }
 
@@ -75,7 +75,7 @@ function findSameNamedWebhooks(
   )
 }
 
-function getOwnVerdict(
+function getAttributedVerdict(
   { webhook, path }: WebhookEntry,
   sameNamed: readonly WebhookEntry[],
   evidence: CallEvidence,
@@ -113,15 +113,19 @@ export function computeRevision(
 ): Pick<CallTarget, 'fingerprint' | 'modifiedAt'> {
   const { namespace = '', name = '' } = service?.ref ?? {}
   const serviceRef = { group: '', kind: 'Service', namespace, name }
-  const slices = service === null ? [] : findServiceSlices(serviceRef, itemsOf(sources.slices(namespace)))
-  const endpoints = slices.map(slice => [
+  const endpointSlices =
+    service === null ? [] : findServiceSlices(serviceRef, itemsOf(sources.slices(namespace)))
+  const endpoints = endpointSlices.map(slice => [
     slice.ports,
     getSliceEndpoints(slice).filter(endpoint => endpoint.isReady),
   ])
   const parts = [settings, address, service?.servicePort, service?.externalName, endpoints]
   return {
     fingerprint: [service?.state, service?.slicesState].includes('loading') ? null : JSON.stringify(parts),
-    modifiedAt: Math.max(0, ...[...writers, ...slices.flatMap(getWriters)].map(({ writtenAt }) => writtenAt)),
+    modifiedAt: Math.max(
+      0,
+      ...[...writers, ...endpointSlices.flatMap(getWriters)].map(({ writtenAt }) => writtenAt),
+    ),
   }
 }
 

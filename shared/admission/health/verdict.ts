@@ -14,7 +14,7 @@ export function notVerified(reason: string): CallVerdict {
 
 /** Derives a status from the most recent calls since the webhook last changed. */
 export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, now: number): CallVerdict {
-  const current = sinceChange(evidence).toSorted((a, b) => a.from - b.from)
+  const current = getObservationsSinceChange(evidence).toSorted((a, b) => a.from - b.from)
   const newest = current.at(-1)
   if (newest === undefined)
     return notVerified(
@@ -42,7 +42,11 @@ export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, n
   return { status: 'slow', reason, observedAt }
 }
 
-function sinceChange({ observations, changedAt, isChangeObserved }: CallEvidence): readonly Observation[] {
+function getObservationsSinceChange({
+  observations,
+  changedAt,
+  isChangeObserved,
+}: CallEvidence): readonly Observation[] {
   if (isChangeObserved) return observations.filter(({ from }) => from >= changedAt)
   const hasEarlierError = observations.some(({ source, at }) => source === 'error' && at < changedAt)
   return observations.filter(({ source, at, counts }) => {

@@ -12,8 +12,8 @@ import {
 import { resolveCallPath } from './callPath.ts'
 import { checkCaBundle, checkCallPath, type WebhookTarget } from './webhookFindings.ts'
 import {
-  certificateVerdict,
-  endpointVerdict,
+  getCertificateVerdict,
+  getEndpointVerdict,
   type Verdict,
   type WebhookSnapshot,
 } from './webhookInventory.ts'
@@ -22,7 +22,7 @@ import {
 export interface Backend {
   /** Has `service` or `url`, and `caBundle`. */
   readonly clientConfig: Fields
-  readonly skipsVerification: boolean
+  readonly skipTlsVerify: boolean
   /** The object has a cert-manager CA injection annotation. */
   readonly isInjected: boolean
   /** The object was never stored in a cluster, so its CA bundle may be added later. */
@@ -43,7 +43,7 @@ export function checkBackendHealth(
   sources: Omit<WebhookSnapshot, 'configurations' | 'namespaces'>,
   consequence = 'Requests that need it fail.',
 ): BackendHealth {
-  const { clientConfig, skipsVerification, isManifest } = backend
+  const { clientConfig, skipTlsVerify, isManifest } = backend
   const target = toWebhookTarget(backend, consequence)
   const caBundle = stringOf(clientConfig.caBundle).trim()
   const bundle = caBundle === '' ? null : sources.decode(caBundle)
@@ -51,14 +51,14 @@ export function checkBackendHealth(
   const path = resolveCallPath(target, sources)
   return {
     address: path.address,
-    endpoint: endpointVerdict(path),
-    certificate: skipsVerification
+    endpoint: getEndpointVerdict(path),
+    certificate: skipTlsVerify
       ? { tone: 'warning', label: 'not verified' }
-      : certificateVerdict(target, bundle, sources.now, canBeInjectedLater),
+      : getCertificateVerdict(target, bundle, sources.now, canBeInjectedLater),
     certificates: bundle?.certificates ?? [],
     problems: [
       ...checkCallPath(target, path),
-      ...(skipsVerification ? [] : checkCaBundle(target, bundle, sources.now, canBeInjectedLater)),
+      ...(skipTlsVerify ? [] : checkCaBundle(target, bundle, sources.now, canBeInjectedLater)),
     ],
   }
 }
@@ -68,7 +68,7 @@ export function toBackend({ metadata }: KubeObject, client: Fields): Backend {
   const { service = null, url = null, caBundle = null } = client
   return {
     clientConfig: { service, url, caBundle },
-    skipsVerification: client.insecureSkipTLSVerify === true,
+    skipTlsVerify: client.insecureSkipTLSVerify === true,
     isInjected: Object.keys(fieldsOf(metadata.annotations)).some(key =>
       key.startsWith('cert-manager.io/inject-'),
     ),

@@ -1,4 +1,4 @@
-import { entryFinding } from '#shared/admission/findings/entryFinding.ts'
+import { createEntryFinding } from '#shared/admission/findings/entryFinding.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
@@ -25,7 +25,7 @@ export function checkRulesServed(
       for (const resource of rule.resources) {
         const unserved = findUnservedVersions(rule, group, resource, matchPolicy, served)
         if (unserved.length < rule.apiVersions.length) servedCount += 1
-        if (unserved.length > 0 && !servesGroup(group, served)) missingGroups.add(group)
+        if (unserved.length > 0 && !isGroupServed(group, served)) missingGroups.add(group)
         else
           for (const version of unserved)
             missing.add(`${group === '' ? version : `${group}/${version}`} ${resource}`)
@@ -37,13 +37,13 @@ export function checkRulesServed(
   if (missing.size === 0) return null
   const names = formatNameList([...missing])
   return servedCount === 0
-    ? entryFinding(
+    ? createEntryFinding(
         'rules-not-served',
         'never matches',
         `The API server does not serve ${names}. No request can match.`,
         { title: 'Rules list only resources that are not served', matchesNothing: true },
       )
-    : entryFinding(
+    : createEntryFinding(
         'rules-not-served',
         'not served',
         `The API server does not serve ${names}. Those rules never match.`,
@@ -51,7 +51,7 @@ export function checkRulesServed(
       )
 }
 
-function servesGroup(group: string, served: ServedResources): boolean {
+function isGroupServed(group: string, served: ServedResources): boolean {
   return served.resources.some(kind => kind.group === group)
 }
 
@@ -65,7 +65,7 @@ function findUnservedVersions(
   if (group === '*' || served.failedGroups.has(group)) return []
   const [main = '', sub = ''] = resource.split('/')
   const kinds = served.resources.filter(
-    kind => kind.group === group && resourceMatches(main, kind.resource, '') && servesSubresource(kind, sub),
+    kind => kind.group === group && resourceMatches(main, kind.resource, '') && hasSubresource(kind, sub),
   )
   if (kinds.length === 0) return rule.apiVersions
   if (matchPolicy !== 'Exact' && isCustomGroup(group)) return []
@@ -73,7 +73,7 @@ function findUnservedVersions(
 }
 
 // Discovery may omit the subresources of aggregated and custom kinds, so an empty list matches any.
-function servesSubresource(kind: ResourceInfo, sub: string): boolean {
+function hasSubresource(kind: ResourceInfo, sub: string): boolean {
   return (
     sub === '' ||
     sub === '*' ||

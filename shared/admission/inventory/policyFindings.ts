@@ -1,11 +1,11 @@
-import { entryFinding, unchecked } from '#shared/admission/findings/entryFinding.ts'
+import { createEntryFinding, createUncheckedFinding } from '#shared/admission/findings/entryFinding.ts'
 import type { FindingId } from '#shared/admission/findings/ids.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { readsObjectUnguarded } from '#shared/admission/model/celTokens.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { ParamResolution } from '#shared/admission/model/params.ts'
 import type { Binding, Policy } from '#shared/admission/model/policies.ts'
-import { selectorQuery } from '#shared/admission/model/selectors.ts'
+import { formatSelectorQuery } from '#shared/admission/model/selectors.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
@@ -14,7 +14,7 @@ export function checkPolicy(policy: Policy): readonly EntryFinding[] {
   const problems: EntryFinding[] = []
   if (policy.match.rules.length === 0) {
     problems.push(
-      entryFinding(
+      createEntryFinding(
         'no-rules',
         'no rules',
         'matchConstraints lists no resources, so the policy never matches.',
@@ -24,7 +24,7 @@ export function checkPolicy(policy: Policy): readonly EntryFinding[] {
   if (policy.typeChecking.state === 'warnings') {
     const count = policy.typeChecking.warnings.length
     problems.push(
-      entryFinding(
+      createEntryFinding(
         'type-warnings',
         pluralize(count, 'type-check warning'),
         `The API server accepted the policy, but an expression has a type error for at least one matched kind. The expression may fail at run time unless a guard, such as a check of object.kind, skips that part. If the expression fails, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
@@ -51,7 +51,7 @@ function checkObjectOnDelete(policy: Policy): EntryFinding | null {
     policy.failurePolicy.value === 'Ignore'
       ? 'With failurePolicy Ignore, every DELETE is allowed unchecked.'
       : 'With failurePolicy Fail, every matching DELETE counts as a violation.'
-  return entryFinding(
+  return createEntryFinding(
     'object-null-on-delete',
     'fails on DELETE',
     `The rules match DELETE requests, in which object is null. An expression that reads fields of object then fails. ${outcome}`,
@@ -59,12 +59,12 @@ function checkObjectOnDelete(policy: Policy): EntryFinding | null {
 }
 
 export const notBound = (): EntryFinding =>
-  entryFinding('policy-not-bound', 'not bound', 'A policy without a binding has no effect.')
+  createEntryFinding('policy-not-bound', 'not bound', 'A policy without a binding has no effect.')
 
 /** @param readError Why the bindings could not be fully listed, if known. */
 export function bindingsUnreadable(readError: AppErrorBody | null): EntryFinding {
   const isMissingFromSnapshot = isNotInSnapshot(readError)
-  return unchecked(
+  return createUncheckedFinding(
     isMissingFromSnapshot ? 'bindings not in snapshot' : 'bindings unknown',
     'Bindings are unknown',
     isMissingFromSnapshot
@@ -78,7 +78,7 @@ export function policyMissing(binding: Binding): EntryFinding {
     binding.policyName === ''
       ? 'The binding has no policyName.'
       : `Policy ${binding.policyName} does not exist.`
-  return entryFinding(
+  return createEntryFinding(
     'binding-without-policy',
     'policy missing',
     `${reason} A binding without a policy has no effect.`,
@@ -88,7 +88,7 @@ export function policyMissing(binding: Binding): EntryFinding {
 
 export function policyUnreadable(readError: AppErrorBody): EntryFinding {
   const isMissingFromSnapshot = isNotInSnapshot(readError)
-  return unchecked(
+  return createUncheckedFinding(
     isMissingFromSnapshot ? 'policy not in snapshot' : 'policy unknown',
     'Cannot check that the policy exists',
     isMissingFromSnapshot ? 'The policy is not in the snapshot.' : 'No permission to list policies.',
@@ -96,7 +96,7 @@ export function policyUnreadable(readError: AppErrorBody): EntryFinding {
 }
 
 export const noMatchingNamespace = (): EntryFinding =>
-  entryFinding(
+  createEntryFinding(
     'reaches-nothing',
     'no matching namespace',
     'No existing namespace has the labels that namespaceSelector requires.',
@@ -109,23 +109,27 @@ export function checkParams(
   params: ParamResolution,
 ): readonly EntryFinding[] {
   const unset = checkNotFoundAction(binding, params)
-  const problem = paramProblem(policy, binding, params)
+  const problem = checkParamResolution(policy, binding, params)
   return [...(problem === null ? [] : [problem]), ...(unset === null ? [] : [unset])]
 }
 
-function paramProblem(policy: Policy, binding: Binding, params: ParamResolution): EntryFinding | null {
+function checkParamResolution(
+  policy: Policy,
+  binding: Binding,
+  params: ParamResolution,
+): EntryFinding | null {
   switch (params.type) {
     case 'none':
     case 'loading':
       return null
     case 'ignored':
-      return entryFinding(
+      return createEntryFinding(
         'parameter-ignored',
         'parameter ignored',
         'The binding has a paramRef, but the policy has no paramKind.',
       )
     case 'null':
-      return entryFinding(
+      return createEntryFinding(
         'parameter-null',
         'params is null',
         `The policy expects a ${policy.paramKind?.kind ?? 'parameter'}, but the binding has no paramRef, so params is null. Expressions that read params fail.`,
@@ -140,7 +144,7 @@ function paramProblem(policy: Policy, binding: Binding, params: ParamResolution)
     case 'invalid':
       return configurationError(policy, 'parameter-invalid', 'invalid paramRef', params.reason)
     case 'unreadable':
-      return unchecked(
+      return createUncheckedFinding(
         'parameter unknown',
         'Cannot check whether the parameter object exists',
         params.error.message,
@@ -176,7 +180,7 @@ function checkParamsExist(
       'parameterNotFoundAction is Deny. ',
     )
   }
-  return entryFinding(
+  return createEntryFinding(
     'parameter-missing',
     'parameter missing',
     `${text} ${
@@ -187,8 +191,8 @@ function checkParamsExist(
   )
 }
 
-function describeSelector(selector: Parameters<typeof selectorQuery>[0] | null): string {
-  const query = selector === null ? '' : selectorQuery(selector)
+function describeSelector(selector: Parameters<typeof formatSelectorQuery>[0] | null): string {
+  const query = selector === null ? '' : formatSelectorQuery(selector)
   return query === '' || query === null ? 'with any labels' : `with ${query}`
 }
 
@@ -205,13 +209,15 @@ function configurationError(
   const effect = isIgnored
     ? 'With failurePolicy Ignore, the policy is skipped and nothing is checked.'
     : `With failurePolicy Fail, every matching request is denied${actionsNote}.`
-  return entryFinding(id, label, `${message} ${reason}${effect}`, { severity: isIgnored ? 'medium' : 'high' })
+  return createEntryFinding(id, label, `${message} ${reason}${effect}`, {
+    severity: isIgnored ? 'medium' : 'high',
+  })
 }
 
 function checkNotFoundAction(binding: Binding, params: ParamResolution): EntryFinding | null {
   if (binding.paramRef === null || binding.paramRef.notFoundAction !== '' || params.type === 'ignored')
     return null
-  return entryFinding(
+  return createEntryFinding(
     'parameter-action-unset',
     'no parameterNotFoundAction',
     'Recent Kubernetes versions reject a binding without parameterNotFoundAction. Older versions default to Allow.',

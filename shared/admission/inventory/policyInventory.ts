@@ -1,4 +1,4 @@
-import { bySeverity, type EntryFinding } from '#shared/admission/findings/types.ts'
+import { type EntryFinding, sortBySeverity } from '#shared/admission/findings/types.ts'
 import { describeResources, describeRules } from '#shared/admission/model/format.ts'
 import {
   buildParamQuery,
@@ -92,10 +92,10 @@ const plurals = {
 
 /** Joins policies with their bindings, parameters and problems. Never throws. */
 export function buildPolicyInventory(snapshot: PolicySnapshot): PolicyInventory {
-  return runSteps(policySteps(snapshot))
+  return runSteps(buildPolicyInventorySteps(snapshot))
 }
 
-export function* policySteps(snapshot: PolicySnapshot): Steps<PolicyInventory> {
+export function* buildPolicyInventorySteps(snapshot: PolicySnapshot): Steps<PolicyInventory> {
   const policies = new Map<string, Policy>()
   const bindings = new Map<string, Binding>()
   for (const flavor of flavors) {
@@ -104,7 +104,7 @@ export function* policySteps(snapshot: PolicySnapshot): Steps<PolicyInventory> {
   }
   const cluster = createReachContext(snapshot.namespaces, snapshot.served)
   const bindingEntries = yield* mapSteps(bindings, ([id, binding]) =>
-    bindingEntry(
+    createBindingEntry(
       id,
       binding,
       policies.get(`${binding.flavor}/${binding.policyName}`) ?? null,
@@ -121,7 +121,7 @@ export function* policySteps(snapshot: PolicySnapshot): Steps<PolicyInventory> {
       ])
       .concat(toSourceNote('Namespace', snapshot.namespaces)),
     policies: yield* mapSteps(policies, ([id, policy]) =>
-      policyEntry(id, policy, bindingsByPolicy.get(id) ?? [], snapshot),
+      createPolicyEntry(id, policy, bindingsByPolicy.get(id) ?? [], snapshot),
     ),
     bindings: bindingEntries,
     namespaces: cluster.namespaces?.map(item => item.name).sort() ?? null,
@@ -146,7 +146,7 @@ function toRef(entry: Policy | Binding, plural: 'policy' | 'binding'): ObjectRef
   }
 }
 
-function policyEntry(
+function createPolicyEntry(
   id: string,
   policy: Policy,
   bindings: readonly BindingEntry[],
@@ -168,7 +168,7 @@ function policyEntry(
     matches: describeRules(policy.match.rules),
     covers: expandWildcards(policy.match.rules, snapshot.served),
     bindings: bindings.map(item => item.id),
-    problems: bySeverity([...problems, ...checkPolicy(policy)]),
+    problems: sortBySeverity([...problems, ...checkPolicy(policy)]),
   }
 }
 
@@ -180,7 +180,7 @@ export function expandWildcards(rules: readonly Rule[], served: ServedResources)
   return [...new Set(wildcardRules.flatMap(rule => expandRule(rule, served.resources)))]
 }
 
-function bindingEntry(
+function createBindingEntry(
   id: string,
   binding: Binding,
   policy: Policy | null,
@@ -223,7 +223,11 @@ function bindingEntry(
     params,
     // The API server resolves paramKind before it matches any binding.
     reach: params.type === 'kindNotServed' ? computeReach([policy.match], cluster) : reach,
-    problems: bySeverity([...paramProblems, ...(unserved === null ? [] : [unserved]), ...noMatchProblems]),
+    problems: sortBySeverity([
+      ...paramProblems,
+      ...(unserved === null ? [] : [unserved]),
+      ...noMatchProblems,
+    ]),
   }
 }
 

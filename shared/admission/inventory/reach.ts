@@ -84,7 +84,7 @@ export interface Matcher {
 
 /** Returns the intersection of the matchers. A matcher without rules does not restrict resources. */
 export function computeReach(matchers: readonly Matcher[], cluster: ReachContext): Reach {
-  const scopes = matchers.map(item => kindScopes(item.rules, cluster.served.resources))
+  const scopes = matchers.map(item => getKindScopes(item.rules, cluster.served.resources))
   const namespacedKinds = scopes.every(item => item.namespaced)
   const clusterScopedKinds = scopes.every(item => item.cluster)
   const identities = cluster.namespaces ?? []
@@ -108,7 +108,7 @@ export function computeReach(matchers: readonly Matcher[], cluster: ReachContext
   const isServed =
     cluster.served.resources.length === 0 ||
     cluster.served.isPartial === true ||
-    matchers.every(item => servesAny(item.rules, cluster.served.resources))
+    matchers.every(item => matchesServedKind(item.rules, cluster.served.resources))
   return {
     ...reach,
     currentSummary: isServed
@@ -142,7 +142,7 @@ function describeCurrentReach(reach: Omit<Reach, 'currentSummary'>, unknownNames
   return `${reach.everyNamespace ? 'all ' : ''}${pluralize(count, 'namespace')}${suffix}`
 }
 
-function servesAny(rules: readonly Rule[], served: readonly ResourceInfo[]): boolean {
+function matchesServedKind(rules: readonly Rule[], served: readonly ResourceInfo[]): boolean {
   return (
     rules.length === 0 ||
     rules.some(rule => rule.resources.some(pattern => findServedKinds(rule, pattern, served).length > 0))
@@ -155,7 +155,7 @@ interface KindScopes {
 }
 
 /** Returns the scopes that the rules can match. An unserved kind may have either scope. */
-function kindScopes(rules: readonly Rule[], served: readonly ResourceInfo[]): KindScopes {
+function getKindScopes(rules: readonly Rule[], served: readonly ResourceInfo[]): KindScopes {
   if (rules.length === 0) return { namespaced: true, cluster: true }
   const scopes = rules.map(rule => getRuleScopes(rule, served))
   return { namespaced: scopes.some(item => item.namespaced), cluster: scopes.some(item => item.cluster) }

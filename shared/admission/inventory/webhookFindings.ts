@@ -1,4 +1,4 @@
-import { entryFinding, unchecked } from '#shared/admission/findings/entryFinding.ts'
+import { createEntryFinding, createUncheckedFinding } from '#shared/admission/findings/entryFinding.ts'
 import type { FindingId } from '#shared/admission/findings/ids.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import {
@@ -31,24 +31,28 @@ function describeFailureEffect(webhook: WebhookTarget): string {
 }
 
 /** Returns a function that reports a reason why every call to the webhook fails. */
-const failureReporter =
+const createFailureReporter =
   (webhook: WebhookTarget) =>
   (id: FindingId, label: string, message: string, overrides?: Partial<EntryFinding>): EntryFinding[] => {
     const severity = webhook.failurePolicy.value === 'Ignore' ? 'medium' : 'high'
-    const finding = entryFinding(id, label, `${message} ${describeFailureEffect(webhook)}`, { severity })
+    const finding = createEntryFinding(id, label, `${message} ${describeFailureEffect(webhook)}`, {
+      severity,
+    })
     const failure = finding.title.replace(/^(Webhook|No) /, word => word.toLowerCase())
     return [{ ...finding, failure, ...overrides }]
   }
 
 /** Checks the webhook's Service and endpoints. */
 export function checkCallPath(webhook: WebhookTarget, { service }: CallPath): readonly EntryFinding[] {
-  const fail = failureReporter(webhook)
+  const fail = createFailureReporter(webhook)
   if (webhook.client.type === 'neither')
     return fail('no-target', 'no Service or URL', 'clientConfig has neither service nor url.')
   if (service === null || service.state === 'loading') return []
   if (service.state === 'unreadable') {
     const label = isNotInSnapshot(service.error) ? 'not in snapshot' : 'Service unknown'
-    return [unchecked(label, 'Cannot check that the Service exists', service.error?.message ?? '')]
+    return [
+      createUncheckedFinding(label, 'Cannot check that the Service exists', service.error?.message ?? ''),
+    ]
   }
   const name = `${service.ref.namespace}/${service.ref.name}`
   if (service.state === 'missing')
@@ -60,7 +64,7 @@ export function checkCallPath(webhook: WebhookTarget, { service }: CallPath): re
 }
 
 function checkEndpoints(webhook: WebhookTarget, service: ServicePath, name: string): readonly EntryFinding[] {
-  const fail = failureReporter(webhook)
+  const fail = createFailureReporter(webhook)
   if (service.externalName !== '') return []
   if (service.slicesState === 'missing') {
     const message = `Service ${service.ref.name} has no EndpointSlice in namespace ${service.ref.namespace}.`
@@ -88,14 +92,14 @@ export function checkCaBundle(
   now: number,
   canBeInjectedLater = false,
 ): readonly EntryFinding[] {
-  const fail = failureReporter(webhook)
+  const fail = createFailureReporter(webhook)
   const expiry = getBundleExpiry(bundle)
   const subject = commonName(bundle?.certificates.find(item => item.notAfter === expiry)?.subject ?? '')
   switch (getBundleState(bundle, now)) {
     case 'valid':
       return []
     case 'missing':
-      return missingBundle(webhook, canBeInjectedLater)
+      return checkMissingBundle(webhook, canBeInjectedLater)
     case 'undecodable':
       return fail('ca-bundle-unreadable', 'CA invalid', describeDecodeFailure(bundle))
     case 'expired':
@@ -112,7 +116,7 @@ export function checkCaBundle(
       )
     case 'notAuthority':
       return [
-        entryFinding(
+        createEntryFinding(
           'ca-bundle-no-authority',
           'not a CA',
           `${subject} is not a CA. The webhook is trusted only if it presents this exact certificate.`,
@@ -120,7 +124,7 @@ export function checkCaBundle(
       ]
     case 'expiresWithinWeek':
     case 'expiresWithinMonth':
-      return [expiryFinding(webhook, subject, expiry, now)]
+      return [createExpiryFinding(webhook, subject, expiry, now)]
   }
 }
 
@@ -135,9 +139,14 @@ function describeDecodeFailure(bundle: CertificateBundle | null): string {
   }
 }
 
-function expiryFinding(webhook: WebhookTarget, subject: string, expiry: number, now: number): EntryFinding {
+function createExpiryFinding(
+  webhook: WebhookTarget,
+  subject: string,
+  expiry: number,
+  now: number,
+): EntryFinding {
   const isSoon = expiry - now < 7 * 86_400_000
-  return entryFinding(
+  return createEntryFinding(
     'ca-bundle-expires',
     `expires in ${formatTimeUntil(expiry, now)}`,
     `${subject} expires in ${formatTimeUntil(expiry, now)}. After that, calls to the webhook will fail. ${describeFailureEffect(webhook)}`,
@@ -145,18 +154,18 @@ function expiryFinding(webhook: WebhookTarget, subject: string, expiry: number, 
   )
 }
 
-function missingBundle(webhook: WebhookTarget, canBeInjectedLater: boolean): readonly EntryFinding[] {
+function checkMissingBundle(webhook: WebhookTarget, canBeInjectedLater: boolean): readonly EntryFinding[] {
   if (canBeInjectedLater && webhook.client.type === 'service') {
     const detail =
       'The manifest has no caBundle. A controller may inject the CA bundle after the manifest is applied.'
-    return [unchecked('CA not in snapshot', 'CA bundle is unknown', detail)]
+    return [createUncheckedFinding('CA not in snapshot', 'CA bundle is unknown', detail)]
   }
   // A URL can have a certificate from a public CA, but a Service name cannot.
   if (webhook.client.type !== 'service') return []
   const injectorNote =
     webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected the CA bundle yet.`
   const message = `caBundle is not set, and public CAs do not issue certificates for Service names.${injectorNote}`
-  return failureReporter(webhook)('ca-bundle-missing', 'no CA', message)
+  return createFailureReporter(webhook)('ca-bundle-missing', 'no CA', message)
 }
 
 /** Checks the webhook's rules, side effects and review versions. */
@@ -164,13 +173,17 @@ export function checkWebhookSpec(webhook: Webhook): readonly EntryFinding[] {
   const problems: EntryFinding[] = []
   if (webhook.rules.length === 0) {
     problems.push(
-      entryFinding('no-rules', 'no rules', 'The webhook has no rules. Some controllers add them at startup.'),
+      createEntryFinding(
+        'no-rules',
+        'no rules',
+        'The webhook has no rules. Some controllers add them at startup.',
+      ),
     )
   }
   if (webhook.sideEffects.value !== 'None' && webhook.sideEffects.value !== 'NoneOnDryRun') {
     const sideEffects = webhook.sideEffects.value === '' ? 'not set' : webhook.sideEffects.value
     problems.push(
-      entryFinding(
+      createEntryFinding(
         'blocks-dry-run',
         'blocks dry runs',
         `sideEffects is ${sideEffects}. The API server rejects every matching dry run regardless of failurePolicy.`,
@@ -189,7 +202,7 @@ export function checkReviewVersions(
   if (versions.includes('v1') || versions.includes('v1beta1')) return []
   const message = `The API server sends ${reviewKind} v1 or v1beta1, but the webhook accepts ${versions.join(', ') || 'no version'}.`
   const title = `No supported ${reviewKind} version`
-  return failureReporter(webhook)('review-versions', 'unsupported version', message, { title })
+  return createFailureReporter(webhook)('review-versions', 'unsupported version', message, { title })
 }
 
 /**
@@ -220,14 +233,14 @@ export function checkDeadlock(
     path.service.slicesState === 'missing' ||
     (path.service.slicesState === 'exists' && path.service.ready === 0)
   if (isDown && path.service.externalName === '') {
-    return entryFinding(
+    return createEntryFinding(
       'webhook-deadlock',
       'webhook-deadlock',
       `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail, and has no ready endpoints. Matching Pods, including its own, cannot be created${conditions}.`,
       { severity: 'high' },
     )
   }
-  return entryFinding(
+  return createEntryFinding(
     'blocks-own-namespace',
     'deadlock risk',
     `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail. If all its Pods stop, they cannot be recreated${conditions}.`,
@@ -236,10 +249,10 @@ export function checkDeadlock(
 
 const maxListedTimeouts = 20
 
-export function slowChainProblem(chain: SlowChain): EntryFinding {
+export function createSlowChainFinding(chain: SlowChain): EntryFinding {
   const timeouts = chain.webhooks.slice(0, maxListedTimeouts).map(item => item.timeoutSeconds.value)
   const sum = [...timeouts, ...(chain.webhooks.length > maxListedTimeouts ? ['…'] : [])].join(' + ')
-  return entryFinding(
+  return createEntryFinding(
     'slow-chain',
     `up to ${chain.seconds} s`,
     `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${sum}), but the request times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${formatNameList(

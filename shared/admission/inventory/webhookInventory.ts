@@ -1,4 +1,4 @@
-import { bySeverity, type EntryFinding } from '#shared/admission/findings/types.ts'
+import { type EntryFinding, sortBySeverity } from '#shared/admission/findings/types.ts'
 import {
   type BundleState,
   type CertificateBundle,
@@ -36,7 +36,7 @@ import {
   checkCallPath,
   checkDeadlock,
   checkWebhookSpec,
-  slowChainProblem,
+  createSlowChainFinding,
 } from './webhookFindings.ts'
 
 /** A status label for display in a chip. */
@@ -86,10 +86,10 @@ export interface WebhookSnapshot extends ServiceSources {
 
 /** Lists all webhooks in call order, with their endpoints and problems. Never throws. */
 export function buildWebhookInventory(snapshot: WebhookSnapshot): WebhookInventory {
-  return runSteps(webhookSteps(snapshot))
+  return runSteps(buildWebhookInventorySteps(snapshot))
 }
 
-export function* webhookSteps(snapshot: WebhookSnapshot): Steps<WebhookInventory> {
+export function* buildWebhookInventorySteps(snapshot: WebhookSnapshot): Steps<WebhookInventory> {
   const { mutating, validating } = snapshot.configurations
   const configurations = [...itemsOf(mutating), ...itemsOf(validating)]
   const ordered = sortByCallOrder(configurations.flatMap(readWebhooks))
@@ -100,11 +100,13 @@ export function* webhookSteps(snapshot: WebhookSnapshot): Steps<WebhookInventory
   yield
   const firstValidating = ordered.filter(item => item.phase === 'mutating').length
   // Webhooks in the same chain share one finding.
-  const chainFindings = new Map([...new Set(chains.values())].map(chain => [chain, slowChainProblem(chain)]))
+  const chainFindings = new Map(
+    [...new Set(chains.values())].map(chain => [chain, createSlowChainFinding(chain)]),
+  )
   const webhooks = yield* mapSteps(ordered, (webhook, index) => {
     const chain = chains.get(webhook)
     const position = webhook.phase === 'mutating' ? index + 1 : index + 1 - firstValidating
-    return webhookEntry(
+    return createWebhookEntry(
       webhook,
       position,
       snapshot,
@@ -125,7 +127,7 @@ export function* webhookSteps(snapshot: WebhookSnapshot): Steps<WebhookInventory
   }
 }
 
-function webhookEntry(
+function createWebhookEntry(
   webhook: Webhook,
   position: number,
   snapshot: WebhookSnapshot,
@@ -160,10 +162,13 @@ function webhookEntry(
     reach,
     bundle,
     bundleState: getBundleState(bundle, snapshot.now),
-    certificate: capVerdict(certificateVerdict(webhook, bundle, snapshot.now, canBeInjectedLater), findings),
+    certificate: capVerdict(
+      getCertificateVerdict(webhook, bundle, snapshot.now, canBeInjectedLater),
+      findings,
+    ),
     path,
-    endpoint: capVerdict(endpointVerdict(path), findings),
-    problems: bySeverity(findings),
+    endpoint: capVerdict(getEndpointVerdict(path), findings),
+    problems: sortBySeverity(findings),
   }
 }
 
@@ -193,7 +198,7 @@ function describeScope(webhook: Webhook, reach: Reach, deadlock: EntryFinding | 
   return isNamespacedOnly ? `${scopeText}; namespaced only` : scopeText
 }
 
-export function certificateVerdict(
+export function getCertificateVerdict(
   webhook: Pick<Webhook, 'client' | 'caInjector'>,
   bundle: CertificateBundle | null,
   now: number,
@@ -224,7 +229,7 @@ export function certificateVerdict(
   }
 }
 
-export function endpointVerdict(path: CallPath): Verdict {
+export function getEndpointVerdict(path: CallPath): Verdict {
   const { service } = path
   if (service === null) {
     return path.address === ''

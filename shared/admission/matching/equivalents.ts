@@ -43,18 +43,18 @@ export function findSubresourceKind(info: ResourceInfo, subresource: string): Gr
 export function findEquivalents(request: TraceRequest, cluster: ClusterState): Equivalents {
   const { resource, subresource } = request
   if (!isCustomGroup(resource.group))
-    return { resources: servedEquivalents(request, cluster), incompleteReason: '' }
+    return { resources: findServedEquivalents(request, cluster), incompleteReason: '' }
   const { crd, reason } = findCrd(resource, cluster)
   if (crd !== undefined)
-    return { resources: crdEquivalents(crd, resource, subresource), incompleteReason: '' }
-  const resources = servedEquivalents(request, cluster)
+    return { resources: findCrdEquivalents(crd, resource, subresource), incompleteReason: '' }
+  const resources = findServedEquivalents(request, cluster)
   return {
     resources,
     incompleteReason: reason === '' ? '' : `${reason}, so its equivalent versions are unknown`,
   }
 }
 
-function servedEquivalents(
+function findServedEquivalents(
   { resource, subresource }: TraceRequest,
   cluster: ClusterState,
 ): readonly Equivalent[] {
@@ -71,7 +71,7 @@ function servedEquivalents(
   return equivalents
 }
 
-function crdEquivalents(
+function findCrdEquivalents(
   crd: KubeObject,
   resource: GroupVersionResource,
   subresource: string,

@@ -33,9 +33,9 @@ export function matchRules(object: KubeObject, message: string): readonly Policy
 
 function scoreRules(policy: Policy, text: string): readonly ScoredRule[] {
   const { matchConditions, validations, mutations, auditAnnotations, variables } = policy
-  const errorScore = (expression: string): number => {
+  const scoreError = (expression: string): number => {
     const error = compact(`'${expression}' resulted in`)
-    return text.includes(error) ? text.length + 1 : prefixScore(`expression${error}`, text)
+    return text.includes(error) ? text.length + 1 : scorePrefix(`expression${error}`, text)
   }
   // A message expression is often only a reference to a variable.
   const inlineVariable = (expression: string): string =>
@@ -46,40 +46,40 @@ function scoreRules(policy: Policy, text: string): readonly ScoredRule[] {
     ...matchConditions.map(({ name, expression }, index) => ({
       path: `matchConditions[${index}]`,
       title: `Match condition ${name}`,
-      score: errorScore(expression),
+      score: scoreError(expression),
     })),
     ...validations.map(({ expression, message, messageExpression }, index) => ({
       path: `validations[${index}]`,
       title: `Validation ${index + 1} of ${validations.length}`,
       score: Math.max(
-        errorScore(expression),
-        prefixScore(compact(message || `failed expression: ${expression}`), text),
-        messageExpression === '' ? 0 : templateScore(inlineVariable(messageExpression), text),
+        scoreError(expression),
+        scorePrefix(compact(message || `failed expression: ${expression}`), text),
+        messageExpression === '' ? 0 : scoreTemplate(inlineVariable(messageExpression), text),
       ),
     })),
     ...mutations.map((mutation, index) => ({
       path: `mutations[${index}]`,
       title: `Mutation ${index + 1} of ${mutations.length}`,
       score:
-        errorScore(mutation.expression) || (mutation.patchType.startsWith(patchType) ? fallbackScore : 0),
+        scoreError(mutation.expression) || (mutation.patchType.startsWith(patchType) ? fallbackScore : 0),
     })),
     ...auditAnnotations.map(({ key, valueExpression }, index) => ({
       path: `auditAnnotations[${index}]`,
       title: `Audit annotation ${key}`,
-      score: errorScore(valueExpression),
+      score: scoreError(valueExpression),
     })),
   ]
 }
 
 /** The text can continue after the expected message, or be cut off. A complete message scores higher. */
-function prefixScore(expected: string, text: string): number {
+function scorePrefix(expected: string, text: string): number {
   if (text.startsWith(expected)) return expected.length
   const truncated = text.replace(/(?:\.\.\.|…)$/, '')
   return truncated.length >= minTruncatedLength && expected.startsWith(truncated) ? truncated.length - 1 : 0
 }
 
 /** Compares the text with the string literals that a `messageExpression` joins or formats. */
-function templateScore(expression: string, text: string): number {
+function scoreTemplate(expression: string, text: string): number {
   const tokens = tokenizeCel(expression).filter(({ type }) => type !== 'space' && type !== 'comment')
   const parts: string[] = []
   let depth = 0

@@ -1,16 +1,16 @@
 import {
   describeRequirement,
+  findUnmetRequirement,
   isEmptySelector,
   type LabelSelector,
   selectorMatches,
-  unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
 import { internalError } from '#shared/admission/model/statuses.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { fieldsOf, identityOf, type JsonObject, type Labels } from '#shared/kube/index.ts'
 import { findNamespace } from './namespace.ts'
 import type { MatchError, SelectorResult } from './result.ts'
-import { selectorError } from './selectorError.ts'
+import { getSelectorError } from './selectorError.ts'
 
 const matched: SelectorResult = { type: 'passes', dependsOnContent: false }
 const matchedByContent: SelectorResult = { type: 'passes', dependsOnContent: true }
@@ -26,7 +26,7 @@ function labelsOf(object: JsonObject | null): Labels {
 }
 
 function validateSelector(selector: LabelSelector, field: string): MatchError | null {
-  const message = selectorError(selector)
+  const message = getSelectorError(selector)
   if (message === null) return null
   return { type: 'error', status: internalError(message), reason: `Invalid ${field}: ${message}.`, field }
 }
@@ -97,7 +97,7 @@ function evaluateSelector(
   { field, subject, dependsOnContent }: SelectorContext,
 ): SelectorResult {
   if (selectorMatches(selector, labels) === true) return dependsOnContent ? matchedByContent : matched
-  const unmet = unmetRequirement(selector, labels)
+  const unmet = findUnmetRequirement(selector, labels)
   return {
     type: 'notMatched',
     field,
@@ -128,7 +128,7 @@ export function matchObjectSelector(selector: LabelSelector, request: TraceReque
   const [first] = objects
   if (first === undefined)
     return { type: 'notMatched', field, reason: `${field} does not match because the request has no object.` }
-  const unmet = unmetRequirement(selector, labelsOf(first))
+  const unmet = findUnmetRequirement(selector, labelsOf(first))
   const subject = objects.length > 1 ? 'the new or the old object' : 'the object'
   return {
     type: 'notMatched',

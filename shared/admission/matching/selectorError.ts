@@ -3,19 +3,22 @@ import { joinErrors } from '#shared/apiserver/go/index.ts'
 import { invalid } from '#shared/apiserver/schema/problem.ts'
 import { requirementErrors } from '#shared/kube/index.ts'
 
-const errors = new WeakMap<LabelSelector, string | null>()
+const errorCache = new WeakMap<LabelSelector, string | null>()
 
 /**
  * Why the API server cannot parse a stored selector, or null. Older releases accepted such selectors.
  * Source: apimachinery, LabelSelectorAsSelector.
  */
-export function selectorError(selector: LabelSelector): string | null {
-  if (!errors.has(selector))
-    errors.set(selector, selector.requirements.map(requirementError).find(error => error !== null) ?? null)
-  return errors.get(selector) ?? null
+export function getSelectorError(selector: LabelSelector): string | null {
+  if (!errorCache.has(selector))
+    errorCache.set(
+      selector,
+      selector.requirements.map(getRequirementError).find(error => error !== null) ?? null,
+    )
+  return errorCache.get(selector) ?? null
 }
 
-function requirementError({ key, operator, values }: LabelRequirement): string | null {
+function getRequirementError({ key, operator, values }: LabelRequirement): string | null {
   if (!['=', 'In', 'NotIn', 'Exists', 'DoesNotExist'].includes(operator))
     return `"${operator}" is not a valid label selector operator`
   const messages = requirementErrors(key, operator, values).map(

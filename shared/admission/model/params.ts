@@ -9,7 +9,7 @@ import {
   type ResourceInfo,
 } from '#shared/kube/index.ts'
 import type { Binding, ParamKind, Policy } from './policies.ts'
-import { type LabelSelector, selectorQuery } from './selectors.ts'
+import { formatSelectorQuery, type LabelSelector } from './selectors.ts'
 
 /** Where to find a binding's parameter objects. */
 export interface ParamLookup {
@@ -55,7 +55,7 @@ export function buildParamQuery(
     const reason = `${paramKind.kind} is cluster-scoped, but paramRef specifies namespace ${paramRef.namespace}.`
     return { type: 'invalid', reason }
   }
-  if (paramRef.selector !== null && selectorQuery(paramRef.selector) === null) {
+  if (paramRef.selector !== null && formatSelectorQuery(paramRef.selector) === null) {
     return { type: 'invalid', reason: 'paramRef.selector is not a valid label selector.' }
   }
   return {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { computeReach, createReachContext } from '#shared/admission/inventory/reach.ts'
-import { selectorError } from '#shared/admission/matching/selectorError.ts'
+import { getSelectorError } from '#shared/admission/matching/selectorError.ts'
 import { toLabelSelector } from '#shared/kube/index.ts'
 import {
   describeNamespaceSelector,
   describeObjectSelector,
+  formatSelectorQuery,
   readSelector,
   selectorMatches,
-  selectorQuery,
 } from './selectors.ts'
 
 const expression = (key: string, operator: string, ...values: string[]) => ({
@@ -82,8 +82,8 @@ it('formats a selector as a query parameter', () => {
       { key: 'e', operator: 'DoesNotExist' },
     ],
   })
-  expect(selectorQuery(selector)).toBe('a=1,b in (x,y),c notin (z),d,!e')
-  expect(selectorQuery(readSelector(expression('a', 'Near')))).toBeNull()
+  expect(formatSelectorQuery(selector)).toBe('a=1,b in (x,y),c notin (z),d,!e')
+  expect(formatSelectorQuery(readSelector(expression('a', 'Near')))).toBeNull()
 })
 
 it.each([
@@ -99,8 +99,8 @@ it.each([
   const selector = readSelector(object)
   expect(toLabelSelector(object).ok).toBe(false)
   expect(selectorMatches(selector, { a: '1' })).toBeNull()
-  expect(selectorQuery(selector)).toBeNull()
-  expect(selectorError(selector)).toMatch(/Invalid value|not a valid label selector operator/)
+  expect(formatSelectorQuery(selector)).toBeNull()
+  expect(getSelectorError(selector)).toMatch(/Invalid value|not a valid label selector operator/)
   const cluster = { ...createReachContext({ state: 'loading' }, { resources: [] }), namespaces: [] }
   expect(
     computeReach([{ namespaceSelector: selector, objectSelector: readSelector({}), rules: [] }], cluster),

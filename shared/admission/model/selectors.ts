@@ -71,7 +71,7 @@ export function selectorMatches(selector: LabelSelector, labels: Labels): boolea
 }
 
 /** The first requirement that the labels do not meet. Null if they meet all, or if the selector is invalid. */
-export function unmetRequirement(selector: LabelSelector, labels: Labels): LabelRequirement | null {
+export function findUnmetRequirement(selector: LabelSelector, labels: Labels): LabelRequirement | null {
   const index =
     toRequirements(selector)?.findIndex(requirement => !matchesLabels([requirement], labels)) ?? -1
   return selector.requirements[index] ?? null
@@ -89,7 +89,7 @@ export function describeRequirement({ key, operator, values }: LabelRequirement)
 }
 
 /** Formats the selector as a `labelSelector` query parameter. Null if it is invalid. */
-export function selectorQuery(selector: LabelSelector): string | null {
+export function formatSelectorQuery(selector: LabelSelector): string | null {
   if (!isValidSelector(selector)) return null
   const parts: string[] = []
   for (const { key, operator, values } of selector.requirements) {

@@ -42,7 +42,7 @@ export function readTypeChecking(
   }
   if (observed !== generation) return { state: 'stale', observed, generation }
   const warnings = isMapping(status.typeChecking) ? readWarnings(status.typeChecking.expressionWarnings) : []
-  const gaps = findGaps(rules)
+  const gaps = findSkippedChecks(rules)
   if (warnings.length > 0) return { state: 'warnings', warnings, gaps: gaps.text }
   if (gaps.isAllSkipped) return { state: 'notChecked', reason: gaps.text }
   return { state: 'checked', gaps: gaps.text }
@@ -55,13 +55,13 @@ function readWarnings(value: unknown): readonly TypeWarning[] {
   })
 }
 
-interface Gaps {
+interface SkippedChecks {
   /** True if the checker skips every kind in the rules. */
   readonly isAllSkipped: boolean
   readonly text: string
 }
 
-function findGaps(rules: readonly Rule[]): Gaps {
+function findSkippedChecks(rules: readonly Rule[]): SkippedChecks {
   const wildcardRules = rules.filter(rule => rule.apiGroups.includes('*') || rule.apiVersions.includes('*'))
   const explicitRules = rules.filter(rule => !wildcardRules.includes(rule))
   const resources = explicitRules.flatMap(rule => rule.resources)

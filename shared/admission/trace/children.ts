@@ -3,17 +3,17 @@ import { enginePolicyParams } from '#shared/admission/engines/engineIds.ts'
 import type { PolicyOrigin, StepOutcome, TraceStep } from '#shared/apiserver/request/types.ts'
 
 /** The name under which the engine reports a rule: the constraint, `policy/rule`, or the policy. */
-export function originTitle({ name, rule, constraint }: PolicyOrigin): string {
+export function formatOriginTitle({ name, rule, constraint }: PolicyOrigin): string {
   return constraint?.name ?? (rule === undefined ? name : `${name}/${rule}`)
 }
 
 /** For example `Kyverno ValidatingPolicy` or `Gatekeeper constraint`. */
-export function originType({ engine, kind, constraint }: PolicyOrigin): string {
+export function formatOriginType({ engine, kind, constraint }: PolicyOrigin): string {
   return `${engine === 'kyverno' ? 'Kyverno' : 'Gatekeeper'} ${constraint === undefined ? kind : 'constraint'}`
 }
 
 /** Selects the rule in the Policies view. */
-export function originSelection({ kind, namespace, name, constraint, field }: PolicyOrigin): {
+export function toPolicySelection({ kind, namespace, name, constraint, field }: PolicyOrigin): {
   readonly policy: string
   readonly binding: string
   readonly rules: readonly string[]
@@ -30,19 +30,19 @@ export function originSelection({ kind, namespace, name, constraint, field }: Po
   return { policy, binding, rules: rule === undefined ? [] : [rule] }
 }
 
-const effects: readonly StepOutcome[] = ['denied', 'warned', 'audited']
+const outcomesBySeverity: readonly StepOutcome[] = ['denied', 'warned', 'audited']
 
 /** Returns the child step with the most severe outcome, preferring observed results. */
-export function decidingStep(children: readonly TraceStep[]): TraceStep | undefined {
-  const steps = effects
+export function findDecidingStep(children: readonly TraceStep[]): TraceStep | undefined {
+  const steps = outcomesBySeverity
     .map(effect => children.filter(({ outcome }) => outcome === effect))
     .find(group => group.length > 0)
   return steps?.find(({ certainty }) => certainty === 'observed') ?? steps?.[0]
 }
 
 /** Returns the child step that determined a step's outcome, or the step itself if there is none. */
-export function causeOfStep(step: TraceStep): TraceStep {
-  const child = decidingStep(step.children ?? [])
+export function getStepCause(step: TraceStep): TraceStep {
+  const child = findDecidingStep(step.children ?? [])
   return child?.outcome === step.outcome ? child : step
 }
 

@@ -21,13 +21,13 @@ export interface ClusterRecorder {
 
 export function createClusterRecorder(source: ClusterState): ClusterRecorder {
   const dependencies = new Map<string, Dependency>()
-  const gaps = new Map<string, AppErrorBody>()
+  const readErrors = new Map<string, AppErrorBody>()
   const stale = new Map<string, number>()
   const addDependency = (dependency: Dependency): void => {
     dependencies.set(JSON.stringify(dependency, mapReplacer), dependency)
   }
-  const addGap = (error: AppErrorBody): void => {
-    gaps.set(JSON.stringify(error), error)
+  const addReadError = (error: AppErrorBody): void => {
+    readErrors.set(JSON.stringify(error), error)
   }
   const cache: CachedLookup[] = []
   const cluster: ClusterState = {
@@ -45,13 +45,13 @@ export function createClusterRecorder(source: ClusterState): ClusterRecorder {
       if (result.state === 'known' && result.staleSince !== null)
         stale.set(query.kind, Math.min(result.staleSince, stale.get(query.kind) ?? result.staleSince))
       const error = getListError(result)
-      if (error !== null && !containsName(result, query.name)) addGap(error)
+      if (error !== null && !containsName(result, query.name)) addReadError(error)
       return result
     },
     schema: kind => {
       const result = source.schema(kind)
       if (result.state === 'loading') addDependency({ type: 'schema', kind })
-      if (result.state === 'unreadable') addGap(result.error)
+      if (result.state === 'unreadable') addReadError(result.error)
       return result
     },
     authorize: query => {
@@ -63,7 +63,7 @@ export function createClusterRecorder(source: ClusterState): ClusterRecorder {
   return {
     cluster,
     dependencies: () => [...dependencies.values()],
-    gaps: () => [...gaps.values()],
+    gaps: () => [...readErrors.values()],
     stale: () => stale,
   }
 }

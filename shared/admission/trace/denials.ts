@@ -85,22 +85,23 @@ function parse(original: string): readonly Denial[] {
   ])
   let commandNamespace = ''
   return matches.slice(0, maxDenials).map((match, index) => {
-    const { start, end } = originalSpan(compact, match)
+    const { start, end } = toOriginalSpan(compact, match)
     const [previous, next] = [matches[index - 1], matches[index + 1]]
-    const before = readableText(original.slice(previous ? originalSpan(compact, previous).end : 0, start))
-    const after = original.slice(end, next && originalSpan(compact, next).start).slice(0, maxMessageLength)
-    commandNamespace = lastCapture(before, namespaceFlag) || commandNamespace
+    const before = readableText(original.slice(previous ? toOriginalSpan(compact, previous).end : 0, start))
+    const after = original.slice(end, next && toOriginalSpan(compact, next).start).slice(0, maxMessageLength)
+    commandNamespace = lastCapture(before, namespaceFlagPattern) || commandNamespace
     return {
       attribution: match.attribution,
       isWarning: match.isWarning,
       phrase: compact.text.slice(match.start, match.end),
       message: readableText(after).replace(/^: ?/, ''),
-      namespace: lastCapture(before.replaceAll(' ', ''), objectNamespace) || commandNamespace,
+      namespace: lastCapture(before.replaceAll(' ', ''), objectNamespacePattern) || commandNamespace,
       name:
-        objectName.exec(compact.text.slice(Math.max(0, match.start - maxPhraseLength), match.start))?.[1] ??
-        '',
+        objectNamePattern.exec(
+          compact.text.slice(Math.max(0, match.start - maxPhraseLength), match.start),
+        )?.[1] ?? '',
       user: parseUser(original.slice(start, end)),
-      spans: match.spans.map(span => originalSpan(compact, span)),
+      spans: match.spans.map(span => toOriginalSpan(compact, span)),
     }
   })
 }
@@ -146,7 +147,7 @@ function dropNestedMatches(text: string, matches: readonly Match[]): readonly Ma
   return result
 }
 
-function originalSpan({ offsets }: CompactText, { start, end }: Span): Span {
+function toOriginalSpan({ offsets }: CompactText, { start, end }: Span): Span {
   return { start: offsets[start] ?? 0, end: (offsets[end - 1] ?? 0) + 1 }
 }
 
@@ -158,12 +159,12 @@ function parseUser(phrase: string): string {
 }
 
 /** The start of a Forbidden error, such as `secrets "db" is forbidden:`, without whitespace. */
-const objectName = /"([^"]{1,253})"isforbidden:$/
+const objectNamePattern = /"([^"]{1,253})"isforbidden:$/
 /** How `kubectl apply`, Flux and Helm name the object of a failed request, without whitespace. */
-const objectNamespace =
+const objectNamespacePattern =
   /Namespace:"([a-z\d-]{1,63})"|[A-Z]\w{1,63}\/([a-z\d-]{1,63})\/[\w.:-]{1,253}(?:dry-run|apply)failed|object([a-z\d-]{1,63})\/[\w.:/-]{1,573},Kind=/g
 /** A command line that was pasted with its output. */
-const namespaceFlag = / (?:-n|--namespace)[ =]([a-z\d-]{1,63})(?= |$)/g
+const namespaceFlagPattern = / (?:-n|--namespace)[ =]([a-z\d-]{1,63})(?= |$)/g
 
 function lastCapture(text: string, pattern: RegExp): string {
   return [...text.matchAll(pattern)].at(-1)?.slice(1).join('') ?? ''

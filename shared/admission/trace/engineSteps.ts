@@ -1,13 +1,13 @@
 /** Predicts the response of a Kyverno or Gatekeeper webhook from the policies that it serves. */
 
 import {
-  engineResponse,
   evaluateEngines,
   findWebhookEngine,
+  getWebhookPath,
   isServedBy,
   policyEngines,
+  predictEngineResponse,
   readEngines,
-  webhookPath,
 } from '#shared/admission/engines/engine.ts'
 import type {
   EngineCheck,
@@ -21,7 +21,7 @@ import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import type { StepOutcome, Trace, TraceStep, WebhookResponse } from '#shared/apiserver/request/types.ts'
 import { at, formatPointer, isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { decidingStep, originTitle } from './children.ts'
+import { findDecidingStep, formatOriginTitle } from './children.ts'
 import type { Run } from './run.ts'
 
 export interface Prediction {
@@ -34,12 +34,12 @@ export interface Prediction {
   readonly children: readonly TraceStep[]
 }
 
-const states = new WeakMap<Run, EngineState>()
+const engineStateCache = new WeakMap<Run, EngineState>()
 
 /** Loads engine policies lazily, so that traces that involve no engine make no extra requests. */
 function getEngineState(run: Run): EngineState {
-  const state = states.get(run) ?? run.engines.offline ?? readEngines(run.untrackedCluster)
-  states.set(run, state)
+  const state = engineStateCache.get(run) ?? run.engines.offline ?? readEngines(run.untrackedCluster)
+  engineStateCache.set(run, state)
   return state
 }
 
@@ -65,10 +65,10 @@ export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
     ...(isCancelled && { isCancelled }),
   })
   const children = results.map(result => createChildStep(result, webhook, run))
-  const { verdict, denial, warnings } = engineResponse(state, engine, results, request)
+  const { verdict, denial, warnings } = predictEngineResponse(state, engine, results, request)
   const incompleteReason = offline ? null : explainIncomplete(webhook, engine, results, run)
   // Without a path, the rules are guessed from the webhook's name, so the response is unknown.
-  if (!offline && webhookPath(webhook) === '')
+  if (!offline && getWebhookPath(webhook) === '')
     return {
       response: null,
       children,
@@ -86,7 +86,7 @@ export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
     allowed: denial === null,
     warnings,
     ...(denial !== null && { status: denial }),
-    ...(object !== undefined && { patch: patchBetween(request.object ?? {}, object) }),
+    ...(object !== undefined && { patch: createPatch(request.object ?? {}, object) }),
   } as const
   return { response, children, reason: summarize(name, children) }
 }
@@ -121,7 +121,8 @@ function explainIncomplete(
     return `Some of ${name}’s policy kinds may be missing.`
   if (engine === 'gatekeeper')
     return engineGroupPattern.test(request.kind.group) ? 'Gatekeeper also validates its own resources.' : null
-  const expectedNames = /^\/n?(?:[vmg]pol|ivpol\/\w+)\/(.+)/.exec(webhookPath(webhook))?.[1]?.split('/') ?? []
+  const expectedNames =
+    /^\/n?(?:[vmg]pol|ivpol\/\w+)\/(.+)/.exec(getWebhookPath(webhook))?.[1]?.split('/') ?? []
   const loadedNames = new Set(results.map(({ policy }) => policy.ref.name))
   return results.length === 0 || expectedNames.some(item => !loadedNames.has(item))
     ? 'Gatehouse did not find all policies behind this webhook.'
@@ -140,14 +141,15 @@ function explainUnknown(
   const gap = gaps.find(item => item.engine === engine)
   const cause =
     gap === undefined
-      ? (incompleteReason ?? (first?.origin && `The result of ${originTitle(first.origin)} is unknown.`))
+      ? (incompleteReason ??
+        (first?.origin && `The result of ${formatOriginTitle(first.origin)} is unknown.`))
       : `Could not load all ${gap.kind} objects.`
   return `${cause ?? 'A mutation failed.'} Run a dry run to see the webhook’s response.`
 }
 
 function summarize(engine: string, children: readonly TraceStep[]): string {
   const denying = children.filter(({ outcome }) => outcome === 'denied')
-  const names = denying.slice(0, 3).flatMap(({ origin }) => (origin ? originTitle(origin) : []))
+  const names = denying.slice(0, 3).flatMap(({ origin }) => (origin ? formatOriginTitle(origin) : []))
   const rest = denying.length > 3 ? ` and ${denying.length - 3} more` : ''
   if (names.length > 0) return `${engine} denies the request: ${names.join(', ')}${rest}.`
   const matching = children.filter(({ outcome }) => outcome !== 'notMatched' && outcome !== 'skipped').length
@@ -160,7 +162,7 @@ function summarize(engine: string, children: readonly TraceStep[]): string {
 }
 
 /** Replaces whole top-level fields. The engine's own patch is finer, but has the same result. */
-function patchBetween(before: JsonObject, after: JsonObject): readonly unknown[] {
+function createPatch(before: JsonObject, after: JsonObject): readonly unknown[] {
   return Object.keys({ ...before, ...after })
     .filter(key => !isEqual(before[key], after[key]))
     .map(key =>
@@ -170,7 +172,7 @@ function patchBetween(before: JsonObject, after: JsonObject): readonly unknown[]
     )
 }
 
-function outcomeOf(
+function toStepOutcome(
   { outcome, actions, object, policy, check }: EngineResult,
   { object: submitted }: Run,
 ): StepOutcome {
@@ -187,7 +189,7 @@ function outcomeOf(
 
 function createChildStep(result: EngineResult, { phase }: Webhook, run: Run): TraceStep {
   const { policy, check, field, actions, uncertainty, messages = [], expressions = [], evidence } = result
-  const outcome = outcomeOf(result, run)
+  const outcome = toStepOutcome(result, run)
   const isCertain =
     outcome !== 'unknown' &&
     uncertainty === undefined &&
@@ -211,8 +213,8 @@ function createChildStep(result: EngineResult, { phase }: Webhook, run: Run): Tr
 }
 
 /** Returns the outcome of a webhook that allows the request: `warned`, `audited` or `passed`. */
-export function allowedOutcome(children: readonly TraceStep[]): StepOutcome {
-  const outcome = decidingStep(children)?.outcome
+export function getAllowedOutcome(children: readonly TraceStep[]): StepOutcome {
+  const outcome = findDecidingStep(children)?.outcome
   return outcome === 'warned' || outcome === 'audited' ? outcome : 'passed'
 }
 

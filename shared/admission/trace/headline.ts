@@ -5,22 +5,22 @@ import { findPossibleDenial } from './possibleDenial.ts'
  * Returns the object's kind if Gatehouse does not implement its validation rules and no dry run checked them.
  * Otherwise returns null.
  */
-export function unmodeledKind({ steps }: Pick<Trace, 'steps'>): string | null {
+export function findUnmodeledKind({ steps }: Pick<Trace, 'steps'>): string | null {
   return steps.find(step => step.isUnmodeled === true && step.certainty !== 'observed')?.kind ?? null
 }
 
-export type PodOutlook = 'allowed' | 'denied' | 'mayBeDenied' | 'unknown'
+export type PodOutcome = 'allowed' | 'denied' | 'mayBeDenied' | 'unknown'
 
 /** `mayBeDenied`: a step denies the Pod unless an earlier webhook changes it. */
-export function podOutlook(pods: Trace): PodOutlook {
+export function getPodOutcome(pods: Trace): PodOutcome {
   if (pods.verdict === 'allowed' || pods.verdict === 'denied') return pods.verdict
   return findPossibleDenial(pods) === null && pods.status === null ? 'unknown' : 'mayBeDenied'
 }
 
 /** The result for a workload and its Pods in one sentence. */
-export function podHeadline(kind: string, workload: Verdict, pods: Trace): string {
+export function formatPodHeadline(kind: string, workload: Verdict, pods: Trace): string {
   const isAllowed = workload === 'allowed'
-  switch (podOutlook(pods)) {
+  switch (getPodOutcome(pods)) {
     case 'allowed':
       return isAllowed
         ? `The ${kind} and its Pods are allowed`
@@ -41,7 +41,7 @@ export function podHeadline(kind: string, workload: Verdict, pods: Trace): strin
 }
 
 /** The API server's message for a denied Pod, or what its result depends on. Empty if the Pod is allowed. */
-export function podCause(pods: Trace): string {
+export function describePodCause(pods: Trace): string {
   if (pods.verdict === 'allowed') return ''
   if (pods.status !== null) return pods.status.message
   const reached = pods.steps.filter(step => step.isNotReached !== true)
@@ -65,7 +65,7 @@ export function podCause(pods: Trace): string {
 }
 
 /** The result for the Pods of a workload, in a word or two and as a sentence. */
-export const podResults: Readonly<Record<PodOutlook, { readonly label: string; readonly sentence: string }>> =
+export const podResults: Readonly<Record<PodOutcome, { readonly label: string; readonly sentence: string }>> =
   {
     allowed: { label: 'Pods allowed', sentence: 'New Pods will be allowed.' },
     denied: { label: 'Pods denied', sentence: 'New Pods will be denied.' },

@@ -6,7 +6,7 @@ import type { Binding, Policy, PolicyFlavor } from '#shared/admission/model/poli
 import type { Phase, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import { type GroupVersionKind, getListError, itemsOf, type ObjectListState } from '#shared/kube/index.ts'
-import { collectParams, type Param, paramAssumption, resolveParamKind } from './params.ts'
+import { collectParams, getParamAssumption, type Param, resolveParamKind } from './params.ts'
 import { describeMismatch, type Run, type StepDetails } from './run.ts'
 
 /** A policy to be evaluated for one binding and parameter. */
@@ -46,7 +46,7 @@ export const policyStepLabels: Readonly<Record<PolicyFlavor, StepLabels>> = {
   validating: { phase: 'validatingPolicy', kind: 'ValidatingAdmissionPolicy' },
 }
 
-export function policyStep(policy: Policy, binding: Binding | null, details: StepDetails): TraceStep {
+export function createPolicyStep(policy: Policy, binding: Binding | null, details: StepDetails): TraceStep {
   const certainty = details.outcome === 'unknown' ? 'unknown' : 'predicted'
   return {
     ...policyStepLabels[policy.flavor],
@@ -85,8 +85,8 @@ export function matchPolicies(flavor: PolicyFlavor, run: Run): readonly PolicyMa
 /** Returns why the list of bindings may be incomplete, or null. */
 function explainMissingBindings(list: ObjectListState): string | null {
   if (list.state === 'loading') return 'the bindings are still loading'
-  const gap = getListError(list)
-  return gap === null ? null : `some bindings could not be loaded (${gap.message})`
+  const listError = getListError(list)
+  return listError === null ? null : `some bindings could not be loaded (${listError.message})`
 }
 
 function matchOnePolicy(
@@ -98,12 +98,12 @@ function matchOnePolicy(
   const { policy } = compiled
   const { cluster, request } = run
   const step = (binding: Binding | null, details: StepDetails): PolicyMatchItem[] => [
-    { type: 'step', step: policyStep(policy, binding, details) },
+    { type: 'step', step: createPolicyStep(policy, binding, details) },
   ]
   const error = (binding: Binding | null, message: string, dependsOnContent: boolean): PolicyMatchItem[] => [
     { type: 'error', error: { policy, binding, message, dependsOnContent } },
   ]
-  const unmatched = (binding: Binding | null, result: Exclude<Match, { type: 'matched' }>) => {
+  const handleMismatch = (binding: Binding | null, result: Exclude<Match, { type: 'matched' }>) => {
     if (result.type === 'error') return error(binding, result.status.message, true)
     const field = `spec.${binding === null ? 'matchConstraints' : 'matchResources'}.${result.field}`
     return step(binding, { ...describeMismatch(result, run), ...(result.field && { field }) })
@@ -111,7 +111,7 @@ function matchOnePolicy(
   if (bindings.length === 0 && incompleteReason === null)
     return step(null, { outcome: 'notMatched', reason: 'The policy has no binding, so it has no effect.' })
   const match = matchPolicy(policy, request, cluster)
-  if (match.type !== 'matched') return unmatched(null, match)
+  if (match.type !== 'matched') return handleMismatch(null, match)
   if (bindings.length === 0) {
     const reason = `Cannot determine whether the policy has a binding: ${incompleteReason}.`
     return step(null, { outcome: 'unknown', reason })
@@ -120,10 +120,10 @@ function matchOnePolicy(
   if (paramKind.type === 'error') return error(null, paramKind.message, match.dependsOnContent)
   return bindings.flatMap(binding => {
     const bindingMatch = matchBinding(binding, request, cluster)
-    if (bindingMatch.type !== 'matched') return unmatched(binding, bindingMatch)
+    if (bindingMatch.type !== 'matched') return handleMismatch(binding, bindingMatch)
     const dependsOnContent = match.dependsOnContent || bindingMatch.dependsOnContent
     const lookup = collectParams(paramKind, binding, request, cluster)
-    const assumption = binding.paramRef && paramAssumption(paramKind)
+    const assumption = binding.paramRef && getParamAssumption(paramKind)
     if (assumption !== null) run.assume(assumption)
     if (lookup.type === 'error') return error(binding, lookup.message, dependsOnContent)
     const field = 'spec.paramRef'
@@ -148,7 +148,7 @@ const noParamsReason =
 
 export const policyLabel = ({ flavor, name }: Policy): string => `${policyStepLabels[flavor].kind} ${name}`
 
-export const policyMatchedAs = ({ isEquivalent, resource }: Invocation): Partial<TraceStep> =>
+export const getMatchedAsField = ({ isEquivalent, resource }: Invocation): Partial<TraceStep> =>
   isEquivalent ? { matchedAs: `${resource.group}/${resource.version} ${resource.resource}` } : {}
 
 /** The step of a policy whose match conditions are false or unknown. */

@@ -1,9 +1,9 @@
 import { evaluateConditions } from '#shared/admission/evaluation/evaluate.ts'
 import {
   createEvaluationContext,
-  forConditions,
+  findRequestNamespace,
   type RequestNamespace,
-  requestNamespace,
+  toConditionContext,
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import { mutate } from '#shared/admission/evaluation/mutation.ts'
@@ -16,20 +16,20 @@ import { isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { describeMutation } from './describeMutation.ts'
 import {
   type ConfigurationError,
+  createPolicyStep,
   describeUnmetCondition,
   formatConfigurationError,
+  getMatchedAsField,
   type Invocation,
   isResultUncertain,
   matchPolicies,
   policyLabel,
-  policyMatchedAs,
-  policyStep,
 } from './invocations.ts'
-import type { Passes } from './reinvocation.ts'
+import type { ReinvocationState } from './reinvocation.ts'
 import type { Rejection, Run, StepDetails } from './run.ts'
 
 /** One pass through the mutating policies. Source: apiserver, policy/mutating/dispatcher.go. */
-export function runMutatingPolicies(run: Run, passes: Passes, round: 0 | 1): void {
+export function runMutatingPolicies(run: Run, passes: ReinvocationState, round: 0 | 1): void {
   const items = matchPolicies('mutating', run)
   const pass = new Pass(run, passes, round)
   for (const item of items) if (item.type === 'error') pass.reportConfigurationError(item.error)
@@ -68,14 +68,14 @@ class Pass {
   readonly #run: Run
   /** The object at the start of the pass. Every version is converted from it. */
   readonly #initialObject: JsonObject | null
-  readonly #views = new Map<string, VersionedObject>()
+  readonly #versions = new Map<string, VersionedObject>()
   /** The version used by the last policy that ran mutations. The API server keeps this one. */
-  #lastView: VersionedObject | null = null
-  readonly #passes: Passes
+  #lastVersion: VersionedObject | null = null
+  readonly #passes: ReinvocationState
   readonly #round: 0 | 1
   readonly #errors: Rejection[] = []
 
-  constructor(run: Run, passes: Passes, round: 0 | 1) {
+  constructor(run: Run, passes: ReinvocationState, round: 0 | 1) {
     this.#run = run
     this.#initialObject = run.object
     this.#passes = passes
@@ -103,7 +103,7 @@ class Pass {
     if (this.#run.ended !== null) return
     const field = binding === null ? 'spec.paramKind' : 'spec.paramRef'
     const reason = `The policy is misconfigured: ${text}.`
-    this.addStep(policyStep(policy, binding, { ...outcome, reason, field }))
+    this.addStep(createPolicyStep(policy, binding, { ...outcome, reason, field }))
   }
 
   #fail(
@@ -130,8 +130,8 @@ class Pass {
     const run = this.#run
     if (invocations.length === 0) return
     const { policies } = this.#passes
-    if (this.#round === 1 && policies.isChanged(run.object)) policies.requireAll()
-    const namespace = requestNamespace(run.request, run.cluster)
+    if (this.#round === 1 && policies.isChanged(run.object)) policies.markAllPending()
+    const namespace = findRequestNamespace(run.request, run.cluster)
     for (const invocation of invocations) this.#invokeOne(invocation, namespace)
     if (run.ended === null) this.#commit()
     policies.setLastOutput(run.object)
@@ -143,16 +143,16 @@ class Pass {
    */
   #commit(): void {
     const run = this.#run
-    const last = this.#lastView
+    const last = this.#lastVersion
     if (last === null) return
     const result = last.isChanged ? this.#toRequestVersion(last.object) : this.#initialObject
     if (result !== null && !isEqual(run.object, result)) run.change(result)
-    if ([...this.#views.values()].some(view => view !== last && view.isChanged))
+    if ([...this.#versions.values()].some(versioned => versioned !== last && versioned.isChanged))
       run.assume(
         'Mutating policies match different API versions of this kind. The API server keeps only the mutations made in the API version that was evaluated last.',
       )
     if (!last.isChanged) return
-    this.#passes.policies.requireAll()
+    this.#passes.policies.markAllPending()
     this.#passes.needsSecondPass = true
   }
 
@@ -163,26 +163,26 @@ class Pass {
   }
 
   /** Returns the converted object, the reason it cannot be converted, or null without an object. */
-  #getView({ kind }: Invocation): VersionedObject | string | null {
+  #getVersionedObject({ kind }: Invocation): VersionedObject | string | null {
     const key = `${kind.group}/${kind.version}/${kind.kind}`
-    const cached = this.#views.get(key)
+    const cached = this.#versions.get(key)
     if (cached !== undefined) return cached
     const { request, cluster } = this.#run
     const converted = convertObject(this.#initialObject, kind, request, cluster)
     if (converted.type === 'unknown') return converted.reason
     if (converted.object === null) return null
-    const view = { object: converted.object, isChanged: false }
-    this.#views.set(key, view)
-    return view
+    const versioned = { object: converted.object, isChanged: false }
+    this.#versions.set(key, versioned)
+    return versioned
   }
 
   #invokeOne(invocation: Invocation, namespace: RequestNamespace): void {
     const { policy, binding, param } = invocation
     const run = this.#run
     const createStep = (details: StepDetails): TraceStep =>
-      policyStep(policy.policy, binding, {
+      createPolicyStep(policy.policy, binding, {
         ...(param.name === '' ? {} : { param: param.name }),
-        ...policyMatchedAs(invocation),
+        ...getMatchedAsField(invocation),
         ...details,
       })
     if (run.ended !== null) {
@@ -206,12 +206,12 @@ class Pass {
     const run = this.#run
     const expressions = compiled.expressions()
     const { variables } = expressions
-    const view = this.#getView(invocation)
-    const object = view === null || typeof view === 'string' ? undefined : view.object
+    const versioned = this.#getVersionedObject(invocation)
+    const object = versioned === null || typeof versioned === 'string' ? undefined : versioned.object
     const conditions = evaluateConditions(
       policy.matchConditions,
       expressions.matchConditions,
-      forConditions(createEvaluationContext(run, invocation, variables, param.object, object)),
+      toConditionContext(createEvaluationContext(run, invocation, variables, param.object, object)),
       'spec.matchConditions',
     )
     const isCertain = !isResultUncertain(invocation, run)
@@ -228,7 +228,7 @@ class Pass {
     const key = JSON.stringify([policy.name, binding.name, param.name])
     if (this.#round === 1 && !this.#passes.policies.shouldReinvoke(key)) return null
     if (conditions.type !== 'true') return { ...describeUnmetCondition(conditions), ...common }
-    const mutated = this.#mutate(invocation, view, { namespace, isCertain })
+    const mutated = this.#mutate(invocation, versioned, { namespace, isCertain })
     if (policy.reinvocationPolicy?.value === 'IfNeeded') this.#passes.policies.add(key)
     return { ...mutated, ...common, expressions: [...common.expressions, ...(mutated.expressions ?? [])] }
   }
@@ -236,17 +236,17 @@ class Pass {
   /** Applies mutations in order. A failed mutation does not stop the later ones. */
   #mutate(
     invocation: Invocation,
-    view: VersionedObject | string | null,
+    versioned: VersionedObject | string | null,
     { namespace, isCertain }: { readonly namespace: RequestNamespace; readonly isCertain: boolean },
   ): StepDetails {
     const { policy: compiled, binding, kind, param } = invocation
     const { policy } = compiled
     const run = this.#run
-    if (view === null) return { outcome: 'skipped', reason: 'The request has no object to mutate.' }
+    if (versioned === null) return { outcome: 'skipped', reason: 'The request has no object to mutate.' }
     if (!run.request.isObjectKnown) return unknownChange('no object was provided')
-    if (typeof view === 'string') return unknownChange(view)
-    this.#lastView = view
-    const before = view.object
+    if (typeof versioned === 'string') return unknownChange(versioned)
+    this.#lastVersion = versioned
+    const before = versioned.object
     const expressions: ExpressionTrace[] = []
     const failures: Failure[] = []
     const schema = run.cluster.schema(kind)
@@ -254,28 +254,31 @@ class Pass {
     for (const [index, mutation] of mutations.entries()) {
       const patchType = policy.mutations[index]?.patchType ?? ''
       const field = `spec.mutations[${index}].${patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration'}.expression`
-      const { object } = view
+      const { object } = versioned
       const input = createEvaluationContext(run, invocation, variables, param.object, object)
       const mutationInput = { compiled: mutation, patchType, field, object, schema }
       const outcome = mutate(mutationInput, withNamespace(input, namespace))
       if (outcome.expression !== null) expressions.push(outcome.expression)
       if (outcome.type === 'unknown') return { ...unknownChange(outcome.reason), field, expressions }
       const error =
-        outcome.type === 'mutated' ? this.#accept(outcome.object, invocation, view, patchType) : outcome
+        outcome.type === 'mutated' ? this.#accept(outcome.object, invocation, versioned, patchType) : outcome
       if (error?.type === 'failed') failures.push({ message: error.message, field })
       if (error?.type !== 'ended') continue
       run.end(error.status, policyLabel(policy), isCertain)
       const reason = `The request fails regardless of failurePolicy: ${error.status.message}`
       return { outcome: 'denied', reason, field, status: error.status, expressions }
     }
-    return { ...this.#summarize(policy, binding.name, { before, view, failures, isCertain }), expressions }
+    return {
+      ...this.#summarize(policy, binding.name, { before, view: versioned, failures, isCertain }),
+      expressions,
+    }
   }
 
   /** Decodes and stores a mutation's result. Returns null on success. */
   #accept(
     object: JsonObject,
     { kind, isEquivalent }: Invocation,
-    view: VersionedObject,
+    versioned: VersionedObject,
     patchType: string,
   ): AcceptError | null {
     const run = this.#run
@@ -290,27 +293,27 @@ class Pass {
       const message = `unable to convert unstructured object to ${formatGvk(kind)}: error decoding from json: ${decoded.message}`
       return { type: 'failed', message }
     }
-    view.object = decoded.object
-    view.isChanged = true
+    versioned.object = decoded.object
+    versioned.isChanged = true
     return null
   }
 
   #summarize(
     policy: Policy,
     binding: string,
-    { before, view, failures, isCertain }: MutationSummary,
+    { before, view: versioned, failures, isCertain }: MutationSummary,
   ): StepDetails {
     const run = this.#run
-    const isChanged = !isEqual(before, view.object)
-    const change = isChanged ? { change: run.change(this.#toRequestVersion(view.object)) } : {}
+    const isChanged = !isEqual(before, versioned.object)
+    const change = isChanged ? { change: run.change(this.#toRequestVersion(versioned.object)) } : {}
     if (isChanged) {
-      this.#passes.policies.requireAll()
+      this.#passes.policies.markAllPending()
       this.#passes.needsSecondPass = true
     }
     const [first] = failures
     if (first === undefined)
       return isChanged
-        ? { outcome: 'mutated', reason: describeMutation(before, view.object), ...change }
+        ? { outcome: 'mutated', reason: describeMutation(before, versioned.object), ...change }
         : { outcome: 'passed', reason: 'The policy makes no changes.' }
     const statuses = failures.map(({ message }) =>
       this.#fail(policy, binding, { message, reason: 'Invalid', isCertain }),

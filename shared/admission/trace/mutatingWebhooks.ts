@@ -6,15 +6,15 @@ import { structJson } from '#shared/apiserver/go/index.ts'
 import { applyJsonPatch, decodePatch } from '#shared/apiserver/patch/jsonPatch.ts'
 import { type Fields, isEqual, isJsonObject, type JsonObject } from '#shared/kube/index.ts'
 import { describeMutation } from './describeMutation.ts'
-import type { Passes } from './reinvocation.ts'
+import type { ReinvocationState } from './reinvocation.ts'
 import type { Run } from './run.ts'
 import { type CallSelection, WebhookInvocation } from './webhookInvocation.ts'
-import { listWebhooks, selectWebhook, webhookLabel, webhookStep } from './webhookSteps.ts'
+import { createWebhookStep, listWebhooks, selectWebhook, webhookLabel } from './webhookSteps.ts'
 
 /** Calls the mutating webhooks in order. Source: apiserver, webhook/mutating/dispatcher.go. */
-export function runMutatingWebhooks(run: Run, passes: Passes, round: 0 | 1): void {
+export function runMutatingWebhooks(run: Run, passes: ReinvocationState, round: 0 | 1): void {
   const { webhooks } = passes
-  if (round === 1 && run.ended === null && webhooks.isChanged(run.object)) webhooks.requireAll()
+  if (round === 1 && run.ended === null && webhooks.isChanged(run.object)) webhooks.markAllPending()
   for (const [position, hook] of listWebhooks('mutating', run).entries()) {
     if (run.ended !== null && round === 1) break
     const selection = select(hook, run, round)
@@ -24,7 +24,7 @@ export function runMutatingWebhooks(run: Run, passes: Passes, round: 0 | 1): voi
     const before = run.object
     invoke(new WebhookInvocation(hook, selection, { run, round, position }), run)
     if (run.object !== before) {
-      webhooks.requireAll()
+      webhooks.markAllPending()
       passes.needsSecondPass = true
     }
     if (reinvocationPolicy?.value === 'IfNeeded') webhooks.add(key)
@@ -48,7 +48,7 @@ function select(hook: CompiledWebhook, run: Run, round: 0 | 1): CallSelection | 
     run.add(selection.step)
     if (selection.step.outcome === 'unknown') markUncertain(hook, run)
   } else if (run.ended !== null)
-    run.add(webhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
+    run.add(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
   else if (selection.type === 'ended') {
     run.add({ ...selection.step, round })
     run.end(selection.status, webhookLabel(hook), selection.isCertain)

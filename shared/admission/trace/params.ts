@@ -1,4 +1,4 @@
-import { selectorError } from '#shared/admission/matching/selectorError.ts'
+import { getSelectorError } from '#shared/admission/matching/selectorError.ts'
 import type { Binding, ParamKind, Policy } from '#shared/admission/model/policies.ts'
 import { isEmptySelector, selectorMatches } from '#shared/admission/model/selectors.ts'
 import { formatGvk } from '#shared/admission/model/statuses.ts'
@@ -97,7 +97,7 @@ function findParams(
 ): ParamsLookup {
   const { group, version, kind } = resource
   const { name, selector } = paramRef
-  const message = selector === null ? null : selectorError(selector)
+  const message = selector === null ? null : getSelectorError(selector)
   if (message !== null) return { type: 'error', message }
   const list = cluster.objects({ group, version, kind, namespace, name })
   if (list.state === 'loading') return { type: 'unknown', reason: `the ${kind} parameters are still loading` }
@@ -127,7 +127,7 @@ function toParam(item: KubeObject, resource: ResourceInfo): Param {
 const byName = (a: Param, b: Param): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0)
 
 /** Returns the cache assumption for a built-in parameter kind, or null for other kinds. */
-export function paramAssumption(kind: ParamKindLookup): string | null {
+export function getParamAssumption(kind: ParamKindLookup): string | null {
   if (kind.type !== 'served' || isCustomGroup(kind.resource.group)) return null
   return `The trace assumes that the API server’s cache of ${kind.resource.kind} parameters is up to date. If the last binding that uses a built-in parameter kind is removed, the cache stops updating until the API server restarts.`
 }

@@ -13,9 +13,9 @@ import {
   rule,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
-import { podCause, podHeadline, unmodeledKind } from './headline.ts'
+import { describePodCause, findUnmodeledKind, formatPodHeadline } from './headline.ts'
 import { traceWithPods } from './podTrace.ts'
-import { defaultServiceAccount } from './reconciled.ts'
+import { createDefaultServiceAccount } from './reconciled.ts'
 
 const deployment = json({
   apiVersion: 'apps/v1',
@@ -45,7 +45,9 @@ function trace(objects: readonly KubeObject[], overrides: Partial<TraceRequest> 
   })
   return traceWithPods(
     request,
-    createClusterState({ objects: [namespaceNamed('shop'), defaultServiceAccount('shop'), ...objects] }),
+    createClusterState({
+      objects: [namespaceNamed('shop'), createDefaultServiceAccount('shop'), ...objects],
+    }),
   )
 }
 
@@ -66,7 +68,7 @@ it('has no definite Pod verdict while a webhook may change a new template', () =
   const webhook = webhooks('Mutating', 'm', { rules: onDeployments })
   expect(trace([webhook]).pods?.verdict).toBe('unknown')
   const { verdict, pods } = trace([...needsTeam, webhook])
-  expect(pods && [podHeadline('Deployment', verdict, pods), podCause(pods)]).toEqual([
+  expect(pods && [formatPodHeadline('Deployment', verdict, pods), describePodCause(pods)]).toEqual([
     'The result for the Deployment is unknown, and its Pods may be denied',
     expect.stringMatching(/^Unless h0\.m\.example\.com changes the Pod: .*'pods'/),
   ])
@@ -97,6 +99,6 @@ it('reports a kind as unmodeled until a dry run has validated it', () => {
     reason: '',
     isUnmodeled: true,
   } as const
-  expect(unmodeledKind({ steps: [{ ...step, certainty: 'predicted' }] })).toBe('Lease')
-  expect(unmodeledKind({ steps: [{ ...step, certainty: 'observed' }] })).toBeNull()
+  expect(findUnmodeledKind({ steps: [{ ...step, certainty: 'predicted' }] })).toBe('Lease')
+  expect(findUnmodeledKind({ steps: [{ ...step, certainty: 'observed' }] })).toBeNull()
 })

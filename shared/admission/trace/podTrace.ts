@@ -1,8 +1,8 @@
 import type { ClusterState, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import { isEqual, type JsonObject } from '#shared/kube/index.ts'
-import { templateStepKind, unknownMutators } from './possibleDenial.ts'
+import { findUnknownMutators, templateStepKind } from './possibleDenial.ts'
 import { type TraceOptions, traceRequest } from './traceRequest.ts'
-import { createPodRequest, workloadTemplate } from './workloadPod.ts'
+import { createPodRequest, getWorkloadTemplate } from './workloadPod.ts'
 
 const podAssumptions: readonly string[] = [
   'One new Pod is traced. Quotas are checked for that Pod on top of the current usage, not for all replicas.',
@@ -21,8 +21,14 @@ export function traceWithPods(
   if (!isWrite || trace.verdict === 'denied' || trace.status !== null) return trace
   const workload = trace.objects.at(-1) ?? null
   // A stored template has already been through the workload's mutating webhooks.
-  const isStored = isEqual(workloadTemplate(workload), workloadTemplate(oldObject))
-  const pods = tracePod(workload, namespace, cluster, options, isStored ? [] : unknownMutators(trace.steps))
+  const isStored = isEqual(getWorkloadTemplate(workload), getWorkloadTemplate(oldObject))
+  const pods = tracePod(
+    workload,
+    namespace,
+    cluster,
+    options,
+    isStored ? [] : findUnknownMutators(trace.steps),
+  )
   return pods === null ? trace : { ...trace, pods }
 }
 

@@ -18,7 +18,7 @@ export function findPossibleDenial({
   const index = steps.findIndex(isUncertainDenial)
   const step = steps[index]
   if (step === undefined) return null
-  const mutators = unknownMutators(steps.slice(0, index))
+  const mutators = findUnknownMutators(steps.slice(0, index))
   return mutators.length === 0 ? null : { step, values: formatFailedComparison(step), mutators }
 }
 
@@ -26,7 +26,7 @@ export function findPossibleDenial({
 export const templateStepKind = 'PodTemplate'
 
 /** Names of the webhooks and policies whose changes to the object are unknown. */
-export function unknownMutators(steps: readonly TraceStep[]): readonly string[] {
+export function findUnknownMutators(steps: readonly TraceStep[]): readonly string[] {
   return [...new Set(steps.filter(isUnknownMutation).map(nameOf))]
 }
 

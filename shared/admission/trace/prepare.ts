@@ -2,7 +2,7 @@ import { resolveRequestKind } from '#shared/admission/evaluation/versions.ts'
 import { badRequest } from '#shared/admission/model/statuses.ts'
 import { fieldsOf, isEqual, type Json, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { prepareBuiltIn } from './builtInStrategy.ts'
-import { managedFieldsError } from './requestObject.ts'
+import { getManagedFieldsError } from './requestObject.ts'
 import type { Run } from './run.ts'
 
 /**
@@ -40,7 +40,7 @@ export function checkMutatedMetadata(run: Run, before: JsonObject | null): void 
     run.end(status, 'the namespace check', certainty === 'predicted')
     return
   }
-  const error = managedFieldsError(object)
+  const error = getManagedFieldsError(object)
   if (error !== null)
     run.warn(
       `.metadata.managedFields was in an invalid state after admission; this could be caused by an outdated mutating admission controller; please fix your requests: ${error}`,

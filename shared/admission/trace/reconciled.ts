@@ -1,17 +1,17 @@
 import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 
 /** The ServiceAccount that the control plane creates in every namespace. */
-export function defaultServiceAccount(namespace: string): KubeObject {
+export function createDefaultServiceAccount(namespace: string): KubeObject {
   return { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace } }
 }
 
 /** Creates a default Namespace object for a namespace that has no manifest. */
-export function bareNamespace(name: string): KubeObject {
-  return reconciled({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
+export function createDefaultNamespace(name: string): KubeObject {
+  return withControlPlaneFields({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
 }
 
 /** Adds the fields that the control plane would set and that admission depends on. */
-export function reconciled(object: KubeObject): KubeObject {
+export function withControlPlaneFields(object: KubeObject): KubeObject {
   if (object.apiVersion !== 'v1') return object
   const { metadata } = object
   const status = fieldsOf(object.status)

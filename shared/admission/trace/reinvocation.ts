@@ -10,7 +10,7 @@ export class Reinvocation {
   #lastOutput: JsonObject | null = null
 
   /** Schedules everything invoked so far for reinvocation. */
-  requireAll(): void {
+  markAllPending(): void {
     for (const key of this.#invoked) this.#pending.add(key)
     this.#invoked.clear()
   }
@@ -35,13 +35,13 @@ export class Reinvocation {
 }
 
 /** State that the mutating chain carries from the first pass to the second. */
-export interface Passes {
+export interface ReinvocationState {
   readonly policies: Reinvocation
   readonly webhooks: Reinvocation
   needsSecondPass: boolean
 }
 
-export const createPasses = (): Passes => ({
+export const createReinvocationState = (): ReinvocationState => ({
   policies: new Reinvocation(),
   webhooks: new Reinvocation(),
   needsSecondPass: false,

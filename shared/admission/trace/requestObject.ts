@@ -13,7 +13,7 @@ export function normalizeRequestObject(
   const isClusterScoped = namespace === '' || (resource.group === '' && resource.resource === 'namespaces')
   const droppedFields = new Set([
     ...(isClusterScoped && stringOf(metadata.namespace) !== '' ? ['namespace'] : []),
-    ...(managedFieldsError(object) === null ? [] : ['managedFields']),
+    ...(getManagedFieldsError(object) === null ? [] : ['managedFields']),
   ])
   if (droppedFields.size === 0) return object
   const entries = Object.entries(metadata).filter(([name]) => !droppedFields.has(name))
@@ -21,7 +21,7 @@ export function normalizeRequestObject(
 }
 
 /** Why the API server cannot decode the object's `managedFields`, or null if it can. */
-export function managedFieldsError(object: JsonObject): string | null {
+export function getManagedFieldsError(object: JsonObject): string | null {
   for (const [index, entry] of listOf(fieldsOf(object.metadata).managedFields).entries()) {
     const { operation, fieldsType } = fieldsOf(entry)
     if (operation !== 'Apply' && operation !== 'Update') return 'operation must be `Apply` or `Update`'

@@ -24,7 +24,7 @@ interface Termination {
   readonly isComplete: boolean
 }
 
-export interface EngineSetup {
+export interface EngineTraceOptions {
   /** The cluster state supplies the real responses of engine webhooks, so none are predicted. */
   readonly hasRealResponses?: boolean
   /** The caller runs the Rego queries that have no result yet, then traces again. */
@@ -36,7 +36,7 @@ export interface EngineSetup {
 export type StepDetails = Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>
 
 export interface RunOptions {
-  readonly engines?: EngineSetup
+  readonly engines?: EngineTraceOptions
   readonly compiled: CompiledPolicies
   readonly isCancelled?: () => boolean
 }
@@ -45,7 +45,7 @@ export interface RunOptions {
 export class Run {
   readonly compiled: CompiledPolicies
   readonly isCancelled: (() => boolean) | undefined
-  readonly engines: EngineSetup
+  readonly engines: EngineTraceOptions
   readonly cluster: ClusterState
   /**
    * Like `cluster`, but its read errors are not added to the trace's `gaps` (the list of data that could not

@@ -114,7 +114,7 @@ function reportProblems(problems: readonly FieldProblem[], run: Run): boolean {
   const status = toErrorStatus(problems, subject, fieldValidation)
   if (status === null) {
     if (unknownFields.length > 0)
-      run.addSchemaStep({ outcome: 'warned', reason: strictReason(unknownFields) })
+      run.addSchemaStep({ outcome: 'warned', reason: formatStrictWarning(unknownFields) })
     return false
   }
   const [first] = problems
@@ -125,7 +125,7 @@ function reportProblems(problems: readonly FieldProblem[], run: Run): boolean {
   return true
 }
 
-const strictReason = (unknownFields: readonly string[]): string =>
+const formatStrictWarning = (unknownFields: readonly string[]): string =>
   `kubectl apply would fail with 400 because it requests strict validation: ${unknownFields.join(', ')}. Other clients get a warning.`
 
 const nameOf = (run: Run): string => stringOf(fieldsOf(fieldsOf(run.object).metadata).name)

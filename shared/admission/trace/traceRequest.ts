@@ -8,8 +8,8 @@ import { runMutatingPolicies } from './mutatingPolicies.ts'
 import { runMutatingWebhooks } from './mutatingWebhooks.ts'
 import { runAuthorization, runPlugins } from './pluginSteps.ts'
 import { checkMutatedMetadata, prepareObject, storeObject, warnOnJobDelete } from './prepare.ts'
-import { createPasses } from './reinvocation.ts'
-import { type EngineSetup, Run } from './run.ts'
+import { createReinvocationState } from './reinvocation.ts'
+import { type EngineTraceOptions, Run } from './run.ts'
 import { decodeObject, validateObject, warnIfDeprecated } from './schemaSteps.ts'
 import { runValidatingPolicies } from './validatingPolicies.ts'
 import { runValidatingWebhooks } from './validatingWebhooks.ts'
@@ -19,7 +19,7 @@ export interface TraceOptions {
   readonly compiled?: CompiledPolicies
   /** Polled during evaluation. Returning true aborts the expression with an error. */
   readonly isCancelled?: () => boolean
-  readonly engines?: EngineSetup
+  readonly engines?: EngineTraceOptions
   /** Replaces the authorization step. */
   readonly authorize?: (run: Run) => void
 }
@@ -81,7 +81,7 @@ function rejectDryRunConnect(run: Run): boolean {
 
 /** If a webhook or policy changes the object, the whole chain runs exactly once more. */
 function runMutatingChain(run: Run): void {
-  const passes = createPasses()
+  const passes = createReinvocationState()
   runPlugins(mutatingPlugins, run, 0, true)
   runMutatingPolicies(run, passes, 0)
   runMutatingWebhooks(run, passes, 0)

@@ -5,7 +5,7 @@ import {
 } from '#shared/admission/evaluation/decisions.ts'
 import {
   createEvaluationContext,
-  requestNamespace,
+  findRequestNamespace,
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import type { Binding, Policy } from '#shared/admission/model/policies.ts'
@@ -14,14 +14,14 @@ import { admissionForbidden } from '#shared/apiserver/plugins/statuses.ts'
 import type { TraceStatus } from '#shared/apiserver/request/types.ts'
 import {
   type ConfigurationError,
+  createPolicyStep,
   describeUnmetCondition,
   formatConfigurationError,
+  getMatchedAsField,
   type Invocation,
   isResultUncertain,
   matchPolicies,
   policyLabel,
-  policyMatchedAs,
-  policyStep,
 } from './invocations.ts'
 import type { Rejection, Run, StepDetails } from './run.ts'
 
@@ -46,9 +46,9 @@ export function runValidatingPolicies(run: Run): void {
         item.type === 'error'
           ? [item.error.policy, item.error.binding]
           : [item.invocation.policy.policy, item.invocation.binding]
-      run.add(policyStep(policy, binding, { outcome: 'skipped', reason: run.notReachedReason() }))
+      run.add(createPolicyStep(policy, binding, { outcome: 'skipped', reason: run.notReachedReason() }))
     } else if (item.type === 'error') {
-      const denial = configurationDenial(item.error, run)
+      const denial = handleConfigurationError(item.error, run)
       if (denial !== null) denials.push(denial)
     } else denials.push(...evaluateInvocation(item.invocation, run, annotations))
   }
@@ -61,20 +61,20 @@ export function runValidatingPolicies(run: Run): void {
   run.reject(denials)
 }
 
-function configurationDenial(error: ConfigurationError, run: Run): Rejection | null {
+function handleConfigurationError(error: ConfigurationError, run: Run): Rejection | null {
   const { policy, binding } = error
   const text = formatConfigurationError(error)
   const field = binding === null ? 'spec.paramKind' : 'spec.paramRef'
   if (policy.failurePolicy.value === 'Ignore') {
     const reason = `The policy is misconfigured (${text}), but failurePolicy is Ignore.`
-    run.add(policyStep(policy, binding, { outcome: 'error', reason, field }))
+    run.add(createPolicyStep(policy, binding, { outcome: 'error', reason, field }))
     return null
   }
   const status = createDenialStatus(policy, binding?.name ?? null, { message: text, reason: 'Invalid' }, run)
   const isCertain = run.contentUncertainty === null || !error.dependsOnContent
   const reason = `The policy is misconfigured, so the request is denied regardless of validationActions: ${text}.`
   const certainty = isCertain ? 'predicted' : 'unknown'
-  run.add(policyStep(policy, binding, { outcome: 'denied', reason, field, status, certainty }))
+  run.add(createPolicyStep(policy, binding, { outcome: 'denied', reason, field, status, certainty }))
   return { status, source: policyLabel(policy), isCertain }
 }
 
@@ -97,12 +97,17 @@ function evaluateInvocation(
 ): readonly Rejection[] {
   const { policy: compiled, binding, param } = invocation
   const { policy } = compiled
-  const namespace = requestNamespace(run.request, run.cluster)
+  const namespace = findRequestNamespace(run.request, run.cluster)
   const paramField = param.name === '' ? {} : { param: param.name }
   if (namespace.type === 'missing') {
     const reason = 'The request’s namespace does not exist, so the request fails regardless of failurePolicy.'
     run.add(
-      policyStep(policy, binding, { outcome: 'denied', reason, status: namespace.status, ...paramField }),
+      createPolicyStep(policy, binding, {
+        outcome: 'denied',
+        reason,
+        status: namespace.status,
+        ...paramField,
+      }),
     )
     run.end(namespace.status, policyLabel(policy))
     return []
@@ -115,10 +120,10 @@ function evaluateInvocation(
   const denials = applyActions(policy, binding, decision, run)
   const { expressions, evidence = [] } = decision
   run.add(
-    policyStep(policy, binding, {
+    createPolicyStep(policy, binding, {
       expressions,
       ...(evidence.length > 0 && { evidence }),
-      ...policyMatchedAs(invocation),
+      ...getMatchedAsField(invocation),
       ...(denials[0] ?? describeDecision(policy, binding, decision)),
       ...paramField,
       ...(!isCertain && { certainty: 'unknown' }),
@@ -143,7 +148,7 @@ function collectAnnotations(
 
 const endSentence = (text: string): string => (/[.!?…:]$/.test(text) ? text : `${text}.`)
 
-function passedReason({ validations }: Policy): string {
+function describePass({ validations }: Policy): string {
   if (validations.length === 0) return 'The policy has no validations.'
   return validations.length === 1 ? 'The validation passes.' : `All ${validations.length} validations pass.`
 }
@@ -158,7 +163,7 @@ function describeDecision(policy: Policy, binding: Binding, decision: PolicyDeci
     const reason = `${endSentence(failures[0].message)} The request is still allowed because the binding’s validationActions (${binding.validationActions.join(', ')}) do not include Deny.`
     return { outcome, reason, field: failures[0].field }
   }
-  if (ignored[0] === undefined) return { outcome: 'passed', reason: passedReason(policy) }
+  if (ignored[0] === undefined) return { outcome: 'passed', reason: describePass(policy) }
   const { message, field } = ignored[0]
   return { outcome: 'error', reason: `Evaluation failed, but failurePolicy is Ignore: ${message}`, field }
 }

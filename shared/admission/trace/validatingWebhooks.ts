@@ -1,7 +1,7 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import type { Rejection, Run } from './run.ts'
 import { type CallSelection, WebhookInvocation } from './webhookInvocation.ts'
-import { listWebhooks, selectWebhook, webhookLabel, webhookStep } from './webhookSteps.ts'
+import { createWebhookStep, listWebhooks, selectWebhook, webhookLabel } from './webhookSteps.ts'
 
 /**
  * The API server selects all validating webhooks first, then calls them in parallel. Which of several
@@ -14,7 +14,7 @@ export function runValidatingWebhooks(run: Run): void {
     const selection = selectWebhook(hook, run)
     if (selection.type === 'step') run.add(selection.step)
     else if (run.ended !== null)
-      run.add(webhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
+      run.add(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
     else if (selection.type === 'ended') {
       run.add(selection.step)
       run.end(selection.status, webhookLabel(hook), selection.isCertain)
@@ -23,7 +23,7 @@ export function runValidatingWebhooks(run: Run): void {
   const isStopped = run.ended !== null
   const rejections: Rejection[] = []
   for (const [position, { hook, selection }] of selected.entries()) {
-    if (isStopped) run.add(webhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
+    if (isStopped) run.add(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
     else {
       const invocation = new WebhookInvocation(hook, selection, { run, round: 0, position })
       if (invocation.call() !== null) invocation.pass()

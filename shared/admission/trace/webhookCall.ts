@@ -10,7 +10,7 @@ import type {
   WebhookResponse,
 } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import { allowedOutcome, predictWebhook } from './engineSteps.ts'
+import { getAllowedOutcome, predictWebhook } from './engineSteps.ts'
 import { branch, type Run } from './run.ts'
 import { findServiceError } from './serviceError.ts'
 
@@ -100,7 +100,7 @@ function resolveResponse(
   const { children, reason } = prediction
   if (prediction.response === null || prediction.response.patch?.length)
     return { ...result, predicted: { children } }
-  const outcome = result.type === 'allowed' && { outcome: allowedOutcome(children) }
+  const outcome = result.type === 'allowed' && { outcome: getAllowedOutcome(children) }
   return { ...result, predicted: { children, reason, ...outcome } }
 }
 

@@ -3,7 +3,7 @@ import { internalError } from '#shared/admission/model/statuses.ts'
 import type { TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Rejection, Run, StepDetails } from './run.ts'
 import { type CallResult, callWebhook, getWebhookBranches } from './webhookCall.ts'
-import { matchedAsField, type Selection, webhookLabel, webhookStep } from './webhookSteps.ts'
+import { createWebhookStep, type Selection, toMatchedAsField, webhookLabel } from './webhookSteps.ts'
 
 export type CallSelection = Extract<Selection, { type: 'call' }>
 
@@ -56,11 +56,11 @@ export class WebhookInvocation {
     const { match, expressions } = this.selection
     const common: Partial<TraceStep> = {
       round: this.context.round,
-      ...matchedAsField(match),
+      ...toMatchedAsField(match),
       ...(expressions.length > 0 && { expressions }),
       ...(!this.#isCertain && { certainty: 'unknown' }),
     }
-    this.context.run.add(webhookStep(this.hook, { ...common, ...details, ...this.result?.predicted }))
+    this.context.run.add(createWebhookStep(this.hook, { ...common, ...details, ...this.result?.predicted }))
   }
 
   pass(): void {

@@ -1,6 +1,9 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import { evaluateConditions, noVariables, usesAny } from '#shared/admission/evaluation/evaluate.ts'
-import { createEvaluationContext, forConditions } from '#shared/admission/evaluation/evaluationContext.ts'
+import {
+  createEvaluationContext,
+  toConditionContext,
+} from '#shared/admission/evaluation/evaluationContext.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
 import { forbiddenNamed } from '#shared/admission/model/statuses.ts'
@@ -32,7 +35,7 @@ export function listWebhooks(phase: WebhookPhase, run: Run): readonly CompiledWe
 
 const nameOf = ([first]: readonly CompiledWebhook[]): string => first?.webhook.configuration ?? ''
 
-export function webhookStep({ webhook }: CompiledWebhook, details: StepDetails): TraceStep {
+export function createWebhookStep({ webhook }: CompiledWebhook, details: StepDetails): TraceStep {
   const { phase, configuration, name, failurePolicy, timeoutSeconds } = webhook
   const isUnknown = details.outcome === 'unknown' || details.outcome === 'called'
   return {
@@ -75,7 +78,7 @@ export type Selection =
 export function selectWebhook(hook: CompiledWebhook, run: Run): Selection {
   const { webhook } = hook
   const notCalled = (details: StepDetails): Selection => {
-    const step = webhookStep(hook, details)
+    const step = createWebhookStep(hook, details)
     const { status, certainty } = step
     return status
       ? { type: 'ended', step, status, isCertain: certainty !== 'unknown' }
@@ -88,12 +91,12 @@ export function selectWebhook(hook: CompiledWebhook, run: Run): Selection {
       ...describeMismatch(match, run),
       ...(match.field && { field: `${path}.${match.field}` }),
     })
-  const isCertain = run.contentUncertainty === null || !(match.dependsOnContent || readsContent(hook))
+  const isCertain = run.contentUncertainty === null || !(match.dependsOnContent || usesObject(hook))
   if (webhook.matchConditions.length === 0) return { type: 'call', match, expressions: [], isCertain }
   const conditions = evaluateConditions(
     webhook.matchConditions,
     hook.matchConditions(),
-    forConditions(createEvaluationContext(run, match, noVariables)),
+    toConditionContext(createEvaluationContext(run, match, noVariables)),
     `${path}.matchConditions`,
   )
   const { expressions } = conditions
@@ -101,7 +104,7 @@ export function selectWebhook(hook: CompiledWebhook, run: Run): Selection {
   const details: Partial<TraceStep> = {
     field: `${path}.matchConditions[${conditions.index}].expression`,
     expressions,
-    ...matchedAsField(match),
+    ...toMatchedAsField(match),
     ...(!isCertain && { certainty: 'unknown' }),
   }
   if (conditions.type === 'false') {
@@ -121,11 +124,11 @@ export function selectWebhook(hook: CompiledWebhook, run: Run): Selection {
   return notCalled({ outcome: 'denied', reason, status, ...details })
 }
 
-const readsContent = (hook: CompiledWebhook): boolean =>
+const usesObject = (hook: CompiledWebhook): boolean =>
   hook.matchConditions().some(condition => usesAny(condition, ['object'], noVariables))
 
 /** Sets `matchedAs` if the webhook matched an equivalent version. */
-export function matchedAsField({ isEquivalent, resource }: Matched): { readonly matchedAs?: string } {
+export function toMatchedAsField({ isEquivalent, resource }: Matched): { readonly matchedAs?: string } {
   const version = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`
   return isEquivalent ? { matchedAs: `${version} ${resource.resource}` } : {}
 }

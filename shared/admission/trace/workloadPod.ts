@@ -11,7 +11,7 @@ import {
 } from '#shared/kube/index.ts'
 
 /** Placeholders for values that exist only after the workload is stored. */
-const hash = 'xxxxxxxxxx'
+const placeholderHash = 'xxxxxxxxxx'
 const placeholderUid = '00000000-0000-0000-0000-000000000000'
 const scheduledTime = '00000000'
 
@@ -23,7 +23,7 @@ interface Owner {
 }
 
 /** What a controller adds to the Pod template. */
-interface Additions {
+interface PodAdditions {
   readonly owner: Owner
   readonly metadata?: JsonObject
   readonly labels?: JsonObject
@@ -33,10 +33,10 @@ interface Additions {
 
 interface Controller {
   /** Its ServiceAccount in kube-system. */
-  readonly account: string
+  readonly serviceAccount: string
   /** Path of the spec that contains the Pod template. Default: `spec`. */
   readonly specPath?: readonly string[]
-  readonly additions: (workload: Owner, spec: JsonObject, object: JsonObject) => Additions
+  readonly getAdditions: (workload: Owner, spec: JsonObject, object: JsonObject) => PodAdditions
 }
 
 /** Source: kubernetes, pkg/controller. */
@@ -44,25 +44,36 @@ const controllers: ReadonlyMap<string, Controller> = new Map<string, Controller>
   [
     'apps/v1 Deployment',
     {
-      account: 'replicaset-controller',
-      additions: ({ name }) => ({
-        owner: { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: `${name}-${hash}`, uid: placeholderUid },
-        labels: { 'pod-template-hash': hash },
+      serviceAccount: 'replicaset-controller',
+      getAdditions: ({ name }) => ({
+        owner: {
+          apiVersion: 'apps/v1',
+          kind: 'ReplicaSet',
+          name: `${name}-${placeholderHash}`,
+          uid: placeholderUid,
+        },
+        labels: { 'pod-template-hash': placeholderHash },
       }),
     },
   ],
-  ['apps/v1 ReplicaSet', { account: 'replicaset-controller', additions: owner => ({ owner }) }],
-  ['v1 ReplicationController', { account: 'replication-controller', additions: owner => ({ owner }) }],
-  ['apps/v1 StatefulSet', { account: 'statefulset-controller', additions: statefulSetAdditions }],
-  ['apps/v1 DaemonSet', { account: 'daemon-set-controller', additions: daemonSetAdditions }],
-  ['batch/v1 Job', { account: 'job-controller', additions: jobAdditions }],
+  ['apps/v1 ReplicaSet', { serviceAccount: 'replicaset-controller', getAdditions: owner => ({ owner }) }],
+  [
+    'v1 ReplicationController',
+    { serviceAccount: 'replication-controller', getAdditions: owner => ({ owner }) },
+  ],
+  [
+    'apps/v1 StatefulSet',
+    { serviceAccount: 'statefulset-controller', getAdditions: getStatefulSetAdditions },
+  ],
+  ['apps/v1 DaemonSet', { serviceAccount: 'daemon-set-controller', getAdditions: getDaemonSetAdditions }],
+  ['batch/v1 Job', { serviceAccount: 'job-controller', getAdditions: getJobAdditions }],
   [
     'batch/v1 CronJob',
     {
-      account: 'job-controller',
+      serviceAccount: 'job-controller',
       specPath: ['spec', 'jobTemplate', 'spec'],
-      additions: ({ name }, spec) =>
-        jobAdditions(
+      getAdditions: ({ name }, spec) =>
+        getJobAdditions(
           { apiVersion: 'batch/v1', kind: 'Job', name: `${name}-${scheduledTime}`, uid: placeholderUid },
           spec,
         ),
@@ -75,7 +86,7 @@ function controllerOf(object: unknown): Controller | undefined {
 }
 
 /** The Pod template of a workload that a built-in controller manages, or undefined. */
-export function workloadTemplate(object: unknown): JsonObject | undefined {
+export function getWorkloadTemplate(object: unknown): JsonObject | undefined {
   const controller = controllerOf(object)
   const template = controller && at(object, ...(controller.specPath ?? ['spec']), 'template')
   return isMapping(template) ? objectOf(template) : undefined
@@ -84,7 +95,7 @@ export function workloadTemplate(object: unknown): JsonObject | undefined {
 /** The request with which a workload's controller creates its first Pod. Null for other objects. */
 export function createPodRequest(object: JsonObject | null, namespace: string): TraceRequest | null {
   const controller = controllerOf(object)
-  const template = workloadTemplate(object)
+  const template = getWorkloadTemplate(object)
   if (object === null || controller === undefined || template === undefined) return null
   const workload: Owner = {
     apiVersion: textAt(object, 'apiVersion'),
@@ -93,7 +104,7 @@ export function createPodRequest(object: JsonObject | null, namespace: string): 
     uid: textAt(object, 'metadata', 'uid') || placeholderUid,
   }
   const spec = objectOf(at(object, ...(controller.specPath ?? ['spec'])))
-  const pod = createPod(template, namespace, controller.additions(workload, spec, object))
+  const pod = createPod(template, namespace, controller.getAdditions(workload, spec, object))
   return {
     operation: 'CREATE',
     verb: 'create',
@@ -105,13 +116,13 @@ export function createPodRequest(object: JsonObject | null, namespace: string): 
     object: pod,
     oldObject: null,
     options: { kind: 'CreateOptions', apiVersion: 'meta.k8s.io/v1' },
-    user: withImplicitGroups(`system:serviceaccount:kube-system:${controller.account}`),
+    user: withImplicitGroups(`system:serviceaccount:kube-system:${controller.serviceAccount}`),
     dryRun: false,
     isObjectKnown: true,
   }
 }
 
-function createPod(template: JsonObject, namespace: string, additions: Additions): JsonObject {
+function createPod(template: JsonObject, namespace: string, additions: PodAdditions): JsonObject {
   const templateMetadata = objectOf(template.metadata)
   const labels = { ...objectOf(templateMetadata.labels), ...additions.labels }
   const annotations = { ...objectOf(templateMetadata.annotations), ...additions.annotations }
@@ -131,14 +142,14 @@ function createPod(template: JsonObject, namespace: string, additions: Additions
   }
 }
 
-function statefulSetAdditions(owner: Owner, spec: JsonObject): Additions {
+function getStatefulSetAdditions(owner: Owner, spec: JsonObject): PodAdditions {
   const ordinal = String(numberAt(spec, 'ordinals', 'start') ?? 0)
   const name = `${owner.name}-${ordinal}`
-  const claims = objectsAt(spec, 'volumeClaimTemplates').map(claim => textAt(claim, 'metadata', 'name'))
+  const claimNames = objectsAt(spec, 'volumeClaimTemplates').map(claim => textAt(claim, 'metadata', 'name'))
   const volumes = [
-    ...claims.map(claim => ({ name: claim, persistentVolumeClaim: { claimName: `${claim}-${name}` } })),
+    ...claimNames.map(claim => ({ name: claim, persistentVolumeClaim: { claimName: `${claim}-${name}` } })),
     ...objectsAt(spec, 'template', 'spec', 'volumes').filter(
-      volume => !claims.includes(textAt(volume, 'name')),
+      volume => !claimNames.includes(textAt(volume, 'name')),
     ),
   ]
   const subdomain = textAt(spec, 'serviceName')
@@ -146,7 +157,7 @@ function statefulSetAdditions(owner: Owner, spec: JsonObject): Additions {
     owner,
     metadata: { name },
     labels: {
-      'controller-revision-hash': `${owner.name}-${hash}`,
+      'controller-revision-hash': `${owner.name}-${placeholderHash}`,
       'statefulset.kubernetes.io/pod-name': name,
       'apps.kubernetes.io/pod-index': ordinal,
     },
@@ -158,7 +169,7 @@ function statefulSetAdditions(owner: Owner, spec: JsonObject): Additions {
   }
 }
 
-function daemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObject): Additions {
+function getDaemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObject): PodAdditions {
   const pod = objectOf(at(spec, 'template', 'spec'))
   const tolerate = (effect: string, taints: readonly string[]): readonly JsonObject[] =>
     taints.map(taint => ({ key: `node.kubernetes.io/${taint}`, operator: 'Exists', effect }))
@@ -183,14 +194,14 @@ function daemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObject):
   const generation = textAt(object, 'metadata', 'annotations', 'deprecated.daemonset.template.generation')
   return {
     owner,
-    labels: { 'controller-revision-hash': hash, 'pod-template-generation': generation || '1' },
+    labels: { 'controller-revision-hash': placeholderHash, 'pod-template-generation': generation || '1' },
     spec: { tolerations: [...userTolerations, ...added], affinity: { ...affinity, nodeAffinity } },
   }
 }
 
 const completionIndex = 'batch.kubernetes.io/job-completion-index'
 
-function jobAdditions(owner: Owner, spec: JsonObject): Additions {
+function getJobAdditions(owner: Owner, spec: JsonObject): PodAdditions {
   const { name, uid } = owner
   const template = objectOf(spec.template)
   const labels =

@@ -42,7 +42,7 @@ import { resourceRule } from './rules.ts'
 const maxAuditAnnotations = 20
 const maxValueExpressionBytes = 5 * 1024
 
-function storedExpressions(spec: Fields): ReadonlySet<string> {
+function collectExpressions(spec: Fields): ReadonlySet<string> {
   const expressions = new Set<string>()
   for (const part of ['matchConditions', 'validations', 'auditAnnotations', 'mutations'])
     for (const item of listOf(spec[part])) {
@@ -57,7 +57,7 @@ function storedExpressions(spec: Fields): ReadonlySet<string> {
 const invalidName = (field: Field, errors: readonly string[], name: string, prefix = ''): Result =>
   errors.length > 0 && field.invalid(prefix + errors.join(','), name)
 
-function paramApiVersion(field: Field): Result {
+function validateParamApiVersion(field: Field): Result {
   const { group, version } = parseApiVersion(field.text)
   if (version.includes('/')) return field.invalid(`unexpected GroupVersion string: ${field.text}`)
   return [
@@ -68,7 +68,7 @@ function paramApiVersion(field: Field): Result {
   ]
 }
 
-function paramKindName(field: Field): Result {
+function validateParamKind(field: Field): Result {
   const errors = dns1035LabelErrors(field.text.toLowerCase())
   return invalidName(field, errors, field.text, 'may have mixed case, but should otherwise match: ')
 }
@@ -124,7 +124,7 @@ const validation = (context: ExpressionContext): Rule => [
   },
 ]
 
-function annotationKey(key: Field): Result {
+function validateAnnotationKey(key: Field): Result {
   const name = key.root.get('metadata.name').text
   return name === ''
     ? key.invalid('requires metadata.name be non-empty')
@@ -132,7 +132,7 @@ function annotationKey(key: Field): Result {
 }
 
 const auditAnnotation = (context: ExpressionContext): Rule => [
-  { key: withDefault('', annotationKey) },
+  { key: withDefault('', validateAnnotationKey) },
   nonBlank('valueExpression', field =>
     byteLength(field.text.trim()) > maxValueExpressionBytes
       ? field.required(`must not exceed ${maxValueExpressionBytes} bytes in length`)
@@ -157,7 +157,11 @@ function mutation(context: ExpressionContext): Rule {
   ]
 }
 
-function policy(object: Field, isMutating: boolean, body: (context: ExpressionContext) => Rule): Rule {
+function createPolicyRule(
+  object: Field,
+  isMutating: boolean,
+  body: (context: ExpressionContext) => Rule,
+): Rule {
   const spec = object.get('spec')
   const [paramKind, conditions] = [spec.get('paramKind'), spec.get('matchConditions')]
   const isUnchanged = isEqual(paramKind.value, paramKind.old) && isEqual(conditions.value, conditions.old)
@@ -166,11 +170,11 @@ function policy(object: Field, isMutating: boolean, body: (context: ExpressionCo
     // Mutating policies can refer to `variables` even if they declare none.
     hasVariables: isMutating || !spec.get('variables').isEmpty,
     variables: [],
-    stored: storedExpressions(fieldsOf(spec.old)),
+    stored: collectExpressions(fieldsOf(spec.old)),
   }
   const common: Rule = {
     failurePolicy: oneOf('Fail', 'Ignore'),
-    paramKind: { apiVersion: required(paramApiVersion), kind: required(paramKindName) },
+    paramKind: { apiVersion: required(validateParamApiVersion), kind: required(validateParamKind) },
     matchConstraints: required([
       matchResources,
       { resourceRules: required() },
@@ -183,7 +187,7 @@ function policy(object: Field, isMutating: boolean, body: (context: ExpressionCo
 }
 
 export const validatingPolicy = (object: Field): Rule =>
-  policy(object, false, context =>
+  createPolicyRule(object, false, context =>
     when(
       spec => spec.get('validations').isEmpty && spec.get('auditAnnotations').isEmpty,
       fields(
@@ -204,12 +208,12 @@ export const validatingPolicy = (object: Field): Rule =>
   )
 
 export const mutatingPolicy = (object: Field): Rule =>
-  policy(object, true, context => ({
+  createPolicyRule(object, true, context => ({
     mutations: required(each(mutation(context)), 'mutations must contain at least one item'),
     reinvocationPolicy: required(oneOf('IfNeeded', 'Never')),
   }))
 
-function nameOrSelector(ref: Field): Result {
+function validateNameOrSelector(ref: Field): Result {
   const exclusive = forbidden('name and selector are mutually exclusive')
   const hasName = !ref.get('name').isEmpty
   if (!ref.has('selector')) return !hasName && ref.required('one of name or selector must be specified')
@@ -218,7 +222,7 @@ function nameOrSelector(ref: Field): Result {
 
 const binding: Rule = {
   policyName: required(format(dnsSubdomainErrors)),
-  paramRef: [nameOrSelector, { parameterNotFoundAction: required(oneOf('Deny', 'Allow')) }],
+  paramRef: [validateNameOrSelector, { parameterNotFoundAction: required(oneOf('Deny', 'Allow')) }],
   matchResources,
 }
 

@@ -34,7 +34,7 @@ export function isAppliedByKubectl(object: KubeObject): boolean {
   )
 }
 
-interface Migration {
+interface MigrationOptions {
   /** The manager of the upcoming server-side apply. */
   readonly manager: string
   /** Gatehouse's manager name. Its fields are also transferred if `manager` is kubectl. */
@@ -48,7 +48,7 @@ interface Migration {
  */
 export function migrateToServerSide(
   object: KubeObject,
-  { manager, ownManager, shape }: Migration,
+  { manager, ownManager, shape }: MigrationOptions,
 ): KubeObject {
   const entries = object.metadata.managedFields ?? []
   const isKubectl = manager === kubectlManager
@@ -58,7 +58,7 @@ export function migrateToServerSide(
   if (sources.length === 0) return object
   const targets = entries.filter(entry => isAppliedBy(entry, manager))
   const others = entries.filter(entry => !sources.includes(entry) && !targets.includes(entry))
-  const declared = declaredFields(object, shape).intersection(unionFields(others.filter(isUpdate)))
+  const declared = getLastAppliedFields(object, shape).intersection(unionFields(others.filter(isUpdate)))
   const fields = unionFields([...sources, ...targets]).union(declared)
   const applier: ManagedFieldsEntry = { ...(targets[0] ?? sources[0]), manager, operation: 'Apply' }
   const needsAnnotationOwner =
@@ -87,7 +87,7 @@ export function isClientSide(entry: ManagedFieldsEntry): boolean {
 }
 
 /** Fields whose live value matches the last-applied manifest, including those that `kubectl create` owns. */
-function declaredFields(object: KubeObject, shape: Shape): FieldSet {
+function getLastAppliedFields(object: KubeObject, shape: Shape): FieldSet {
   const manifest = parseLastApplied(object)
   if (manifest?.apiVersion !== object.apiVersion) return new FieldSet()
   return toFieldSet(manifest, shape).difference(diffFields(manifest, object, shape).modified)

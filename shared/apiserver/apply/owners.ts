@@ -49,7 +49,7 @@ export function releaseFields(object: KubeObject, manager: string, paths: readon
 }
 
 /** Returns the leaf fields that a manager owns through server-side apply, excluding list keys. */
-export function appliedFields({ metadata }: KubeObject, manager: string): readonly FieldPath[] {
+export function getAppliedFields({ metadata }: KubeObject, manager: string): readonly FieldPath[] {
   const entries = metadata.managedFields ?? []
   const all = unionFields(entries)
   const isLeaf = (path: FieldPath): boolean =>
@@ -65,14 +65,14 @@ function isItemKey(path: FieldPath): boolean {
 }
 
 /** Fields that a manager drops from its manifest, but that stay because other managers own them too. */
-export function retainedFields(
+export function findRetainedFields(
   live: KubeObject,
   manifest: KubeObject,
   manager: string,
   shape: Shape,
 ): readonly ApplyConflict[] {
   const managersAt = createManagerLookup(live)
-  const shared = appliedFields(live, manager)
+  const shared = getAppliedFields(live, manager)
     .map(path => ({ path, managers: managersAt(path).filter(other => other !== manager) }))
     .filter(({ managers }) => managers.length > 0)
   if (shared.length === 0) return []

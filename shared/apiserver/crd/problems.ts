@@ -30,7 +30,7 @@ export function validateCrd(
   const name = optional(invalidIf(field => !field.is(expected), 'must be spec.names.plural+"."+spec.group'))
   return [
     ...validate({ metadata: { generateName: name, name } }, root),
-    ...schemaProblems(object, minor, old),
+    ...validateSchemas(object, minor, old),
   ]
 }
 
@@ -54,7 +54,7 @@ interface Cost {
   readonly cost: number
 }
 
-function schemaProblems(object: Fields, minor: number, old: Fields | null): readonly FieldProblem[] {
+function validateSchemas(object: Fields, minor: number, old: Fields | null): readonly FieldProblem[] {
   const schemas = schemasOf(object)
   // If all versions have the same schema, the API server validates it once, under another path.
   const isShared = schemas.every(schema => isEqual(schema ?? null, schemas[0] ?? null))
@@ -62,31 +62,31 @@ function schemaProblems(object: Fields, minor: number, old: Fields | null): read
     const path = `${isShared ? 'spec.validation' : `spec.versions[${index}].schema`}.openAPIV3Schema`
     const costs: Cost[] = []
     const root = { schema, path, depth: 0, occurrences: 1, uncorrelatedList: null }
-    const problems = [...nodeProblems(root, minor, costs)]
+    const problems = [...validateNode(root, minor, costs)]
     const isStored = schemasOf(old).some(stored => isEqual(stored, schema))
-    return isStored ? problems : [...problems, ...costProblems(costs, path)]
+    return isStored ? problems : [...problems, ...validateCosts(costs, path)]
   })
 }
 
-function* nodeProblems(node: SchemaNode, minor: number, costs: Cost[]): Generator<FieldProblem> {
+function* validateNode(node: SchemaNode, minor: number, costs: Cost[]): Generator<FieldProblem> {
   const { schema, path } = node
   if (node.depth > maxJsonDepth || !isMapping(schema)) return
   for (const [index, rule] of listOf(schema['x-kubernetes-validations']).entries())
-    yield* ruleProblems(fieldsOf(rule), `${path}.x-kubernetes-validations[${index}]`, node, minor, costs)
+    yield* validateRule(fieldsOf(rule), `${path}.x-kubernetes-validations[${index}]`, node, minor, costs)
   const child = { ...node, depth: node.depth + 1 }
   for (const [name, property] of Object.entries(fieldsOf(schema.properties)))
-    yield* nodeProblems({ ...child, schema: property, path: `${path}.properties[${name}]` }, minor, costs)
+    yield* validateNode({ ...child, schema: property, path: `${path}.properties[${name}]` }, minor, costs)
   for (const part of ['items', 'additionalProperties']) {
     const limit = numberOf(part === 'items' ? schema.maxItems : schema.maxProperties)
     const occurrences = limit === null || node.occurrences === null ? null : limit * node.occurrences
     const isUncorrelated = part === 'items' && schema['x-kubernetes-list-type'] !== 'map'
     const uncorrelatedList = node.uncorrelatedList ?? (isUncorrelated ? path : null)
     const element = { ...child, schema: schema[part], path: `${path}.${part}`, occurrences, uncorrelatedList }
-    yield* nodeProblems(element, minor, costs)
+    yield* validateNode(element, minor, costs)
   }
 }
 
-function* ruleProblems(
+function* validateRule(
   rule: Fields,
   path: string,
   node: SchemaNode,
@@ -110,7 +110,7 @@ function* ruleProblems(
     const [source, field] = [stringOf(rule[name]), `${path}.${name}`]
     if (source.trim() === '') continue
     const compiled = name === 'rule' ? compiler.rule(source) : compiler.message(source)
-    if (compiled?.error) yield compileProblem(field, formatRule(rule), compiled.error)
+    if (compiled?.error) yield createCompileError(field, formatRule(rule), compiled.error)
     if (compiled?.error !== null) continue
     const runs = name === 'rule' ? (node.occurrences ?? maxOccurrences(schema)) : 1
     costs.push({ field, name, cost: estimateCost(compiled.compiled, schema) * runs })
@@ -127,7 +127,7 @@ function* ruleProblems(
   yield* validate({ reason: oneOf(...reasons) }, ruleField)
 }
 
-function overBudget(field: string, subject: string, factor: number): FieldProblem {
+function createBudgetError(field: string, subject: string, factor: number): FieldProblem {
   const times = factor > 100 ? 'more than 100' : factor.toFixed(factor < 1.5 ? 6 : 1)
   return forbidden(
     field,
@@ -135,9 +135,9 @@ function overBudget(field: string, subject: string, factor: number): FieldProble
   )
 }
 
-function* costProblems(costs: readonly Cost[], path: string): Generator<FieldProblem> {
+function* validateCosts(costs: readonly Cost[], path: string): Generator<FieldProblem> {
   for (const { field, name, cost } of costs)
-    if (cost > ruleCostLimit) yield overBudget(field, `estimated ${name} cost`, cost / ruleCostLimit)
+    if (cost > ruleCostLimit) yield createBudgetError(field, `estimated ${name} cost`, cost / ruleCostLimit)
   const total = costs.reduce((sum, { cost }) => sum + cost, 0)
   if (total <= schemaCostLimit) return
   const expensive = costs.filter(({ cost }) => cost >= schemaCostLimit / 100).sort((a, b) => b.cost - a.cost)
@@ -147,12 +147,12 @@ function* costProblems(costs: readonly Cost[], path: string): Generator<FieldPro
       'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema',
     )
   const subject = 'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema'
-  yield overBudget(path, subject, total / schemaCostLimit)
+  yield createBudgetError(path, subject, total / schemaCostLimit)
 }
 
 const reasons = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired']
 
-const compileProblem = (field: string, value: string, error: string): FieldProblem => ({
+const createCompileError = (field: string, value: string, error: string): FieldProblem => ({
   stage: 'validation',
   reason: 'FieldValueInvalid',
   field,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { isBuiltIn, withDefaults } from './decode.ts'
 import { rules } from './rules/index.ts'
-import { defaultsVersion, getStruct, variedFields } from './table.ts'
+import { defaultsVersion, getStruct, parentDependentFields } from './table.ts'
 
 const kind = (group: string, version: string, name: string) => ({ group, version, kind: name })
 const pod = kind('', 'v1', 'Pod')
@@ -191,7 +191,7 @@ describe('rules', () => {
 
   it('cover every default that depends on the parent struct', () => {
     // A new entry here needs a rule on the kind or the enclosing struct.
-    expect(variedFields).toEqual({
+    expect(parentDependentFields).toEqual({
       'HPAScalingRules@autoscaling/v2': 'policies stabilizationWindowSeconds',
       JobSpec:
         'backoffLimit completionMode completions manualSelector parallelism podReplacementPolicy suspend',

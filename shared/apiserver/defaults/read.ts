@@ -149,7 +149,7 @@ export function readValue(value: Json, type: GoType, location: FieldLocation): V
     case 'schemaOrList':
     case 'schemaOrBool':
     case 'schemaOrTexts':
-      return readSchemaOr(value, type.kind, location)
+      return readSchemaUnion(value, type.kind, location)
     case 'pointer':
       return readValue(value, type.element, location)
     case 'list':
@@ -179,7 +179,7 @@ function readBytes(value: Json, type: GoType, location: FieldLocation): string {
 const schema: GoType = { kind: 'struct', name: 'JSONSchemaProps' }
 
 /** Decodes a JSON schema union. For the list variants, other input decodes to null. */
-function readSchemaOr(
+function readSchemaUnion(
   value: Json,
   variant: 'schemaOrList' | 'schemaOrBool' | 'schemaOrTexts',
   location: FieldLocation,

@@ -57,7 +57,7 @@ const table: TypeTable = tableJson as unknown as TypeTable
 export const defaultsVersion: string = table.version
 
 /** Fields whose default varies with the parent struct. Defaulting rules handle these. */
-export const variedFields: Readonly<Record<string, string>> = table.varied
+export const parentDependentFields: Readonly<Record<string, string>> = table.varied
 
 const typeCodes: Readonly<Record<string, GoType>> = {
   s: { kind: 'string' },
@@ -163,7 +163,7 @@ export function findStructName(apiVersion: string, kind: string): string | undef
   return kinds.get(`${apiVersion} ${kind}`)
 }
 
-export function builtInKinds(): readonly { readonly apiVersion: string; readonly kind: string }[] {
+export function listBuiltInKinds(): readonly { readonly apiVersion: string; readonly kind: string }[] {
   return Object.entries(table.kinds).flatMap(([apiVersion, names]) =>
     names.split(' ').map(entry => ({ apiVersion, kind: entry.split('=')[0] ?? entry })),
   )

@@ -48,7 +48,10 @@ export function isRequestFor(request: TraceRequest, resource: string, group = ''
 }
 
 /** Defines a plugin that handles creates and updates that have an object. */
-export const writePlugin = (name: string, admit: (run: PluginRun) => PluginResult): AdmissionPlugin => ({
+export const defineWritePlugin = (
+  name: string,
+  admit: (run: PluginRun) => PluginResult,
+): AdmissionPlugin => ({
   name,
   run: (request, object, cluster) =>
     object !== null && (request.operation === 'CREATE' || request.operation === 'UPDATE')
@@ -85,7 +88,7 @@ export class PluginRun {
     return this.request.name || textAt(this.object.metadata, 'name')
   }
 
-  creates(resource: string, group = ''): boolean {
+  isCreate(resource: string, group = ''): boolean {
     return this.request.operation === 'CREATE' && isRequestFor(this.request, resource, group)
   }
 
@@ -127,7 +130,7 @@ export class PluginRun {
   }
 
   /** Records an unknown step because the plugin needs the object, and none was provided. */
-  dependsOn(content: string, prefix = 'The result depends on'): PluginResult {
+  requireObject(content: string, prefix = 'The result depends on'): PluginResult {
     return this.step('unknown', `${prefix} ${content}. Provide an object to evaluate this step.`)
   }
 

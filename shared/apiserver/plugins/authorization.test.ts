@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
-import { authorizationStep, authorize, getAuthorizationChecks } from './authorization.ts'
+import { authorize, getAuthorizationChecks, getAuthorizationStep } from './authorization.ts'
 
 const deployment = (overrides: Partial<TraceRequest> = {}): TraceRequest =>
   createRequest(
@@ -87,13 +87,15 @@ describe('authorize', () => {
       'deployments.apps is forbidden: User "a&lt;b&gt;&amp;" cannot create resource "deployments" in API group "apps" in the namespace "shop"',
     ],
   ])('returns the API server’s denial message for %s', (_, request, message) => {
-    const step = authorizationStep(request, createClusterState())
+    const step = getAuthorizationStep(request, createClusterState())
     expect(step).toMatchObject({ outcome: 'denied', certainty: 'predicted', kind: 'RBAC' })
     expect(step.status).toEqual({ code: 403, reason: 'Forbidden', message })
   })
 
   it('prefers an access review over RBAC and reports the source', () => {
-    expect(authorizationStep(deployment(), clusterWithReview('allow', 'RBAC: allowed by …'))).toMatchObject({
+    expect(
+      getAuthorizationStep(deployment(), clusterWithReview('allow', 'RBAC: allowed by …')),
+    ).toMatchObject({
       kind: 'SubjectAccessReview',
       outcome: 'passed',
       certainty: 'observed',
@@ -105,7 +107,7 @@ describe('authorize', () => {
 
   it('describes what the user can or cannot do', () => {
     const action = 'create deployments.apps in namespace shop'
-    const reasonFor = (cluster: ClusterState) => authorizationStep(deployment(), cluster).reason
+    const reasonFor = (cluster: ClusterState) => getAuthorizationStep(deployment(), cluster).reason
     expect(reasonFor(clusterWithReview('allow', ''))).toContain(
       ` can ${action}. Allowed by an access review.`,
     )
@@ -116,10 +118,10 @@ describe('authorize', () => {
 
   it('is unknown for an unidentified user without an access review', () => {
     const request = deployment({ user: { username: '', groups: ['system:authenticated'] } })
-    const step = authorizationStep(request, createClusterState())
+    const step = getAuthorizationStep(request, createClusterState())
     expect(step).toMatchObject({ outcome: 'unknown', certainty: 'unknown', access: { user: 'current user' } })
     expect(step.reason).toMatch(/did not identify the user/)
-    expect(authorizationStep(request, clusterWithReview('allow', ''))).toMatchObject({ outcome: 'passed' })
+    expect(getAuthorizationStep(request, clusterWithReview('allow', ''))).toMatchObject({ outcome: 'passed' })
   })
 
   it('is unknown if roles are unreadable', () => {
@@ -132,7 +134,7 @@ describe('authorize', () => {
 
   it('does not deny a kubelet based on RBAC alone', () => {
     const kubelet = { username: 'system:node:n1', groups: ['system:nodes'] }
-    expect(authorizationStep(deployment({ user: kubelet }), createClusterState()).outcome).toBe('unknown')
+    expect(getAuthorizationStep(deployment({ user: kubelet }), createClusterState()).outcome).toBe('unknown')
   })
 
   it('denies an apply if the user can patch but not create', () => {

@@ -15,7 +15,7 @@ import { forbidden } from './statuses.ts'
  * The first minor version that also requires `create` for streams opened with GET. Upstream: the
  * AuthorizePodWebsocketUpgradeCreatePermission feature gate, enabled by default from this version.
  */
-const streamCreateMinor = 35
+const streamsRequireCreateSince = 35
 const streamSubresources = new Set(['attach', 'exec', 'portforward'])
 
 function isStream({ operation, resource, subresource }: TraceRequest): boolean {
@@ -41,7 +41,7 @@ function describeStreamAssumption(request: TraceRequest, cluster: ClusterState):
   if (otherVerb === 'get')
     return `The trace assumes that the client connects with HTTP POST, like kubectl before 1.31. Clients that connect with HTTP GET need the "get" permission. ${permissionNote}`
   const verbs =
-    cluster.minor >= streamCreateMinor
+    cluster.minor >= streamsRequireCreateSince
       ? 'both the "get" and "create" permissions (Kubernetes 1.35 and later)'
       : 'the "get" permission'
   return `The trace assumes that the client connects with HTTP GET, like kubectl 1.31 and later. HTTP GET requires ${verbs}. HTTP POST, which kubectl uses when GET fails, requires only the "create" permission. ${permissionNote}`
@@ -50,11 +50,11 @@ function describeStreamAssumption(request: TraceRequest, cluster: ClusterState):
 /** Returns the authorization checks that the API server runs for a request, in order. */
 export function getAuthorizationChecks(
   request: TraceRequest,
-  minor: number = streamCreateMinor,
+  minor: number = streamsRequireCreateSince,
 ): readonly AuthorizationQuery[] {
   const checks = [toAttributes(request, request.verb, nameInUrl(request))]
   const isCreatedByWrite = request.operation === 'CREATE' && request.verb !== 'create'
-  const isStreamByGet = isStream(request) && request.verb === 'get' && minor >= streamCreateMinor
+  const isStreamByGet = isStream(request) && request.verb === 'get' && minor >= streamsRequireCreateSince
   return isCreatedByWrite || isStreamByGet
     ? [...checks, toAttributes(request, 'create', request.name)]
     : checks
@@ -109,7 +109,7 @@ export function authorize(request: TraceRequest, cluster: ClusterState): PluginR
 }
 
 /** Returns the deciding step from `authorize`. */
-export function authorizationStep(request: TraceRequest, cluster: ClusterState): TraceStep {
+export function getAuthorizationStep(request: TraceRequest, cluster: ClusterState): TraceStep {
   const { steps } = authorize(request, cluster)
   const decisive = steps.find(step => step.outcome !== 'passed') ?? steps[0]
   if (decisive === undefined) throw new Error('A request needs at least one authorization check.')
@@ -162,9 +162,13 @@ function toStep(attributes: AuthorizationQuery, decision: AccessDecision): Trace
       reason: `Cannot determine whether ${user} can ${action}. ${decision.unknownReason}`,
     }
   if (result.decision === 'allow')
-    return { ...base, outcome: 'passed', reason: `${user} can ${action}. ${allowedReason(result, isLocal)}` }
+    return {
+      ...base,
+      outcome: 'passed',
+      reason: `${user} can ${action}. ${describeAllowed(result, isLocal)}`,
+    }
   const reason = isLocal ? 'No role bound to the user allows this action.' : 'Denied by an access review.'
-  const status = forbiddenAccess(attributes, result)
+  const status = createForbiddenStatus(attributes, result)
   return { ...base, outcome: 'denied', reason: `${user} cannot ${action}. ${reason}`, status }
 }
 
@@ -175,7 +179,7 @@ function formatUser({ subject }: AuthorizationQuery): string {
 const certaintyOf = (result: AuthorizationResult | undefined, isLocal: boolean): Certainty =>
   result === undefined ? 'unknown' : isLocal ? 'predicted' : 'observed'
 
-function allowedReason(result: AuthorizationResult, isLocal: boolean): string {
+function describeAllowed(result: AuthorizationResult, isLocal: boolean): string {
   if (result.reason !== '') return result.reason
   return isLocal ? 'Members of system:masters have full access.' : 'Allowed by an access review.'
 }
@@ -193,7 +197,7 @@ function formatTarget(attributes: AuthorizationQuery): string {
  * Builds the API server's 403 response. Upstream: apiserver,
  * pkg/endpoints/handlers/responsewriters/errors.go.
  */
-function forbiddenAccess(attributes: AuthorizationQuery, result: AuthorizationResult): TraceStatus {
+function createForbiddenStatus(attributes: AuthorizationQuery, result: AuthorizationResult): TraceStatus {
   const user = JSON.stringify(attributes.subject.username)
   const reasonSuffix = result.reason === '' ? '' : `: ${result.reason}`
   if (attributes.kind === 'path') {

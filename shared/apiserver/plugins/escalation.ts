@@ -8,7 +8,7 @@ import {
   resolveUserRules,
   type UserRules,
 } from '#shared/rbac/userRules.ts'
-import { type PluginResult, type PluginRun, writePlugin } from './admissionPlugin.ts'
+import { defineWritePlugin, type PluginResult, type PluginRun } from './admissionPlugin.ts'
 import { formatGroupResource } from './statuses.ts'
 
 const group = 'rbac.authorization.k8s.io'
@@ -21,14 +21,14 @@ const fullAccessRules: readonly RoleRule[] = readRoleRules([
  * Prevents users from granting permissions they do not have, unless they can `escalate` or `bind` the role.
  * The RBAC storage layer runs this check before validation. Source: kubernetes, pkg/registry/rbac.
  */
-export const escalation = writePlugin('RBAC', run => {
+export const escalation = defineWritePlugin('RBAC', run => {
   const { operation, resource, subresource, user, oldObject, isObjectKnown } = run.request
   const isRole = resource.resource === 'roles' || resource.resource === 'clusterroles'
   const isBinding = resource.resource === 'rolebindings' || resource.resource === 'clusterrolebindings'
   if (resource.group !== group || subresource !== '' || !(isRole || isBinding)) return run.result
   if (user.groups.includes('system:masters')) return run.result
   if (operation === 'UPDATE' && isOnlyMutatingGcFields(run.object, objectOf(oldObject))) return run.result
-  if (!isObjectKnown) return run.dependsOn('the permissions that the role or binding grants')
+  if (!isObjectKnown) return run.requireObject('the permissions that the role or binding grants')
   return isRole ? checkRole(run) : checkBinding(run)
 })
 

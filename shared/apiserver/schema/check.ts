@@ -75,16 +75,16 @@ class SchemaValidator {
     const value = this.#value
     if (this.#depth > maxJsonDepth) return result
     if (value === null || value === undefined) {
-      this.#record(this.#nullFailure(), 1)
-      this.#record(this.#enumFailure(), 0)
+      this.#record(this.#checkNull(), 1)
+      this.#record(this.#checkEnum(), 0)
       return result
     }
     // Each applicable validator adds to the match count, whether or not it passes.
-    if (this.#types.length > 0 || this.#format !== '') this.#record(this.#typeFailure(), 2, 1)
+    if (this.#types.length > 0 || this.#format !== '') this.#record(this.#checkType(), 2, 1)
     result.merge(checkCombinations(this.#schema, this.#path, branch => this.#checkBranch(branch)))
     result.matchCount += 1
     if (typeof value === 'string') {
-      this.#record(this.#stringFailure(value), 1, 1)
+      this.#record(this.#checkString(value), 1, 1)
       if (this.#format !== '' && matchesFormat(this.#format, value) !== null)
         this.#record(
           matchesFormat(this.#format, value) === false ? typeFailure(this.#path, this.#format, value) : null,
@@ -98,7 +98,7 @@ class SchemaValidator {
       result.matchCount += 1
     }
     if (Array.isArray(value)) this.#checkList(value)
-    this.#record(this.#enumFailure(), 1, 1)
+    this.#record(this.#checkEnum(), 1, 1)
     if (isMapping(value)) this.#checkObject(value)
     result.matchCount += 1
     return result
@@ -114,29 +114,29 @@ class SchemaValidator {
     return checkSchema(schema, this.#value, this.#path, this.#options, null, this.#depth + 1)
   }
 
-  #nullFailure(): Failure | null {
+  #checkNull(): Failure | null {
     if (this.#types.length === 0 || ownValue(this.#schema, 'nullable') === true) return null
     return typeFailure(this.#path, this.#types.join(','), 'null')
   }
 
-  #typeFailure(): Failure | null {
+  #checkType(): Failure | null {
     const value = this.#value
     const [type, format] = typeOf(value)
-    const has = (name: string): boolean => this.#types.includes(name)
+    const allowsType = (name: string): boolean => this.#types.includes(name)
     const isNumber = typeof value === 'number' || typeof value === 'bigint'
     const matchesType =
-      has(type) ||
-      (isNumber && type === 'number' && isNearInteger(Number(value)) && has('integer')) ||
-      (type === 'integer' && has('number'))
+      allowsType(type) ||
+      (isNumber && type === 'number' && isNearInteger(Number(value)) && allowsType('integer')) ||
+      (type === 'integer' && allowsType('number'))
     const isStringOrList = typeof value === 'string' || Array.isArray(value)
     if (!isStringOrList && this.#format !== '' && !matchesType && format !== this.#format)
       return typeFailure(this.#path, this.#format, format)
     // kube-openapi accepts a list for a string with a format, because it treats both as bytes.
-    if (!has('number') && !has('integer') && this.#format !== '' && isStringOrList) return null
+    if (!allowsType('number') && !allowsType('integer') && this.#format !== '' && isStringOrList) return null
     return matchesType ? null : typeFailure(this.#path, this.#types.join(','), type)
   }
 
-  #stringFailure(text: string): Failure | null {
+  #checkString(text: string): Failure | null {
     const length = [...text].length
     const [maxLength, minLength] = [this.#getNumber('maxLength'), this.#getNumber('minLength')]
     const pattern = ownValue(this.#schema, 'pattern')
@@ -152,7 +152,7 @@ class SchemaValidator {
       : invalidFailure(this.#path, text, `should match '${pattern}'`)
   }
 
-  #enumFailure(): Failure | null {
+  #checkEnum(): Failure | null {
     const values = ownValue(this.#schema, 'enum')
     if (!Array.isArray(values) || values.length === 0) return null
     return values.some(option => isEnumValue(this.#value, option))

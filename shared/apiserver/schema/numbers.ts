@@ -15,7 +15,7 @@ export function checkNumber(
   const type = soleType === 'integer' || soleType === 'number' ? soleType : ''
   const format = type === '' ? '' : schemaFormat
   const range = { type, format, path }
-  const valueFailure = rangeFailure(value, 'Checked', range)
+  const valueFailure = checkRange(value, 'Checked', range)
   if (valueFailure !== null) result.add(valueFailure)
   const checkBound = (
     name: string,
@@ -24,14 +24,14 @@ export function checkNumber(
   ): void => {
     const limit = ownValue(schema, name)
     if (typeof limit !== 'number') return
-    const limitFailure = rangeFailure(limit, prefix, range)
+    const limitFailure = checkRange(limit, prefix, range)
     if (limitFailure !== null) result.add(limitFailure)
     const isInteger = limitFailure === null && isWholeNumber(value)
     const failure = compare(isInteger ? Math.trunc(limit) : limit, isInteger)
     if (failure !== null) result.add(failure)
   }
   checkBound('multipleOf', 'MultipleOf', (factor, isInteger) =>
-    multipleFailure(value, factor, isInteger, path),
+    checkMultipleOf(value, factor, isInteger, path),
   )
   checkBound('minimum', 'Minimum boundary', minimum => {
     const isExclusive = ownValue(schema, 'exclusiveMinimum') === true
@@ -51,7 +51,7 @@ export function checkNumber(
 
 const isWholeNumber = (value: number | bigint): boolean => typeof value === 'bigint' || isInt64(value)
 
-function multipleFailure(
+function checkMultipleOf(
   value: number | bigint,
   factor: number,
   isInteger: boolean,
@@ -71,13 +71,17 @@ function multipleFailure(
   return isMultiple ? null : invalidFailure(path, value, `should be a multiple of ${formatGoNumber(factor)}`)
 }
 
-interface Range {
+interface RangeContext {
   readonly type: string
   readonly format: string
   readonly path: string
 }
 
-function rangeFailure(value: number | bigint, prefix: string, { type, format, path }: Range): Failure | null {
+function checkRange(
+  value: number | bigint,
+  prefix: string,
+  { type, format, path }: RangeContext,
+): Failure | null {
   if (type !== 'integer') {
     const isValid = format !== 'float' || Number.isFinite(Math.fround(Number(value)))
     return isValid

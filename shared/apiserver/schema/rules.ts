@@ -64,18 +64,18 @@ class RuleEvaluator {
     if (Array.isArray(value)) this.#visitList(tree, node, value)
     else if (isMapping(value)) {
       const old = isMapping(node.old) && isCorrelatable(tree.schema) ? node.old : {}
-      const childNode = (name: string, fieldPath: string): Node => ({
+      const createChildNode = (name: string, fieldPath: string): Node => ({
         value: ownValue(value, name),
         old: ownValue(old, name),
         path: fieldPath,
-        ratchet: childRatchet(ratchet, name),
+        ratchet: getChildRatchet(ratchet, name),
         depth: depth + 1,
       })
       for (const name of Object.keys(value)) {
         if (this.#budget < 0) return
-        if (tree.additional !== null) this.visit(tree.additional, childNode(name, `${path}[${name}]`))
+        if (tree.additional !== null) this.visit(tree.additional, createChildNode(name, `${path}[${name}]`))
         const property = tree.property(name)
-        if (property !== null) this.visit(property, childNode(name, childPath(path, name)))
+        if (property !== null) this.visit(property, createChildNode(name, childPath(path, name)))
       }
     }
   }
@@ -131,7 +131,7 @@ class RuleEvaluator {
   }
 
   #reportError(message: string, declared: ValidationRule, type: string, node: Node): void {
-    const name = ruleName(declared)
+    const name = getRuleName(declared)
     if (message.startsWith('no such overload'))
       this.errors.push(
         invalid(
@@ -172,7 +172,7 @@ class RuleEvaluator {
       messageResult.type === 'message'
         ? messageResult.message
         : staticMessage === ''
-          ? `failed rule: ${ruleName(declared)}`
+          ? `failed rule: ${getRuleName(declared)}`
           : staticMessage
     const displayValue = type === 'object' || type === 'array' ? omitted : node.value
     const value = tree.minor >= scalarValuesMinor ? displayValue : type
@@ -222,7 +222,7 @@ const isNil = (value: unknown): boolean => value === null || value === undefined
 const isCorrelatable = ({ mapType }: Structural): boolean =>
   mapType === '' || mapType === 'granular' || mapType === 'atomic'
 
-function childRatchet(ratchet: Ratchet, name: string): Ratchet {
+function getChildRatchet(ratchet: Ratchet, name: string): Ratchet {
   const { current, parent } = ratchet
   if (current === null) return ratchet
   // The root `kind` and `apiVersion` are never ratcheted.
@@ -230,7 +230,7 @@ function childRatchet(ratchet: Ratchet, name: string): Ratchet {
   return { current: current.key(name), parent: current }
 }
 
-const ruleName = ({ message, rule }: ValidationRule): string => (message === '' ? rule : message).trim()
+const getRuleName = ({ message, rule }: ValidationRule): string => (message === '' ? rule : message).trim()
 
 function createRuleError(reason: string, path: string, value: unknown, detail: string): FieldProblem {
   switch (reason) {

@@ -44,7 +44,7 @@ export const configMap: Rule = [
 ]
 
 /** Unlike the API server, omits the JSON parser's message, because it can leak Secret data. */
-function dockerConfig(entry: Field): Result {
+function validateDockerConfig(entry: Field): Result {
   if (!entry.isSet) return entry.required()
   try {
     const parsed: unknown = JSON.parse(atob(entry.text))
@@ -66,9 +66,9 @@ function checkRequiredKeys(secret: Field): Result {
         secret.get('metadata.annotations').key('kubernetes.io/service-account.name'),
       )
     case 'kubernetes.io/dockercfg':
-      return dockerConfig(data.key('.dockercfg'))
+      return validateDockerConfig(data.key('.dockercfg'))
     case 'kubernetes.io/dockerconfigjson':
-      return dockerConfig(data.key('.dockerconfigjson'))
+      return validateDockerConfig(data.key('.dockerconfigjson'))
     case 'kubernetes.io/basic-auth':
       return (
         !data.keys.some(key => key === 'username' || key === 'password') &&

@@ -44,7 +44,7 @@ const envName = matching(
 
 const multipleFieldsMessage = 'may not have more than one field specified at a time'
 
-function valueSource(source: Field): Result {
+function validateValueFrom(source: Field): Result {
   if (source.isEmpty)
     return source.invalid(
       'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`',
@@ -66,7 +66,7 @@ const env = each({
         key: required(configKey),
       }),
     },
-    valueSource,
+    validateValueFrom,
   ],
 })
 
@@ -101,7 +101,7 @@ function hasVolume(podSpec: Field, name: string): boolean {
   return names.has(name)
 }
 
-function volumeMount(mount: Field): Result {
+function validateVolumeMount(mount: Field): Result {
   const container = mount.parent.parent
   const name = mount.get('name')
   const expression = mount.get('subPathExpr')
@@ -123,7 +123,7 @@ function volumeMount(mount: Field): Result {
   ]
 }
 
-const actions: Readonly<Record<string, Rule>> = {
+const handlerRules: Readonly<Record<string, Rule>> = {
   exec: { command: required() },
   httpGet: {
     port: portNumberOrName,
@@ -143,8 +143,8 @@ const actions: Readonly<Record<string, Rule>> = {
   sleep: [],
 }
 
-const handler: Check = field => {
-  const specified = Object.entries(actions).filter(([name]) => field.has(name))
+const validateHandler: Check = field => {
+  const specified = Object.entries(handlerRules).filter(([name]) => field.has(name))
   if (specified.length === 0) return field.required('must specify a handler type')
   return specified.map(([name, rule], index) =>
     index === 0
@@ -154,7 +154,7 @@ const handler: Check = field => {
 }
 
 const probe: Rule = [
-  handler,
+  validateHandler,
   fields('initialDelaySeconds timeoutSeconds periodSeconds successThreshold failureThreshold', nonNegative),
   { terminationGracePeriodSeconds: atLeast(1, 'must be greater than 0') },
 ]
@@ -162,7 +162,7 @@ const probe: Rule = [
 const singleSuccessProbe: Rule = [probe, { successThreshold: invalidIf(count => !count.is(1), 'must be 1') }]
 
 const probesAndHooks: Rule = {
-  lifecycle: fields('postStart preStop', handler),
+  lifecycle: fields('postStart preStop', validateHandler),
   livenessProbe: singleSuccessProbe,
   readinessProbe: [
     probe,
@@ -191,7 +191,7 @@ export const commonContainer: Rule = {
   env,
   envFrom,
   volumeMounts: [
-    each(volumeMount),
+    each(validateVolumeMount),
     mounts =>
       findDuplicates(mounts.items.map(mount => mount.get('mountPath'))).map(path =>
         path.invalid('must be unique'),

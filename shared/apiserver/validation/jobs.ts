@@ -29,7 +29,7 @@ const isIndexed = (spec: Field): boolean => spec.get('completionMode').is('Index
 const oneOfRequired = (...values: readonly string[]): Check =>
   required(oneOf(...values), `valid values: [${values.map(value => `"${value}"`).join(' ')}]`)
 
-function exitCodes(requirement: Field): Result {
+function validateExitCodes(requirement: Field): Result {
   const [name, values] = [requirement.get('containerName'), requirement.get('values')]
   const pod = requirement.parent.parent.parent.parent.get('template.spec')
   const containers = [...pod.get('containers').items, ...pod.get('initContainers').items]
@@ -50,7 +50,7 @@ function exitCodes(requirement: Field): Result {
 const failureRule: Rule = [
   {
     action: oneOfRequired('Count', 'FailIndex', 'FailJob', 'Ignore'),
-    onExitCodes: [{ operator: oneOfRequired('In', 'NotIn') }, exitCodes],
+    onExitCodes: [{ operator: oneOfRequired('In', 'NotIn') }, validateExitCodes],
     onPodConditions: each({ type: qualifiedName, status: oneOfRequired('False', 'True', 'Unknown') }),
   },
   rule =>
@@ -63,7 +63,7 @@ const failureRule: Rule = [
     ),
 ]
 
-function restartPolicy(spec: Field): Result {
+function validateRestartPolicy(spec: Field): Result {
   const policy = spec.get('template.spec.restartPolicy')
   if (policy.is('Always', undefined)) return policy.required('valid values: "OnFailure", "Never"')
   if (policy.is('OnFailure') && spec.has('podFailurePolicy'))
@@ -106,11 +106,11 @@ const jobSpec: Rule = [
     ),
     template: podTemplate,
   },
-  restartPolicy,
+  validateRestartPolicy,
 ]
 
 /** Without `manualSelector`, the API server generates the selector and copies the Job's name to a label. */
-function generatedSelector(spec: Field): Result {
+function validateGeneratedSelector(spec: Field): Result {
   const selector = spec.get('selector')
   const isGenerated = (key: string): boolean =>
     /^(batch\.kubernetes\.io\/)?(controller-uid|job-name)$/.test(key)
@@ -152,7 +152,7 @@ export const job: Rule = {
     when(
       spec => spec.get('manualSelector').is(true) || spec.get('selector').old !== undefined,
       [{ selector: required(labelSelector) }, selectsTemplate],
-      onCreate(generatedSelector),
+      onCreate(validateGeneratedSelector),
     ),
     onUpdate(jobUpdate),
   ],

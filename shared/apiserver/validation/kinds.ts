@@ -7,7 +7,7 @@ import { Field } from './field.ts'
 import { dnsLabel } from './formats.ts'
 import { cronJob, job } from './jobs.ts'
 import { ingress, networkPolicy } from './networking.ts'
-import { pod, podContent, podTemplate } from './pods.ts'
+import { commonPodRules, pod, podTemplate } from './pods.ts'
 import { limitRange, resourceQuota } from './quotas.ts'
 import { clusterRole, clusterRoleBinding, role, roleBinding } from './rbac.ts'
 import { nonNegative, type Rule, validate } from './rules.ts'
@@ -85,7 +85,7 @@ export function validateKind(request: ValidationRequest): Validation {
     return { isModeled: true, ...runRule(rule, request) }
   const writableFields = rule === pod ? ownValue(podSubresources, subresource) : undefined
   const problems = writableFields
-    ? runRule(podContent, request).problems.filter(({ field }) => writableFields.test(field))
+    ? runRule(commonPodRules, request).problems.filter(({ field }) => writableFields.test(field))
     : []
   return { isModeled: false, problems, assumptions: [] }
 }

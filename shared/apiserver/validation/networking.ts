@@ -36,7 +36,7 @@ const host = when(
   dnsSubdomain,
 )
 
-function backend(field: Field): Result {
+function validateBackend(field: Field): Result {
   if (field.has('resource'))
     return field.has('service')
       ? field.invalid('cannot set both resource and service backends', '')
@@ -61,7 +61,7 @@ const literalPath = format(path => [
   ...['/..', '/.'].map(end => path.endsWith(end) && `cannot end with '${end}'`),
 ])
 
-function ingressPath(field: Field): Result {
+function validateIngressPath(field: Field): Result {
   const [type, path] = [field.get('pathType'), field.get('path')]
   if (!type.isSet) return type.required('pathType must be specified')
   return [
@@ -71,11 +71,11 @@ function ingressPath(field: Field): Result {
       !path.text.startsWith('/') &&
       path.invalid('must be an absolute path'),
     validate(oneOf('Exact', 'ImplementationSpecific', 'Prefix'), type),
-    backend(field.get('backend')),
+    validateBackend(field.get('backend')),
   ]
 }
 
-function classAnnotation(className: Field): Result {
+function validateClassAnnotation(className: Field): Result {
   const annotation = className.root.get('metadata.annotations').key('kubernetes.io/ingress.class')
   return (
     annotation.isSet &&
@@ -93,21 +93,21 @@ export const ingress: Rule = {
       !spec.has('defaultBackend') &&
       spec.invalid('either `defaultBackend` or `rules` must be specified', null),
     {
-      defaultBackend: backend,
+      defaultBackend: validateBackend,
       rules: each({
         host: [
           invalidIf(({ text }) => isIpAddress(text, true), 'must be a DNS name, not an IP address'),
           host,
         ],
-        http: { paths: required(each(ingressPath)) },
+        http: { paths: required(each(validateIngressPath)) },
       }),
       tls: each({ hosts: each(host), secretName: dnsSubdomain }),
-      ingressClassName: [dnsSubdomain, onCreate(classAnnotation)],
+      ingressClassName: [dnsSubdomain, onCreate(validateClassAnnotation)],
     },
   ],
 }
 
-function endPort(end: Field): Result {
+function validateEndPort(end: Field): Result {
   const port = end.parent.get('port')
   if (!port.isSet) return end.invalid('may not be specified when `port` is not specified')
   if (isString(port)) return end.invalid('may not be specified when `port` is non-numeric')
@@ -138,7 +138,11 @@ const peers = each([
     peer.forbidden('may not specify both ipBlock and another peer'),
 ])
 
-const ports = each({ protocol: oneOf('TCP', 'UDP', 'SCTP'), port: portNumberOrName, endPort })
+const ports = each({
+  protocol: oneOf('TCP', 'UDP', 'SCTP'),
+  port: portNumberOrName,
+  endPort: validateEndPort,
+})
 
 export const networkPolicy: Rule = {
   spec: {

@@ -38,7 +38,7 @@ const uniqueContainerNames: Check = spec =>
     containersOf(spec, [...containerLists, 'ephemeralContainers']).map(item => item.get('name')),
   ).map(name => name.duplicate())
 
-function hostPorts(spec: Field): Result {
+function validateHostPorts(spec: Field): Result {
   const ports = spec
     .get('containers')
     .items.flatMap(item => item.get('ports').items)
@@ -89,7 +89,7 @@ const podSpec: Rule = [
     ephemeralContainers: each(commonContainer),
   },
   uniqueContainerNames,
-  hostPorts,
+  validateHostPorts,
   {
     restartPolicy: oneOf('Always', 'OnFailure', 'Never'),
     dnsPolicy: oneOf('ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'),
@@ -140,7 +140,7 @@ export const podTemplate: Rule = [
 const tolerationKey = (toleration: unknown): string =>
   goJson({ ...fieldsOf(toleration), tolerationSeconds: null })
 
-function deadlineUpdate(deadline: Field): Result {
+function validateDeadlineUpdate(deadline: Field): Result {
   if (deadline.old === undefined) return false
   if (!deadline.isSet) return deadline.invalid('must not update from a positive integer to nil value')
   return (
@@ -148,7 +148,7 @@ function deadlineUpdate(deadline: Field): Result {
   )
 }
 
-function podUpdate(spec: Field): Result {
+function validatePodUpdate(spec: Field): Result {
   const lists = containerLists.map(name => spec.get(name))
   const resized = lists.find(list => list.items.length !== listOf(list.old).length)
   if (resized !== undefined) return resized.forbidden('pod updates may not add or remove containers')
@@ -164,7 +164,7 @@ function podUpdate(spec: Field): Result {
     ...(oldSchedulingGates.size > 0 ? ['nodeSelector', 'affinity'] : []),
   ]
   return [
-    deadlineUpdate(spec.get('activeDeadlineSeconds')),
+    validateDeadlineUpdate(spec.get('activeDeadlineSeconds')),
     listOf(tolerationsField.old).some(toleration => !tolerationKeys.has(tolerationKey(toleration))) &&
       tolerationsField.forbidden('existing toleration can not be modified except its tolerationSeconds'),
     schedulingGates.items
@@ -186,8 +186,8 @@ const trimmedImage = invalidIf(
 )
 
 /** The rules that also apply to the `ephemeralcontainers` and `resize` subresources. */
-export const podContent: Rule = {
+export const commonPodRules: Rule = {
   spec: [podSpec, fields('containers initContainers', each({ image: trimmedImage }))],
 }
 
-export const pod: Rule = [podContent, { spec: onUpdate(podUpdate) }]
+export const pod: Rule = [commonPodRules, { spec: onUpdate(validatePodUpdate) }]

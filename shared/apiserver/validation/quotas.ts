@@ -43,7 +43,7 @@ function scopeApplies(scope: string, resource: string): boolean {
   return resource === 'pods' || (scope !== 'BestEffort' && computeResources.test(resource))
 }
 
-function scopeProblems(list: Field, names: readonly string[]): Result {
+function validateScopes(list: Field, names: readonly string[]): Result {
   const scopes = new Set(names)
   const resources = list.root.get('spec.hard').keys
   return [
@@ -55,7 +55,7 @@ function scopeProblems(list: Field, names: readonly string[]): Result {
 }
 
 /** The API server reports these problems without the index of the expression. */
-function scopeExpression(expression: Field): Result {
+function validateScopeExpression(expression: Field): Result {
   const { path } = expression.parent
   const field = (name: string): Field => expression.withPath(path).get(name)
   const [scope, operator, values] = [field('scopeName'), field('operator'), field('values')]
@@ -90,7 +90,7 @@ export const resourceQuota: Rule = {
     ]),
     scopes: [
       invalidIf(list => list.items.some(scope => !scope.is(...knownScopes)), 'unsupported scope'),
-      list => scopeProblems(list, stringsOf(list.value)),
+      list => validateScopes(list, stringsOf(list.value)),
       withDefault(
         [],
         onUpdate(
@@ -99,9 +99,9 @@ export const resourceQuota: Rule = {
       ),
     ],
     'scopeSelector.matchExpressions': [
-      each(scopeExpression),
+      each(validateScopeExpression),
       list =>
-        scopeProblems(
+        validateScopes(
           list,
           list.items.map(item => item.get('scopeName').text),
         ),
@@ -142,7 +142,7 @@ const limitOrder = [
 
 const limitFields = 'max min default defaultRequest maxLimitRequestRatio'
 
-function limitValues(limit: Field, name: string): Result {
+function validateLimitValues(limit: Field, name: string): Result {
   const entry = (field: string): Field => limit.get(field).key(name)
   const [ratio, request, defaultLimit] = [
     entry('maxLimitRequestRatio'),
@@ -154,11 +154,11 @@ function limitValues(limit: Field, name: string): Result {
   const maxMinRatio = asNumber(entry('max')) / asNumber(entry('min'))
   return [
     limitOrder.map(
-      ([low, high, reported, shown, text]) =>
+      ([low, high, errorField, valueField, text]) =>
         compareQuantities(entry(low).value, entry(high).value) > 0 &&
-        entry(reported).invalid(
+        entry(errorField).invalid(
           text.replace('%s', entry(low).text).replace('%s', entry(high).text),
-          entry(shown).value,
+          entry(valueField).value,
         ),
     ),
     asNumber(ratio) < 1 && ratio.invalid(`ratio ${ratio.text} is less than 1`),
@@ -173,7 +173,7 @@ function limitValues(limit: Field, name: string): Result {
   ]
 }
 
-function limitRangeItem(limit: Field): Result {
+function validateLimitRangeItem(limit: Field): Result {
   const type = limit.get('type')
   const names = new Set(limitFields.split(' ').flatMap(field => limit.get(field).keys))
   const nameRule = type.is('Pod', 'Container') ? containerResourceName : resourceName
@@ -190,7 +190,7 @@ function limitRangeItem(limit: Field): Result {
       limit
         .get('limits')
         .required('either minimum or maximum storage value is required, but neither was provided'),
-    [...names].map(name => limitValues(limit, name)),
+    [...names].map(name => validateLimitValues(limit, name)),
   ]
 }
 
@@ -204,5 +204,5 @@ const limitType = when(
 )
 
 export const limitRange: Rule = {
-  'spec.limits': [each([{ type: limitType }, limitRangeItem]), unique('type')],
+  'spec.limits': [each([{ type: limitType }, validateLimitRangeItem]), unique('type')],
 }

@@ -27,7 +27,7 @@ import {
 
 const reference = fields('kind name', required(pathSegment))
 
-function targetApiVersion(target: Field): Result {
+function validateTargetApiVersion(target: Field): Result {
   const [version, kind] = [target.get('apiVersion'), target.get('kind')]
   if (version.text.split('/').length > 2)
     return version.invalid(`unexpected GroupVersion string: ${version.text}`)
@@ -103,7 +103,7 @@ const metricSources: Readonly<Record<string, Rule>> = {
   },
 }
 
-function metricSpec(spec: Field): Result {
+function validateMetricSpec(spec: Field): Result {
   const type = spec.get('type')
   const specified = Object.keys(metricSources).filter(name => spec.has(name))
   const expected = type.text.charAt(0).toLowerCase() + type.text.slice(1)
@@ -154,8 +154,8 @@ export const horizontalPodAutoscaler: Rule = {
         'must be greater than or equal to `minReplicas`',
       ),
     ],
-    scaleTargetRef: [reference, since(36, targetApiVersion)],
-    metrics: each(metricSpec),
+    scaleTargetRef: [reference, since(36, validateTargetApiVersion)],
+    metrics: each(validateMetricSpec),
     behavior: fields('scaleUp scaleDown', scalingRules),
   },
 }

@@ -18,7 +18,7 @@ import {
   withDefault,
 } from './rules.ts'
 
-function nodeRequirement(requirement: Field): Result {
+function validateNodeRequirement(requirement: Field): Result {
   if (!requirement.get('operator').is('Gt', 'Lt')) return selectorOperator(requirement)
   const values = requirement.get('values')
   return (
@@ -28,7 +28,7 @@ function nodeRequirement(requirement: Field): Result {
 }
 
 const nodeTerm = (values: Rule): Rule => ({
-  matchExpressions: each([nodeRequirement, { key: qualifiedName, values }]),
+  matchExpressions: each([validateNodeRequirement, { key: qualifiedName, values }]),
 })
 
 const weight = between(1, 100, 'must be in the range 1-100')
@@ -55,7 +55,7 @@ export const affinity: Rule = {
   }),
 }
 
-function toleration(field: Field): Result {
+function validateToleration(field: Field): Result {
   const [operator, effect, value] = [field.get('operator'), field.get('effect'), field.get('value').text]
   const errors = operator.is('Equal', undefined) ? labelValueErrors(value) : []
   return [
@@ -79,7 +79,7 @@ function toleration(field: Field): Result {
   ]
 }
 
-export const tolerations: Check = each(toleration)
+export const tolerations: Check = each(validateToleration)
 
 const positive = atLeast(1, 'must be greater than zero')
 const spreadKey = (item: Field): string =>

@@ -42,7 +42,7 @@ const isType =
 /** When the type changes, the API server clears the unchanged fields that the new type does not use. */
 const ifNew = (rule: Rule): Check => when(field => !isSame(field.value, field.old), rule)
 
-const oldNodePorts = (field: Field): readonly unknown[] =>
+const getOldNodePorts = (field: Field): readonly unknown[] =>
   listOf(field.root.get('spec.ports').old).map(port => fieldsOf(port).nodePort)
 
 /** The API server checks the range when it allocates the port, which it does not do in a dry run. */
@@ -58,7 +58,7 @@ const nodePort = when(
   // An object with a UID was exported from a cluster, so assume that its node ports are valid.
   field =>
     field.context.isUpdate
-      ? !oldNodePorts(field).includes(field.value)
+      ? !getOldNodePorts(field).includes(field.value)
       : !field.root.get('metadata').has('uid'),
   [
     when(isType('NodePort', 'LoadBalancer'), nodePortRange),
@@ -66,7 +66,7 @@ const nodePort = when(
   ],
 )
 
-function duplicatePorts(list: Field): Result {
+function validateUniquePorts(list: Field): Result {
   const duplicatesBy = (name: string): readonly Field[] =>
     findDuplicates(list.items, port =>
       port.has(name) ? `${port.get('protocol').text}/${port.get(name).value}` : '',
@@ -88,11 +88,11 @@ const ports: Rule = [
     nodePort,
   }),
   unique('name'),
-  duplicatePorts,
+  validateUniquePorts,
 ]
 
 /** The API server copies `clusterIP` (or the stored IP) to `clusterIPs` and reports errors there. */
-function clusterIp(spec: Field): Result {
+function validateClusterIp(spec: Field): Result {
   const [ip, ips, type] = [spec.get('clusterIP'), spec.get('clusterIPs'), spec.get('type')]
   const first = ip.withPath(`${ips.path}[0]`)
   const isChanged = ip.isSet && !ip.is(ip.old)
@@ -125,7 +125,7 @@ const loadBalancerOnly = forbidden("may only be used when `type` is 'LoadBalance
 export const service: Rule = {
   'metadata.name': onCreate(serviceName),
   spec: [
-    clusterIp,
+    validateClusterIp,
     when(
       isType('ExternalName'),
       [

@@ -40,9 +40,9 @@ export const claimSpec: Rule = [
   { storageClassName: optional(dnsSubdomain), volumeMode: oneOf('Block', 'Filesystem') },
 ]
 
-function claimUpdate(claim: Field): Result {
-  const spec = claim.get('spec')
-  const isBound = textAt(claim.old, 'status', 'phase') === 'Bound'
+function validatePvcUpdate(pvc: Field): Result {
+  const spec = pvc.get('spec')
+  const isBound = textAt(pvc.old, 'status', 'phase') === 'Bound'
   const size = spec.get('resources.requests.storage')
   const mutable = [
     // The API server copies each of the two data source fields to the other.
@@ -53,7 +53,7 @@ function claimUpdate(claim: Field): Result {
   const isChanged =
     !isSame(spec.value, spec.old, mutable) ||
     !isSame(spec.get('resources').value, spec.get('resources').old, isBound ? ['requests'] : [])
-  const capacity = at(claim.old, 'status', 'capacity', 'storage') ?? 0
+  const capacity = at(pvc.old, 'status', 'capacity', 'storage') ?? 0
   return [
     isChanged &&
       spec.forbidden(
@@ -66,4 +66,4 @@ function claimUpdate(claim: Field): Result {
   ]
 }
 
-export const persistentVolumeClaim: Rule = [{ spec: claimSpec }, onUpdate(claimUpdate)]
+export const persistentVolumeClaim: Rule = [{ spec: claimSpec }, onUpdate(validatePvcUpdate)]

@@ -61,7 +61,7 @@ const projection: Rule = [
   source => source.keys.length > 1 && source.forbidden('may not specify more than 1 volume type per source'),
 ]
 
-function conflictingPaths(projected: Field): Result {
+function validateProjectedPaths(projected: Field): Result {
   const files = projected
     .get('sources')
     .items.flatMap(source =>
@@ -123,7 +123,7 @@ const sources: Readonly<Record<string, Rule>> = {
   portworxVolume: requireFields('volumeID'),
   azureDisk: requireFields('diskName diskURI'),
   storageos: [],
-  projected: [{ defaultMode: fileMode, sources: each(projection) }, conflictingPaths],
+  projected: [{ defaultMode: fileMode, sources: each(projection) }, validateProjectedPaths],
   scaleIO: requireFields('gateway system'),
   csi: requireFields('driver'),
   ephemeral: {
@@ -132,7 +132,7 @@ const sources: Readonly<Record<string, Rule>> = {
   image: [],
 }
 
-function volumeSource(volume: Field): Result {
+function validateVolumeSource(volume: Field): Result {
   return Object.entries(sources)
     .filter(([name]) => volume.has(name))
     .map(([name, rule], index) =>
@@ -142,4 +142,4 @@ function volumeSource(volume: Field): Result {
     )
 }
 
-export const volume: Rule = [volumeSource, { name: required(dnsLabel) }]
+export const volume: Rule = [validateVolumeSource, { name: required(dnsLabel) }]

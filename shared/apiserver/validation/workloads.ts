@@ -58,10 +58,10 @@ const longRunningPod = (kind: string): Rule => ({
   },
 })
 
-const counts = fields('replicas minReadySeconds', nonNegative)
+const countRules = fields('replicas minReadySeconds', nonNegative)
 
 const replicatedSpec = (kind: string): Rule => [
-  counts,
+  countRules,
   { selector: required(selector(kind)) },
   when(hasValidSelector, [selectsTemplate, { template: podTemplate }, longRunningPod('ReplicaSet')], {
     selector: field => field.invalid('invalid label selector'),
@@ -121,7 +121,7 @@ export const replicaSet: Rule = { spec: [replicatedSpec('deployment'), { selecto
 
 export const replicationController: Rule = {
   spec: [
-    counts,
+    countRules,
     { selector: required() },
     spec => {
       const [selector, labels] = [spec.get('selector'), spec.get('template.metadata.labels')]
@@ -136,7 +136,7 @@ export const replicationController: Rule = {
   ],
 }
 
-function surgeOrUnavailable(update: Field): Result {
+function validateDaemonSetSurge(update: Field): Result {
   const [unavailable, surge] = [update.get('maxUnavailable'), update.get('maxSurge')]
   if (isZero(unavailable)) return isZero(surge) && unavailable.required('cannot be 0 when maxSurge is 0')
   return (
@@ -159,7 +159,7 @@ export const daemonSet: Rule = {
         when(isType('RollingUpdate'), {
           rollingUpdate: [
             fields('maxUnavailable maxSurge', [countOrPercent, max100Percent]),
-            surgeOrUnavailable,
+            validateDaemonSetSurge,
           ],
         }),
       ],
@@ -168,21 +168,23 @@ export const daemonSet: Rule = {
 }
 
 /** Adds a volume for each claim template, and clears the hostname fields that the controller sets. */
-function statefulTemplate(spec: Field): Field {
+function getStatefulSetTemplate(spec: Field): Field {
   const template = spec.get('template')
-  const claims = new Set(spec.get('volumeClaimTemplates').items.map(claim => claim.get('metadata.name').text))
+  const pvcNames = new Set(
+    spec.get('volumeClaimTemplates').items.map(claim => claim.get('metadata.name').text),
+  )
   const volumes = [
-    ...[...claims].map(name => ({ name, persistentVolumeClaim: { claimName: name } })),
+    ...[...pvcNames].map(name => ({ name, persistentVolumeClaim: { claimName: name } })),
     ...template
       .get('spec.volumes')
-      .items.filter(volume => !claims.has(volume.get('name').text))
+      .items.filter(volume => !pvcNames.has(volume.get('name').text))
       .map(volume => volume.value),
   ]
   const podSpec = { ...fieldsOf(template.get('spec').value), volumes, hostname: null, subdomain: null }
   return template.withValue({ ...fieldsOf(template.value), spec: podSpec })
 }
 
-const statefulStrategy: Rule = [
+const statefulSetStrategy: Rule = [
   invalidIf(
     field => !field.get('type').is('RollingUpdate', 'OnDelete'),
     "must be 'RollingUpdate' or 'OnDelete'",
@@ -206,17 +208,17 @@ export const statefulSet: Rule = {
         field => !field.is('OrderedReady', 'Parallel'),
         "must be 'OrderedReady' or 'Parallel'",
       ),
-      updateStrategy: statefulStrategy,
+      updateStrategy: statefulSetStrategy,
       persistentVolumeClaimRetentionPolicy: fields('whenDeleted whenScaled', oneOf('Retain', 'Delete')),
       volumeClaimTemplates: since(36, onCreate(each({ spec: claimSpec }))),
-      ...counts,
+      ...countRules,
       'ordinals.start': nonNegative,
       serviceName: since(36, onCreate(optional(dnsLabel))),
       selector: required(selector('statefulset')),
     },
     when(hasValidSelector, [
       selectsTemplate,
-      spec => validate(since(36, podTemplate, templateMetadata), statefulTemplate(spec)),
+      spec => validate(since(36, podTemplate, templateMetadata), getStatefulSetTemplate(spec)),
     ]),
     longRunningPod('StatefulSet'),
     ifChanged(

@@ -17,13 +17,13 @@ const deprecatedLabels: Readonly<Record<string, string>> = {
   'node-role.kubernetes.io/master': 'use "node-role.kubernetes.io/control-plane" instead',
 }
 
-const messageOf = (label: string): string => stringOf(ownValue(deprecatedLabels, label))
+const getDeprecationMessage = (label: string): string => stringOf(ownValue(deprecatedLabels, label))
 
 /** Warns about deprecated labels in the node selector and node affinity. */
 export function* nodeWarnings(spec: Field): Generator<string> {
   const [selector, affinity] = [spec.get('nodeSelector'), spec.get('affinity.nodeAffinity')]
-  for (const label of selector.keys.filter(messageOf))
-    yield `${selector.key(label).path}: ${messageOf(label)}`
+  for (const label of selector.keys.filter(getDeprecationMessage))
+    yield `${selector.key(label).path}: ${getDeprecationMessage(label)}`
   for (const term of affinity.get('requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms').items)
     yield* termWarnings(term, false)
   for (const term of affinity.get('preferredDuringSchedulingIgnoredDuringExecution').items)
@@ -33,13 +33,13 @@ export function* nodeWarnings(spec: Field): Generator<string> {
 /** @param isPreferred In preferred terms, invalid label values are warnings instead of errors. */
 function* termWarnings(term: Field, isPreferred: boolean): Generator<string> {
   for (const expression of term.get('matchExpressions').items) {
-    yield* topologyWarnings(expression.get('key'))
+    yield* labelKeyWarnings(expression.get('key'))
     for (const { path, text } of isPreferred ? expression.get('values').items : [])
       for (const error of labelValueErrors(text)) yield `${path}: ${text} is invalid, ${error}`
   }
 }
 
 /** Warns if a label key is deprecated. */
-export function* topologyWarnings({ text, path }: Field): Generator<string> {
-  if (messageOf(text) !== '') yield `${path}: ${text} is ${messageOf(text)}`
+export function* labelKeyWarnings({ text, path }: Field): Generator<string> {
+  if (getDeprecationMessage(text) !== '') yield `${path}: ${text} is ${getDeprecationMessage(text)}`
 }

@@ -2,7 +2,7 @@ import type { Field } from '#shared/apiserver/validation/field.ts'
 import { findDuplicates } from '#shared/apiserver/validation/rules.ts'
 import { addressWarnings } from './addresses.ts'
 import { containerWarnings, seccompWarnings } from './containers.ts'
-import { nodeWarnings, topologyWarnings } from './nodeLabels.ts'
+import { labelKeyWarnings, nodeWarnings } from './nodeLabels.ts'
 import { fractionWarnings } from './quantities.ts'
 import { volumeWarnings } from './volumes.ts'
 
@@ -11,7 +11,7 @@ export function* specWarnings(template: Field): Generator<string> {
   const [spec, annotations] = [template.get('spec'), template.get('metadata.annotations')]
   yield* nodeWarnings(spec)
   for (const constraint of spec.get('topologySpreadConstraints').items) {
-    yield* topologyWarnings(constraint.get('topologyKey'))
+    yield* labelKeyWarnings(constraint.get('topologyKey'))
     yield* nullSelectorWarnings(constraint)
   }
   for (const [key, message] of Object.entries(deprecatedAnnotations))

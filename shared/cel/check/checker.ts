@@ -69,19 +69,19 @@ class Checker {
   }
 
   #check(expr: Expr): Type {
-    const type = this.#typeOf(expr)
+    const type = this.#inferType(expr)
     this.#types.set(expr.id, type)
     return type
   }
 
-  #typeOf(expr: Expr): Type {
+  #inferType(expr: Expr): Type {
     switch (expr.kind) {
       case 'literal':
         return types[expr.literal.type]
       case 'ident':
-        return this.#resolveName(expr, expr.name) ?? this.#undeclared(expr.at, expr.name)
+        return this.#resolveName(expr, expr.name) ?? this.#reportUndeclared(expr.at, expr.name)
       case 'select':
-        return this.#select(expr)
+        return this.#checkSelect(expr)
       case 'call':
         return this.#call(expr)
       case 'list':
@@ -91,14 +91,14 @@ class Checker {
       case 'struct':
         return this.#struct(expr)
       case 'comprehension':
-        return this.#comprehension(expr)
+        return this.#checkComprehension(expr)
     }
   }
 
   /** Resolves a variable or type name. Returns null if it is undeclared. */
   #resolveName(expr: Expr, rawName: string): Type | null {
     const name = rawName.startsWith('.') ? rawName.slice(1) : rawName
-    const variable = this.#variable(name)
+    const variable = this.#findVariable(name)
     if (variable !== undefined) {
       this.#references.set(expr.id, { type: 'variable', name })
       return variable
@@ -109,7 +109,7 @@ class Checker {
     return types.type(namedType)
   }
 
-  #variable(name: string): Type | undefined {
+  #findVariable(name: string): Type | undefined {
     for (let scope = this.#scope; scope !== null; scope = scope.parent) {
       const type = scope.variables.get(name)
       if (type !== undefined) return type
@@ -117,23 +117,23 @@ class Checker {
     return this.#declarations.variable(name)
   }
 
-  #select(expr: Expr & { kind: 'select' }): Type {
+  #checkSelect(expr: Expr & { kind: 'select' }): Type {
     const qualified = expr.testOnly ? null : qualifiedName(expr)
     const namedType = qualified === null ? null : this.#resolveName(expr, qualified)
     if (namedType !== null) return namedType
-    const field = this.#field(expr, expr.operand, expr.field, false)
+    const field = this.#checkField(expr, expr.operand, expr.field, false)
     return expr.testOnly ? types.bool : this.#substitutions.apply(field)
   }
 
-  #field(expr: Expr, operand: Expr, field: string, optional: boolean): Type {
+  #checkField(expr: Expr, operand: Expr, field: string, optional: boolean): Type {
     const checked = this.#check(operand)
     const operandType = this.#substitutions.apply(checked)
     const inner = unwrapOptionalType(operandType)
-    const fieldType = this.#fieldOf(expr.at, inner ?? operandType, field)
+    const fieldType = this.#getFieldType(expr.at, inner ?? operandType, field)
     return inner !== null || optional ? types.optional(fieldType) : fieldType
   }
 
-  #fieldOf(at: number, type: Type, field: string): Type {
+  #getFieldType(at: number, type: Type, field: string): Type {
     switch (type.kind) {
       case 'map':
         return type.value
@@ -158,31 +158,32 @@ class Checker {
   }
 
   #call(expr: Expr & { kind: 'call' }): Type {
-    if (expr.name === operators.optSelect) return this.#optionalSelect(expr)
+    if (expr.name === operators.optSelect) return this.#checkOptionalSelect(expr)
     for (const argument of expr.args) this.#check(argument)
     const name = expr.name.startsWith('.') ? expr.name.slice(1) : expr.name
-    if (expr.target === null) return this.#function(expr, name, null)
+    if (expr.target === null) return this.#checkFunction(expr, name, null)
     // `sets.contains(a, b)` is a namespaced function if one exists, otherwise a method call.
     const prefix = qualifiedName(expr.target)
     if (prefix !== null) {
       const qualified = `${prefix.replace(/^\./, '')}.${name}`
-      if (this.#declarations.signatures(qualified) !== undefined) return this.#function(expr, qualified, null)
+      if (this.#declarations.signatures(qualified) !== undefined)
+        return this.#checkFunction(expr, qualified, null)
     }
     this.#check(expr.target)
-    return this.#function(expr, name, expr.target)
+    return this.#checkFunction(expr, name, expr.target)
   }
 
-  #function(expr: Expr & { kind: 'call' }, name: string, target: Expr | null): Type {
+  #checkFunction(expr: Expr & { kind: 'call' }, name: string, target: Expr | null): Type {
     const signatures = this.#declarations.signatures(name)
-    if (signatures === undefined) return this.#undeclared(expr.at, name)
+    if (signatures === undefined) return this.#reportUndeclared(expr.at, name)
     const operands = target === null ? expr.args : [target, ...expr.args]
     const argTypes = operands.map(operand => this.#types.get(operand.id) ?? types.error)
     const isLogical = name === operators.and || name === operators.or
     const resolution = isLogical
-      ? this.#logical(operands, argTypes, signatures)
+      ? this.#checkLogical(operands, argTypes, signatures)
       : this.#resolve(signatures, argTypes, target !== null)
     if (resolution === null) {
-      if (!isLogical) this.#noOverload(expr.at, name, argTypes, target !== null)
+      if (!isLogical) this.#reportNoOverload(expr.at, name, argTypes, target !== null)
       return types.error
     }
     const { overloads, result } = resolution
@@ -190,7 +191,7 @@ class Checker {
     return result
   }
 
-  #logical(
+  #checkLogical(
     operands: readonly Expr[],
     argTypes: readonly Type[],
     [signature]: readonly Signature[],
@@ -198,7 +199,7 @@ class Checker {
     let isValid = true
     for (const [index, type] of argTypes.entries()) {
       if (this.#isAssignable(types.bool, type)) continue
-      this.#mismatch(operands[index]?.at ?? -1, types.bool, type)
+      this.#reportMismatch(operands[index]?.at ?? -1, types.bool, type)
       isValid = false
     }
     return isValid ? { overloads: signature === undefined ? [] : [signature.id], result: types.bool } : null
@@ -242,11 +243,11 @@ class Checker {
     }
   }
 
-  #optionalSelect(expr: Expr & { kind: 'call' }): Type {
+  #checkOptionalSelect(expr: Expr & { kind: 'call' }): Type {
     const [operand, name] = expr.args
     if (operand === undefined || name?.kind !== 'literal' || name.literal.type !== 'string')
       return this.#reportError(expr.at, 'unsupported optional field selection')
-    const result = this.#field(expr, operand, name.literal.value, true)
+    const result = this.#checkField(expr, operand, name.literal.value, true)
     this.#types.set(name.id, types.string)
     this.#references.set(expr.id, {
       type: 'function',
@@ -282,7 +283,7 @@ class Checker {
   /** Returns the element type of an optional entry. */
   #unwrapOptional(expr: Expr, type: Type): Type {
     const inner = unwrapOptionalType(type)
-    if (inner === null && type.kind !== 'dyn') this.#mismatch(expr.at, types.optional(type), type)
+    if (inner === null && type.kind !== 'dyn') this.#reportMismatch(expr.at, types.optional(type), type)
     return inner ?? type
   }
 
@@ -290,7 +291,7 @@ class Checker {
     if (previous === null) return current
     if (this.#isAssignable(previous, current)) return moreGeneral(previous, current)
     if (!this.#options.homogeneousLiterals) return types.dyn
-    this.#mismatch(expr.at, previous, current)
+    this.#reportMismatch(expr.at, previous, current)
     return types.error
   }
 
@@ -299,7 +300,7 @@ class Checker {
     const type = this.#declarations.provider.findStruct(name)
     if (type === undefined) {
       const other = this.#resolveName(expr, name)
-      if (other === null) return this.#undeclared(expr.at, expr.typeName)
+      if (other === null) return this.#reportUndeclared(expr.at, expr.typeName)
       return this.#reportError(
         expr.at,
         `'${formatType(other.kind === 'type' ? (other.of ?? other) : other)}' is not a message type`,
@@ -321,7 +322,7 @@ class Checker {
     return type
   }
 
-  #comprehension(expr: Comprehension): Type {
+  #checkComprehension(expr: Comprehension): Type {
     const rawRangeType = this.#check(expr.range)
     const range = this.#substitutions.apply(rawRangeType)
     const accumulatorType = this.#check(expr.initial)
@@ -365,7 +366,7 @@ class Checker {
 
   #expect(expr: Expr, expected: Type): void {
     const type = this.#check(expr)
-    if (!this.#isAssignable(expected, type)) this.#mismatch(expr.at, expected, type)
+    if (!this.#isAssignable(expected, type)) this.#reportMismatch(expr.at, expected, type)
   }
 
   /** On success, also records the new type variable bindings. */
@@ -380,7 +381,7 @@ class Checker {
     return types.param(`_var${this.#nextTypeVariable++}`)
   }
 
-  #noOverload(at: number, name: string, argTypes: readonly Type[], isMember: boolean): void {
+  #reportNoOverload(at: number, name: string, argTypes: readonly Type[], isMember: boolean): void {
     const typeNames = argTypes.map(type => formatType(this.#substitutions.apply(type, true)))
     const signature = isMember
       ? `${typeNames[0]}.(${typeNames.slice(1).join(', ')})`
@@ -388,11 +389,11 @@ class Checker {
     this.#reportError(at, `found no matching overload for '${name}' applied to '${signature}'`)
   }
 
-  #mismatch(at: number, expected: Type, actual: Type): void {
+  #reportMismatch(at: number, expected: Type, actual: Type): void {
     this.#reportError(at, `expected type '${formatType(expected)}' but found '${formatType(actual)}'`)
   }
 
-  #undeclared(at: number, name: string): Type {
+  #reportUndeclared(at: number, name: string): Type {
     return this.#reportError(at, `undeclared reference to '${name}' (in container '')`)
   }
 

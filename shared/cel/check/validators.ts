@@ -16,12 +16,12 @@ export interface ValidateOptions {
  */
 export function validate(
   expr: Expr,
-  typeOf: ReadonlyMap<number, Type>,
+  nodeTypes: ReadonlyMap<number, Type>,
   { literals: checkLiterals }: ValidateOptions,
 ): readonly Issue[] {
   const nodes: CollectedNodes = { calls: [], lists: [], maps: [] }
   collect(expr, false, nodes)
-  const getType = (node: Expr): Type => typeOf.get(node.id) ?? types.error
+  const getType = (node: Expr): Type => nodeTypes.get(node.id) ?? types.error
   const literalIssues = [
     ...checkLiteralArguments(nodes.calls, 'duration', isDuration),
     ...checkLiteralArguments(nodes.calls, 'timestamp', isTimestamp),
@@ -29,8 +29,8 @@ export function validate(
   ]
   return [
     ...(checkLiterals ? literalIssues : []),
-    ...nodes.lists.flatMap(list => listIssues(list, getType)),
-    ...nodes.maps.flatMap(map => mapIssues(map, getType)),
+    ...nodes.lists.flatMap(list => validateList(list, getType)),
+    ...nodes.maps.flatMap(map => validateMap(map, getType)),
   ]
 }
 
@@ -80,7 +80,7 @@ function isTimestamp({ literal }: Literal): boolean {
 const isPattern = ({ literal }: Literal): boolean =>
   literal.type !== 'string' || !(compilePattern(literal.value) instanceof CelError)
 
-function listIssues({ elements, optional }: List, getType: (node: Expr) => Type): readonly Issue[] {
+function validateList({ elements, optional }: List, getType: (node: Expr) => Type): readonly Issue[] {
   let expected: Type | null = null
   for (const [index, element] of elements.entries()) {
     const type = getType(element)
@@ -91,7 +91,7 @@ function listIssues({ elements, optional }: List, getType: (node: Expr) => Type)
   return []
 }
 
-function mapIssues({ entries }: MapLiteral, getType: (node: Expr) => Type): readonly Issue[] {
+function validateMap({ entries }: MapLiteral, getType: (node: Expr) => Type): readonly Issue[] {
   let expected: readonly [key: Type, value: Type] | null = null
   const issues: Issue[] = []
   for (const { key, value, optional } of entries) {

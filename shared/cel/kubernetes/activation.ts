@@ -31,7 +31,7 @@ export interface RequestAttributes {
 
 type JsonFields = Record<string, unknown>
 
-const record = (entries: Iterable<readonly [string, unknown]>): JsonFields => {
+const toRecord = (entries: Iterable<readonly [string, unknown]>): JsonFields => {
   const fields: JsonFields = Object.create(null)
   for (const [name, value] of entries) fields[name] = value
   return fields
@@ -39,7 +39,7 @@ const record = (entries: Iterable<readonly [string, unknown]>): JsonFields => {
 
 /** Mimics Go's `omitempty`. */
 const omitEmpty = (fields: JsonFields): JsonFields =>
-  record(Object.entries(fields).filter(([, value]) => !isEmpty(value)))
+  toRecord(Object.entries(fields).filter(([, value]) => !isEmpty(value)))
 
 function isEmpty(value: unknown): boolean {
   if (value === '' || value === undefined) return true
@@ -47,11 +47,11 @@ function isEmpty(value: unknown): boolean {
 }
 
 /** The value of `request`, as JSON. */
-export function requestJson(request: RequestAttributes): JsonFields {
+export function toRequestJson(request: RequestAttributes): JsonFields {
   const { user, subResource } = request
-  const extra = user.extra === undefined || user.extra.size === 0 ? undefined : record(user.extra)
+  const extra = user.extra === undefined || user.extra.size === 0 ? undefined : toRecord(user.extra)
   const userInfo = omitEmpty({ username: user.username, uid: user.uid, groups: user.groups, extra })
-  return record(
+  return toRecord(
     Object.entries({
       uid: '',
       kind: request.kind,
@@ -80,21 +80,23 @@ const namespaceMetadata = [
 ]
 
 /** The value of `namespaceObject`, limited to the metadata fields that policies can see. */
-export function namespaceJson(namespace: unknown): JsonFields {
+export function toNamespaceJson(namespace: unknown): JsonFields {
   const { metadata, spec, status } = fieldsOf(namespace)
   const allMetadata = fieldsOf(metadata)
-  const visibleMetadata = omitEmpty(record(namespaceMetadata.map(name => [name, allMetadata[name]] as const)))
+  const visibleMetadata = omitEmpty(
+    toRecord(namespaceMetadata.map(name => [name, allMetadata[name]] as const)),
+  )
   // The API server serializes this field even if it is unset.
   const created = ['creationTimestamp', allMetadata.creationTimestamp ?? null] as const
-  return record([
-    ['metadata', record([...Object.entries(visibleMetadata), created])],
+  return toRecord([
+    ['metadata', toRecord([...Object.entries(visibleMetadata), created])],
     ['spec', fieldsOf(spec)],
     ['status', fieldsOf(status)],
   ])
 }
 
 const fieldsOf = (value: unknown): JsonFields =>
-  record(typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.entries(value) : [])
+  toRecord(typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.entries(value) : [])
 
 /** The inputs to a policy's or webhook's expressions. */
 export interface AdmissionInput {
@@ -113,7 +115,7 @@ export interface AdmissionInput {
 }
 
 /** Resolves variables lazily and caches them, except for `variables` itself. */
-export function admissionActivation(input: AdmissionInput, variables: () => Value): Activation {
+export function createActivation(input: AdmissionInput, variables: () => Value): Activation {
   const cache = new Map<string, Result | undefined>()
   return {
     resolve: name => {
@@ -137,9 +139,9 @@ function resolveVariable(name: string, input: AdmissionInput): Result | undefine
     case 'params':
       return fromJson(input.params ?? null)
     case 'request':
-      return fromJson(requestJson(request))
+      return fromJson(toRequestJson(request))
     case 'namespaceObject':
-      return fromJson(namespaceObject == null ? null : namespaceJson(namespaceObject))
+      return fromJson(namespaceObject == null ? null : toNamespaceJson(namespaceObject))
     case 'authorizer':
       return authorize === null ? undefined : createAuthorizer(request.user, authorize)
     case 'authorizer.requestResource':

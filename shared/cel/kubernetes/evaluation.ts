@@ -3,7 +3,7 @@ import { type Compiled, perExpressionLimit } from '../environment.ts'
 import { PendingAuthorizationError } from '../libraries/authorizer.ts'
 import type { Observed } from '../run/frame.ts'
 import { CelError, type Value } from '../values/value.ts'
-import { type AdmissionInput, admissionActivation } from './activation.ts'
+import { type AdmissionInput, createActivation } from './activation.ts'
 import { type DeclaredVariables, LazyVariables } from './variables.ts'
 
 /** Total CEL cost allowed for each group of expressions. Source: `apis/cel/config.go`. */
@@ -55,13 +55,13 @@ export interface GroupOptions {
 export class EvaluationGroup {
   readonly #options: GroupOptions
   readonly #variables: LazyVariables
-  readonly #activation: ReturnType<typeof admissionActivation>
+  readonly #activation: ReturnType<typeof createActivation>
   #remaining: number
 
   constructor(options: GroupOptions) {
     this.#options = options
     this.#remaining = options.budget
-    this.#activation = admissionActivation(options.input, () => this.#variables)
+    this.#activation = createActivation(options.input, () => this.#variables)
     this.#variables = new LazyVariables(options.variables, compiled =>
       compiled.evaluate({ activation: this.#activation, ...this.#limits() }),
     )

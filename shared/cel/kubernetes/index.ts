@@ -6,9 +6,9 @@
 export {
   type AdmissionInput,
   type GroupVersionResource,
-  namespaceJson,
   type RequestAttributes,
-  requestJson,
+  toNamespaceJson,
+  toRequestJson,
 } from './activation.ts'
 export { AuthorizationCache, toAccessReviewSpec } from './authorizationCache.ts'
 export { budgets, EvaluationGroup, type Outcome } from './evaluation.ts'

@@ -5,7 +5,7 @@ import { kubernetesLibraries } from '../libraries/index.ts'
 import { CelError, OptionalValue, type Result } from '../values/value.ts'
 import { type ResolveReference, readSchema, type Schema, withResourceFields } from './schema.ts'
 import { type DeclaredSchema, declareSchema } from './schemaTypes.ts'
-import { typedValue } from './schemaValues.ts'
+import { toTypedValue } from './schemaValues.ts'
 import { createTypeProvider } from './structs.ts'
 
 /** The total CEL cost allowed for all rules of one custom resource. */
@@ -53,7 +53,7 @@ export class RuleCompiler {
     this.#schema = isRoot ? withResourceFields(parsed) : parsed
     this.#hasOptionalOldSelf = hasOptionalOldSelf
     const declared = declareSchema(parsed, 'selfType', isRoot)
-    this.#environment = declared === null ? null : ruleEnvironment(minor, declared, hasOptionalOldSelf)
+    this.#environment = declared === null ? null : createRuleEnvironment(minor, declared, hasOptionalOldSelf)
   }
 
   /** Returns null if the schema has no CEL type. */
@@ -79,8 +79,8 @@ export class RuleCompiler {
   }
 
   evaluate({ compiled }: Rule, input: RuleInput): Evaluation {
-    const self = once(() => typedValue(input.self, this.#schema))
-    const oldSelf = once(() => this.#oldSelf(input.oldSelf))
+    const self = once(() => toTypedValue(input.self, this.#schema))
+    const oldSelf = once(() => this.#resolveOldSelf(input.oldSelf))
     return compiled.evaluate({
       activation: {
         resolve: name => (name === 'self' ? self() : name === 'oldSelf' ? oldSelf() : undefined),
@@ -91,18 +91,22 @@ export class RuleCompiler {
     })
   }
 
-  #oldSelf(json: unknown): Result {
+  #resolveOldSelf(json: unknown): Result {
     if (!this.#hasOptionalOldSelf)
       return json === undefined
         ? new CelError('no such attribute(s): oldSelf')
-        : typedValue(json, this.#schema)
+        : toTypedValue(json, this.#schema)
     if (json === undefined || json === null) return OptionalValue.none
-    const value = typedValue(json, this.#schema)
+    const value = toTypedValue(json, this.#schema)
     return value instanceof CelError ? value : OptionalValue.of(value)
   }
 }
 
-function ruleEnvironment(minor: number, declared: DeclaredSchema, hasOptionalOldSelf: boolean): Environment {
+function createRuleEnvironment(
+  minor: number,
+  declared: DeclaredSchema,
+  hasOptionalOldSelf: boolean,
+): Environment {
   const oldSelf = hasOptionalOldSelf ? types.optional(declared.type) : declared.type
   return new Environment({
     minor,

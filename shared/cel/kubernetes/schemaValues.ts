@@ -19,7 +19,7 @@ import { type Schema, withResourceFields } from './schema.ts'
  * Converts JSON to a CEL value using its schema. A mismatch becomes an error when it is accessed. Source:
  * apiserver, `pkg/cel/common/valuesunstructured.go`.
  */
-export function typedValue(json: unknown, schema: Schema): Result {
+export function toTypedValue(json: unknown, schema: Schema): Result {
   if (json === null || json === undefined)
     return schema.isNullable ? null : new CelError('invalid data, got null for schema with nullable=false')
   if (schema.isIntOrString) {
@@ -32,9 +32,9 @@ export function typedValue(json: unknown, schema: Schema): Result {
         ? new SchemaMap(json, schema.isEmbeddedResource ? withResourceFields(schema) : schema)
         : invalid('expected a map for the provided schema with type=object')
     case 'array':
-      return typedList(json, schema)
+      return toTypedList(json, schema)
     case 'string':
-      return typeof json === 'string' ? typedString(json, schema.format) : typeMismatch('string', json)
+      return typeof json === 'string' ? toTypedString(json, schema.format) : typeMismatch('string', json)
     case 'number':
       return typeof json === 'number' || typeof json === 'bigint' ? Number(json) : typeMismatch('float', json)
     case 'integer':
@@ -68,7 +68,7 @@ function toInteger(json: unknown): bigint | null {
 
 type JsonObject = Readonly<Record<string, unknown>>
 
-function typedString(text: string, format: string): Result {
+function toTypedString(text: string, format: string): Result {
   switch (format) {
     case 'duration':
       return toDuration(text)
@@ -166,7 +166,7 @@ export class SchemaMap extends MapValue {
     const schema = this.#schemaOf(name)
     // A null object field counts as absent, but a null map entry does not.
     if (schema === undefined || (isStruct && json === null)) return undefined
-    const value = typedValue(json, schema)
+    const value = toTypedValue(json, schema)
     this.#cache.set(name, value)
     return value
   }
@@ -186,10 +186,10 @@ export class SchemaMap extends MapValue {
   }
 }
 
-function typedList(json: unknown, { items, listType, listKeys }: Schema): Result {
+function toTypedList(json: unknown, { items, listType, listKeys }: Schema): Result {
   if (!Array.isArray(json)) return invalid('expected an array for the provided schema with type=array')
   if (items === null) return new CelError('invalid array type, expected Items with a non-empty Schema')
-  const elements = json.map((element: unknown) => once(() => typedValue(element, items)))
+  const elements = json.map((element: unknown) => once(() => toTypedValue(element, items)))
   switch (listType) {
     case '':
     case 'atomic':

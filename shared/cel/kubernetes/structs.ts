@@ -85,14 +85,14 @@ export const reservedWords: ReadonlySet<string> = new Set([
   ...['if', 'import', 'let', 'loop', 'package', 'namespace', 'return', 'var', 'void', 'while'],
 ])
 
-export function createTypeProvider(structs: Structs, recognizesReserved = false): TypeProvider {
+export function createTypeProvider(structs: Structs, allowReservedWords = false): TypeProvider {
   return {
     findStruct: name => (structs.has(name) ? types.struct(name) : undefined),
     findField: (struct, field) => {
       const structFields = structs.get(struct)
       return (
         structFields?.get(field) ??
-        (recognizesReserved && reservedWords.has(field) ? structFields?.get(`__${field}__`) : undefined)
+        (allowReservedWords && reservedWords.has(field) ? structFields?.get(`__${field}__`) : undefined)
       )
     },
   }

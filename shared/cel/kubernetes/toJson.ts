@@ -59,14 +59,14 @@ function convertValue(value: Value): Json | ConversionError {
     return value
   if (typeof value === 'bigint') return convertInteger(value)
   if (value instanceof UintValue) return convertInteger(value.value)
-  if (value instanceof Uint8Array) return base64(value)
+  if (value instanceof Uint8Array) return toBase64(value)
   if (value instanceof TimestampValue) return printTimestamp(value)
   if (value instanceof DurationValue) return printDuration(value)
   if (value instanceof ListValue)
     return value.isNative || value instanceof ConcatList
-      ? reconvert(toGoValue(value))
+      ? convertGoValue(toGoValue(value))
       : convertList(value, convertItem)
-  if (value instanceof MapValue) return value.isNative ? reconvert(toGoValue(value)) : convertMap(value)
+  if (value instanceof MapValue) return value.isNative ? convertGoValue(toGoValue(value)) : convertMap(value)
   if (value instanceof OptionalValue && value.value !== undefined) return convertValue(value.value)
   if (!(value instanceof ObjectValue)) return new CelError(formatConversionError(value, targetType))
   const fields = toGoFields(value)
@@ -77,7 +77,7 @@ function convertValue(value: Value): Json | ConversionError {
 const convertInteger = (value: bigint): Json =>
   Number.isSafeInteger(Number(value)) ? Number(value) : String(value)
 
-const base64 = (bytes: Uint8Array): string =>
+const toBase64 = (bytes: Uint8Array): string =>
   btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))
 
 /** Stops at the first error. */
@@ -136,7 +136,7 @@ function convertObjectField(goValue: GoValue): Json | ConversionError {
   if (typeof goValue !== 'object' || goValue === null) return goValue
   if (goValue instanceof ForeignValue) {
     const { value: inner } = goValue
-    if (inner instanceof Uint8Array) return base64(inner)
+    if (inner instanceof Uint8Array) return toBase64(inner)
     return inner instanceof UintValue
       ? Number(inner.value)
       : new CelError(`proto: invalid type: ${goValue.type}`)
@@ -149,11 +149,11 @@ function convertObjectField(goValue: GoValue): Json | ConversionError {
 const isList = (value: GoFields | readonly GoValue[]): value is readonly GoValue[] => Array.isArray(value)
 
 /** Values from concatenated lists or the request are re-wrapped as CEL, so objects become maps. */
-function reconvert(value: GoValue): Json | ConversionError {
+function convertGoValue(value: GoValue): Json | ConversionError {
   if (typeof value === 'bigint') return convertInteger(value)
   if (typeof value !== 'object' || value === null) return value
   if (value instanceof ForeignValue) return convertForeign(value)
-  return isList(value) ? convertList(value, reconvert) : convertFields(value, reconvert)
+  return isList(value) ? convertList(value, convertGoValue) : convertFields(value, convertGoValue)
 }
 
 function convertForeign({ type, value }: ForeignValue): Json | ConversionError {

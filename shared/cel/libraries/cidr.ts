@@ -48,7 +48,7 @@ class CidrValue extends OpaqueValue {
 
 const errorPrefix = 'network address parse error during conversion from string: '
 
-function readCidr(text: string): CidrValue | CelError {
+function parseCidr(text: string): CidrValue | CelError {
   const network = parseNetwork(text)
   // The API server repeats the prefix.
   if (typeof network === 'string') return new CelError(errorPrefix + errorPrefix + network)
@@ -72,24 +72,24 @@ function containsIpString(cidr: CidrValue, text: string): Result {
 }
 
 function containsCidrString(cidr: CidrValue, text: string): Result {
-  const other = readCidr(text)
+  const other = parseCidr(text)
   return other instanceof CelError ? other : containsCidr(cidr, other)
 }
 
 /** The cost of comparing both addresses, plus parsing if the argument is a string. */
 const containsIpCost =
-  (parsesString: boolean): Cost =>
+  (isStringArgument: boolean): Cost =>
   ([cidr, other]) =>
-    comparisonCost(plainSize(cidr)) + (parsesString ? traversalCost(plainSize(other)) : 0)
+    comparisonCost(plainSize(cidr)) + (isStringArgument ? traversalCost(plainSize(other)) : 0)
 
 /** Like `containsIpCost`, plus masking the other network. */
 const containsCidrCost =
-  (parsesString: boolean): Cost =>
+  (isStringArgument: boolean): Cost =>
   ([cidr, other]) =>
     comparisonCost(plainSize(cidr)) +
     traversalCost(plainSize(cidr)) +
     1 +
-    (parsesString ? traversalCost(plainSize(other)) : 0)
+    (isStringArgument ? traversalCost(plainSize(other)) : 0)
 
 const traversalCost = (size: number): number => Math.ceil(size * traversalFactor)
 const comparisonCost = (size: number): number => traversalCost(2 * size)
@@ -97,13 +97,13 @@ const comparisonCost = (size: number): number => traversalCost(2 * size)
 const method = methodsOf<CidrValue>(cidrType)
 
 export const cidrFunctions: readonly FunctionDefinition[] = [
-  global('cidr', 'string_to_cidr', [string], cidrType, readCidr, oneTraversal),
+  global('cidr', 'string_to_cidr', [string], cidrType, parseCidr, oneTraversal),
   global(
     'isCIDR',
     'is_cidr',
     [string],
     bool,
-    (text: string) => readCidr(text) instanceof CidrValue,
+    (text: string) => parseCidr(text) instanceof CidrValue,
     oneTraversal,
   ),
   // As upstream, a call whose overload is chosen at run time is charged the cost of the non-string overload.

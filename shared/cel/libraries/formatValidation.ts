@@ -4,38 +4,43 @@ import type { Issue } from '../syntax/issue.ts'
 import { CelError } from '../values/value.ts'
 import { type Clause, clauseTypeErrors, readTemplate } from './formatTemplate.ts'
 
-type TypeOf = ReadonlyMap<number, Type>
+type NodeTypes = ReadonlyMap<number, Type>
 
 /** Checks `format` calls at compile time if both the format string and the list are literals. */
-export function validateFormatCalls(expr: Expr, typeOf: TypeOf): readonly Issue[] {
-  const childIssues = childrenOf(expr).flatMap(child => validateFormatCalls(child, typeOf))
+export function validateFormatCalls(expr: Expr, nodeTypes: NodeTypes): readonly Issue[] {
+  const childIssues = childrenOf(expr).flatMap(child => validateFormatCalls(child, nodeTypes))
   if (expr.kind !== 'call' || expr.name !== 'format') return childIssues
   const [list] = expr.args
   const template = expr.target
   if (template?.kind !== 'literal' || template.literal.type !== 'string' || list?.kind !== 'list')
     return childIssues
-  const issue = callIssue(template.literal.value, list.elements, expr.at, typeOf)
+  const issue = validateCall(template.literal.value, list.elements, expr.at, nodeTypes)
   return issue === null ? childIssues : [issue, ...childIssues]
 }
 
-function callIssue(template: string, elements: readonly Expr[], at: number, typeOf: TypeOf): Issue | null {
-  let used = 0
+function validateCall(
+  template: string,
+  elements: readonly Expr[],
+  at: number,
+  nodeTypes: NodeTypes,
+): Issue | null {
+  let clauseCount = 0
   for (const part of readTemplate(template, elements.length, 'compile')) {
     if (part instanceof CelError) return { message: part.message, at }
     if (typeof part === 'string') continue
-    used += 1
+    clauseCount += 1
     const element = elements[part.index]
-    const mismatch = element === undefined ? null : findMismatch(part.clause, element, typeOf)
+    const mismatch = element === undefined ? null : findMismatch(part.clause, element, nodeTypes)
     if (mismatch === null) continue
-    const actual = runtimeTypeName(typeOf.get(mismatch.id) ?? types.error)
+    const actual = runtimeTypeName(nodeTypes.get(mismatch.id) ?? types.error)
     return {
       message: `error during formatting: ${clauseTypeErrors[part.clause.verb]}, was given ${actual}`,
       at: mismatch.at,
     }
   }
-  if (elements.length <= used) return null
+  if (elements.length <= clauseCount) return null
   return {
-    message: `too many arguments supplied to string.format (expected ${used}, got ${elements.length})`,
+    message: `too many arguments supplied to string.format (expected ${clauseCount}, got ${elements.length})`,
     at,
   }
 }
@@ -58,12 +63,12 @@ const acceptedKinds: Readonly<Record<Clause['verb'], ReadonlySet<Type['kind']>>>
 }
 
 /** Returns the first subexpression whose type the clause does not accept, or null. */
-function findMismatch({ verb }: Clause, expr: Expr, typeOf: TypeOf): Expr | null {
-  const type = typeOf.get(expr.id) ?? types.error
+function findMismatch({ verb }: Clause, expr: Expr, nodeTypes: NodeTypes): Expr | null {
+  const type = nodeTypes.get(expr.id) ?? types.error
   if (type.kind !== 'dyn' && !acceptedKinds[verb].has(type.kind)) return expr
   if (verb !== 's') return null
   for (const part of literalElements(expr)) {
-    const mismatch = findMismatch({ verb, precision: null }, part, typeOf)
+    const mismatch = findMismatch({ verb, precision: null }, part, nodeTypes)
     if (mismatch !== null) return mismatch
   }
   return null

@@ -25,20 +25,24 @@ function matches(text: string, pattern: string): Result {
 }
 
 /** Upstream uses one implementation for both overloads, which accepts only strings. */
-function singleton([text = null, pattern = null]: readonly Value[]): Result {
+function matchesDynamic([text = null, pattern = null]: readonly Value[]): Result {
   if (typeof text !== 'string') return missingTraitError('matches', text)
   return typeof pattern === 'string' ? matches(text, pattern) : noSuchOverload()
 }
 
-const matchOptions = { patternIndex: 1, singleton } as const
+const matchOptions = { patternIndex: 1, singleton: matchesDynamic } as const
 
-const predicate = (name: string, id: string, cost: Cost, test: (text: string, part: string) => boolean) =>
-  member(name, id, [string, string], bool, test, { cost, isUnguarded: true })
+const definePredicate = (
+  name: string,
+  id: string,
+  cost: Cost,
+  test: (text: string, part: string) => boolean,
+) => member(name, id, [string, string], bool, test, { cost, isUnguarded: true })
 
 export const standardStringLibrary: readonly FunctionDefinition[] = [
-  predicate('contains', 'contains_string', containsCost, (text, part) => text.includes(part)),
-  predicate('endsWith', 'ends_with_string', traversalCost, (text, end) => text.endsWith(end)),
-  predicate('startsWith', 'starts_with_string', traversalCost, (text, start) => text.startsWith(start)),
+  definePredicate('contains', 'contains_string', containsCost, (text, part) => text.includes(part)),
+  definePredicate('endsWith', 'ends_with_string', traversalCost, (text, end) => text.endsWith(end)),
+  definePredicate('startsWith', 'starts_with_string', traversalCost, (text, start) => text.startsWith(start)),
   global('matches', 'matches', [string, string], bool, matches, matchOptions),
   member('matches', 'matches_string', [string, string], bool, matches, { cost: matchCost, ...matchOptions }),
 ]

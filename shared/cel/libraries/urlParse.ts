@@ -100,7 +100,7 @@ export function parseUrl(text: string, isRequest: boolean): UrlParts {
     if (rest.split('/', 1)[0]?.includes(':') === true)
       throw new UrlParseError('first path segment in URL cannot contain colon')
   }
-  return { ...base, ...authorityAndPath(base.scheme, rest, isRequest) }
+  return { ...base, ...parseAuthorityAndPath(base.scheme, rest, isRequest) }
 }
 
 const emptyUrl: UrlParts = {
@@ -115,18 +115,18 @@ const emptyUrl: UrlParts = {
   omitHost: false,
 }
 
-function authorityAndPath(scheme: string, rest: string, isRequest: boolean): Partial<UrlParts> {
+function parseAuthorityAndPath(scheme: string, rest: string, isRequest: boolean): Partial<UrlParts> {
   const hasAuthority = rest.startsWith('//') && (scheme !== '' || (!isRequest && !rest.startsWith('///')))
-  if (!hasAuthority) return { ...pathParts(rest), omitHost: scheme !== '' && rest.startsWith('/') }
+  if (!hasAuthority) return { ...parsePath(rest), omitHost: scheme !== '' && rest.startsWith('/') }
   const slash = rest.indexOf('/', 2)
   const authority = slash < 0 ? rest.slice(2) : rest.slice(2, slash)
   const atSign = authority.lastIndexOf('@')
   const host = parseHost(scheme, authority.slice(atSign + 1))
   const user = atSign < 0 ? null : parseUser(authority.slice(0, atSign))
-  return { user, host, ...pathParts(slash < 0 ? '' : rest.slice(slash)) }
+  return { user, host, ...parsePath(slash < 0 ? '' : rest.slice(slash)) }
 }
 
-function pathParts(raw: string): { readonly path: string; readonly rawPath: string } {
+function parsePath(raw: string): { readonly path: string; readonly rawPath: string } {
   const path = unescapeUrl(raw, 'path')
   return { path, rawPath: escapeUrl(path, 'path') === raw ? '' : raw }
 }
@@ -134,8 +134,8 @@ function pathParts(raw: string): { readonly path: string; readonly rawPath: stri
 function parseUser(raw: string): string {
   if (!/^[A-Za-z0-9\-._:~!$&'()*+,;=%@]*$/.test(raw)) throw new UrlParseError('net/url: invalid userinfo')
   const colon = raw.indexOf(':')
-  const escaped = (part: string): string => escapeUrl(unescapeUrl(part, 'user'), 'user')
-  return colon < 0 ? escaped(raw) : `${escaped(raw.slice(0, colon))}:${escaped(raw.slice(colon + 1))}`
+  const normalize = (part: string): string => escapeUrl(unescapeUrl(part, 'user'), 'user')
+  return colon < 0 ? normalize(raw) : `${normalize(raw.slice(0, colon))}:${normalize(raw.slice(colon + 1))}`
 }
 
 const isPort = (text: string): boolean => /^(?::[0-9]*)?$/.test(text)

@@ -31,7 +31,7 @@ export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): P
   const operands = isMember && expr.target !== null ? [expr.target, ...expr.args] : expr.args
   const args = operands.map(operand => planner.plan(operand))
   const steps = args.map(({ run }) => run)
-  const special = specialStep(name, steps, expr.id)
+  const special = planSpecialCall(name, steps, expr.id)
   if (special !== null) return { kind: 'step', run: special }
   const overloads = planner.context.functions.find(name) ?? []
   const matchingIds = reference?.type === 'function' ? new Set(reference.overloads) : null
@@ -39,11 +39,12 @@ export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): P
   const resolved = candidates.length === 1 ? candidates[0] : undefined
   const [first, second] = args
   if (resolved?.id === 'in_list' && first !== undefined && second?.kind === 'constant') {
-    const member = second.value instanceof ListValue ? planSetMembership(first.run, second.value) : null
-    if (member !== null) return member
+    const membershipPlan =
+      second.value instanceof ListValue ? planSetMembership(first.run, second.value) : null
+    if (membershipPlan !== null) return membershipPlan
   }
   const call = { name, id: expr.id, args, steps, isMember, overloads, resolved }
-  const run = functionStep(call)
+  const run = planFunction(call)
   if (conversions.has(name) && args.length === 1 && first?.kind === 'constant') return foldConstant(run)
   return { kind: 'step', run }
 }
@@ -62,30 +63,30 @@ function foldConstant(run: Step): PlannedNode {
   return constant(value)
 }
 
-function specialStep(name: string, [first, second]: readonly Step[], id: number): Step | null {
+function planSpecialCall(name: string, [first, second]: readonly Step[], id: number): Step | null {
   if (first === undefined) return null
-  if (name === operators.notStrictlyFalse) return notStrictlyFalse(first)
+  if (name === operators.notStrictlyFalse) return planNotStrictlyFalse(first)
   if (second === undefined) return null
   switch (name) {
     case operators.and:
-      return logical(first, second, false, id)
+      return planLogical(first, second, false, id)
     case operators.or:
-      return logical(first, second, true, id)
+      return planLogical(first, second, true, id)
     case operators.equals:
-      return equality(first, second, true)
+      return planEquality(first, second, true)
     case operators.notEquals:
-      return equality(first, second, false)
+      return planEquality(first, second, false)
     case 'or':
-      return optionalOr(first, second, false)
+      return planOptionalOr(first, second, false)
     case 'orValue':
-      return optionalOr(first, second, true)
+      return planOptionalOr(first, second, true)
     default:
       return null
   }
 }
 
 /** Returns `shortCircuit` if either side has that value, even if the other side is an error. */
-function logical(left: Step, right: Step, shortCircuit: boolean, id: number): Step {
+function planLogical(left: Step, right: Step, shortCircuit: boolean, id: number): Step {
   return frame => {
     const lhs = left(frame)
     if (lhs === shortCircuit) return shortCircuit
@@ -99,22 +100,22 @@ function logical(left: Step, right: Step, shortCircuit: boolean, id: number): St
 const nonBooleanError = (value: Result, id: number): CelError =>
   isError(value) ? withNodeId(value, id) : new CelError('no such overload', id)
 
-function equality(left: Step, right: Step, whenEqual: boolean): Step {
+function planEquality(left: Step, right: Step, expectEqual: boolean): Step {
   return frame => {
     const lhs = left(frame)
     const rhs = right(frame)
-    const customCost = whenEqual && lhs instanceof OpaqueValue ? lhs.equalityCost : null
+    const customCost = expectEqual && lhs instanceof OpaqueValue ? lhs.equalityCost : null
     frame.cost.charge(customCost ?? minimumCost([lhs, rhs]))
     if (isError(lhs)) return lhs
     if (isError(rhs)) return rhs
-    if (whenEqual && lhs instanceof OpaqueValue && rhs !== null && !lhs.isComparableWith(rhs))
+    if (expectEqual && lhs instanceof OpaqueValue && rhs !== null && !lhs.isComparableWith(rhs))
       return new CelError('no such overload')
-    return equal(lhs, rhs) === whenEqual
+    return equal(lhs, rhs) === expectEqual
   }
 }
 
 /** True for anything but `false`, so that a macro continues past errors. */
-function notStrictlyFalse(operand: Step): Step {
+function planNotStrictlyFalse(operand: Step): Step {
   return frame => {
     const value = operand(frame)
     frame.cost.charge(1)
@@ -123,12 +124,12 @@ function notStrictlyFalse(operand: Step): Step {
 }
 
 /** Implements `or` and `orValue`, which evaluate their argument lazily. */
-function optionalOr(left: Step, right: Step, unwraps: boolean): Step {
+function planOptionalOr(left: Step, right: Step, shouldUnwrap: boolean): Step {
   return frame => {
     const optional = left(frame)
     if (!(optional instanceof OptionalValue)) return optional
     if (optional.value === undefined) return right(frame)
-    return unwraps ? optional.value : optional
+    return shouldUnwrap ? optional.value : optional
   }
 }
 
@@ -146,19 +147,19 @@ interface Call {
 
 type Apply = (args: readonly Value[]) => Result
 
-function functionStep(call: Call): Step {
+function planFunction(call: Call): Step {
   const { name, id, overloads, resolved, args, steps } = call
   const cost =
     resolved === undefined ? overloads.find(({ costByName }) => costByName === true)?.cost : resolved.cost
   const singleton = overloads.find(definition => definition.singleton !== undefined)?.singleton
   const apply = withErrorNodeId(singleton ?? dispatch(call), id)
-  const pattern = constantPattern(call)
-  if (pattern !== null) return variadic(steps, withErrorNodeId(pattern, id), cost)
+  const pattern = planConstantRegex(call)
+  if (pattern !== null) return planVariadic(steps, withErrorNodeId(pattern, id), cost)
   const isDispatched = singleton === undefined && resolved === undefined && countOverloads(overloads) > 1
   const [first, second] = steps
-  if (isDispatched || args.length > 2 || first === undefined) return variadic(steps, apply, cost)
-  if (name === '' || second === undefined) return unary(first, apply, cost)
-  return binary(first, second, apply, cost)
+  if (isDispatched || args.length > 2 || first === undefined) return planVariadic(steps, apply, cost)
+  if (name === '' || second === undefined) return planUnary(first, apply, cost)
+  return planBinary(first, second, apply, cost)
 }
 
 const countOverloads = (definitions: readonly FunctionDefinition[]): number =>
@@ -175,7 +176,7 @@ function dispatch({ name, overloads, resolved }: Call): Apply {
 }
 
 /** Compiles a constant regex at plan time. Returns null if the call has none. */
-function constantPattern({ overloads, resolved, args, isMember }: Call): Apply | null {
+function planConstantRegex({ overloads, resolved, args, isMember }: Call): Apply | null {
   const definition = resolved ?? overloads.find(({ member }) => member === isMember)
   const index = definition?.patternIndex
   if (definition === undefined || index === undefined) return null
@@ -199,7 +200,7 @@ function withErrorNodeId(apply: Apply, id: number): Apply {
   }
 }
 
-function unary(operand: Step, apply: Apply, cost: Cost | undefined): Step {
+function planUnary(operand: Step, apply: Apply, cost: Cost | undefined): Step {
   return frame => {
     const value = operand(frame)
     const result = isError(value) ? value : apply([value])
@@ -209,7 +210,7 @@ function unary(operand: Step, apply: Apply, cost: Cost | undefined): Step {
 }
 
 /** Evaluates both operands before returning an error. */
-function binary(left: Step, right: Step, apply: Apply, cost: Cost | undefined): Step {
+function planBinary(left: Step, right: Step, apply: Apply, cost: Cost | undefined): Step {
   return frame => {
     const lhs = left(frame)
     const rhs = right(frame)
@@ -220,7 +221,7 @@ function binary(left: Step, right: Step, apply: Apply, cost: Cost | undefined): 
 }
 
 /** Stops at the first argument error. The call is charged only if that was the last argument. */
-function variadic(steps: readonly Step[], apply: Apply, cost: Cost | undefined): Step {
+function planVariadic(steps: readonly Step[], apply: Apply, cost: Cost | undefined): Step {
   return (frame: Frame) => {
     const values: Value[] = []
     for (const step of steps) {

@@ -22,10 +22,14 @@ const cancelCheckInterval = 128
 export function planComprehension(planner: NodePlanner, expr: Comprehension): PlannedNode {
   const initial = planner.plan(expr.initial)
   const range = planner.plan(expr.range).run
-  const [accumulator, first, second] = [planner.newSlot(), planner.newSlot(), planner.newSlot()]
-  const accumulatorLocal = { name: expr.accumulator, slot: accumulator, initial: planInitialValue(initial) }
-  const variables = [{ name: expr.variable, slot: first, initial: null }]
-  if (expr.second !== null) variables.push({ name: expr.second, slot: second, initial: null })
+  const [accumulatorSlot, firstSlot, secondSlot] = [planner.newSlot(), planner.newSlot(), planner.newSlot()]
+  const accumulatorLocal = {
+    name: expr.accumulator,
+    slot: accumulatorSlot,
+    initial: planInitialValue(initial),
+  }
+  const variables = [{ name: expr.variable, slot: firstSlot, initial: null }]
+  if (expr.second !== null) variables.push({ name: expr.second, slot: secondSlot, initial: null })
   const fold: Fold = planner.withLocals([accumulatorLocal], () => ({
     id: expr.id,
     range,
@@ -34,9 +38,9 @@ export function planComprehension(planner: NodePlanner, expr: Comprehension): Pl
       step: planner.plan(expr.step).run,
     })),
     result: planner.plan(expr.result).run,
-    accumulator,
-    first,
-    second: expr.second === null ? null : second,
+    accumulator: accumulatorSlot,
+    first: firstSlot,
+    second: expr.second === null ? null : secondSlot,
   }))
   return { kind: 'step', run: frame => runFold(frame, fold) }
 }
@@ -78,7 +82,7 @@ function foldList(frame: Frame, fold: Fold, list: ListValue): void {
       locals[fold.second] = element
     }
     if (!shouldContinue(frame, fold)) return
-    step(frame, fold, BigInt(index), element)
+    runIteration(frame, fold, BigInt(index), element)
   }
 }
 
@@ -89,13 +93,13 @@ function foldMap(frame: Frame, fold: Fold, map: MapValue): void {
     const value = fold.second === null && frame.trace === null ? null : (map.find(key) ?? null)
     if (fold.second !== null) locals[fold.second] = value
     if (!shouldContinue(frame, fold)) return
-    step(frame, fold, key, value)
+    runIteration(frame, fold, key, value)
   }
 }
 
 const shouldContinue = (frame: Frame, { condition }: Fold): boolean => condition(frame) !== false
 
-function step(frame: Frame, fold: Fold, key: Value, value: Result): void {
+function runIteration(frame: Frame, fold: Fold, key: Value, value: Result): void {
   frame.locals[fold.accumulator] = fold.step(frame)
   if (frame.trace !== null) {
     const observed = frame.trace.get(fold.id)

@@ -67,7 +67,7 @@ class Planner implements NodePlanner {
       // cel-go treats any identifier of type `type` as a type name, even if it is a variable.
       if (this.context.types.get(expr.id)?.kind === 'type')
         throw new PlanError(`reference to undefined type: ${reference.name}`)
-      return this.#variable(reference.name, expr.id)
+      return this.#planVariable(reference.name, expr.id)
     }
     if (reference?.type === 'typeName' && expr.kind !== 'struct')
       return constant(new TypeValue(runtimeTypeName(reference.of)))
@@ -75,9 +75,9 @@ class Planner implements NodePlanner {
       case 'literal':
         return constant(literalValue(expr))
       case 'ident':
-        return this.#variable(expr.name, expr.id)
+        return this.#planVariable(expr.name, expr.id)
       case 'select':
-        return this.#select(expr)
+        return this.#planSelect(expr)
       case 'call':
         return this.#call(expr)
       case 'list':
@@ -91,10 +91,10 @@ class Planner implements NodePlanner {
     }
   }
 
-  #variable(name: string, id: number): PlannedNode {
+  #planVariable(name: string, id: number): PlannedNode {
     const read = this.#createReader(name, id)
-    if (!this.context.traced) return attributePlan(new Path(read))
-    return attributePlan(
+    if (!this.context.traced) return toPlannedNode(new Path(read))
+    return toPlannedNode(
       new Path(frame => {
         const result = read(frame)
         if (frame.trace !== null) observe(frame.trace, id, result)
@@ -120,7 +120,7 @@ class Planner implements NodePlanner {
     }
   }
 
-  #select(expr: Expr & { kind: 'select' }): PlannedNode {
+  #planSelect(expr: Expr & { kind: 'select' }): PlannedNode {
     const attribute = this.#planAttribute(expr.operand)
     const { id, field, testOnly } = expr
     attribute.addQualifier({
@@ -131,7 +131,7 @@ class Planner implements NodePlanner {
       compute: null,
       isAttributeKey: false,
     })
-    if (!testOnly) return attributePlan(attribute)
+    if (!testOnly) return toPlannedNode(attribute)
     // A presence test is free. cel-go refunds the access cost even for a conditional, which was never charged
     // for it.
     const isConditional = attribute instanceof ConditionalAttribute
@@ -156,7 +156,7 @@ class Planner implements NodePlanner {
       if (expr.name === operators.optIndex || expr.name === operators.optSelect)
         return this.#index(expr.id, first, second, true)
       if (expr.name === operators.conditional && third !== undefined)
-        return this.#conditional(expr.id, first, second, third)
+        return this.#planConditional(expr.id, first, second, third)
     }
     return planCall(this, expr)
   }
@@ -176,16 +176,16 @@ class Planner implements NodePlanner {
       compute: key.kind === 'constant' ? null : compute,
       isAttributeKey: key.kind === 'attribute' && !this.#isLocal(keyExpr),
     })
-    return attributePlan(attribute)
+    return toPlannedNode(attribute)
   }
 
   #isLocal(expr: Expr): boolean {
     return expr.kind === 'ident' && this.#scopes.some(({ name }) => name === expr.name)
   }
 
-  #conditional(id: number, condition: Expr, whenTrue: Expr, whenFalse: Expr): PlannedNode {
+  #planConditional(id: number, condition: Expr, whenTrue: Expr, whenFalse: Expr): PlannedNode {
     const { run } = this.plan(condition)
-    return attributePlan(
+    return toPlannedNode(
       new ConditionalAttribute(id, run, this.#planAttribute(whenTrue), this.#planAttribute(whenFalse)),
       id,
     )
@@ -198,7 +198,7 @@ const toStep =
     attribute.resolve(frame)
 
 /** A standalone path costs 1, and a conditional costs nothing. */
-function attributePlan(attribute: Attribute, id: number | null = null): PlannedNode {
+function toPlannedNode(attribute: Attribute, id: number | null = null): PlannedNode {
   const cost = attribute instanceof ConditionalAttribute ? 0 : baseCost.access
   const run: Step = frame => {
     const result = attribute.resolve(frame)

@@ -63,11 +63,11 @@ export function tokenize(source: string): TokenizeResult {
       tokens.push({ kind: 'end', text: '<EOF>', start: source.length, end: source.length })
       return { tokens, issues }
     }
-    const token = tokenAt(source, offset)
+    const token = scanToken(source, offset)
     if (typeof token === 'number') {
       if (issues.length === maxIssues)
         throw new CelSyntaxError([...issues, { message: `More than ${maxIssues} syntax errors`, at: offset }])
-      issues.push(unrecognized(source, offset, token))
+      issues.push(createTokenError(source, offset, token))
       offset = token
     } else {
       tokens.push(token)
@@ -77,9 +77,9 @@ export function tokenize(source: string): TokenizeResult {
 }
 
 /** Returns the token at `start`, or the end offset of the unrecognized text. */
-function tokenAt(source: string, start: number): Token | number {
+function scanToken(source: string, start: number): Token | number {
   const quote = matchAt(quoteStart, source, start)
-  if (quote !== null) return stringAt(source, start, quote.text)
+  if (quote !== null) return scanString(source, start, quote.text)
   const token =
     // The longest match wins: `1.5` and `1u` are tried before `1`.
     matchToken('double', double, source, start) ??
@@ -113,25 +113,25 @@ function matchAt(
   return text === undefined ? null : { text, end: offset + text.length }
 }
 
-function stringAt(source: string, start: number, opening: string): Token | number {
+function scanString(source: string, start: number, opening: string): Token | number {
   const prefix = opening.replaceAll(/["']/g, '')
   const quote = opening.slice(prefix.length)
   const kind = /b/i.test(prefix) ? 'bytes' : 'string'
-  const token = (tokenKind: TokenKind, end: number): Token => ({
+  const createToken = (tokenKind: TokenKind, end: number): Token => ({
     kind: tokenKind,
     text: source.slice(start, end),
     start,
     end,
   })
-  const { end, isClosed } = endOfString(source, start + opening.length, quote, /r/i.test(prefix))
-  if (isClosed) return token(kind, end)
+  const { end, isClosed } = findStringEnd(source, start + opening.length, quote, /r/i.test(prefix))
+  if (isClosed) return createToken(kind, end)
   // An unterminated string falls back to a shorter token: an empty string or its prefix.
-  if (quote.length === 3) return token(kind, start + prefix.length + 2)
-  return prefix === '' ? nextOffset(source, end) : token('ident', start + prefix.length)
+  if (quote.length === 3) return createToken(kind, start + prefix.length + 2)
+  return prefix === '' ? nextOffset(source, end) : createToken('ident', start + prefix.length)
 }
 
 /** Finds the end of a string, or the offset of the character that invalidates it. */
-function endOfString(
+function findStringEnd(
   source: string,
   from: number,
   quote: string,
@@ -158,7 +158,7 @@ const partialEscape = /\\(?:[0-3][0-7]?|[xX][0-9a-fA-F]?|u[0-9a-fA-F]{0,3}|U[0-9
 /** Matches the start of an incomplete multi-character token. */
 const partialToken = /[&|=]|`[A-Za-z0-9_./ -]*/y
 
-function unrecognized(source: string, start: number, end: number): Issue {
+function createTokenError(source: string, start: number, end: number): Issue {
   const text = source.slice(start, end)
   return { message: `Syntax error: token recognition error at: '${text}'`, at: start }
 }

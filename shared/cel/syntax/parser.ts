@@ -55,7 +55,7 @@ class Parser extends TokenReader {
 
   parse(): Expr {
     try {
-      const expr = this.#expression()
+      const expr = this.#parseExpression()
       if (this.token.kind !== 'end')
         throw this.unexpected('<EOF>', this.peek(1).kind === 'end' ? 'extraneous' : 'mismatched')
       if (this.issues.length === 0) return expr
@@ -67,19 +67,19 @@ class Parser extends TokenReader {
   }
 
   /** @param expected the tokens the grammar allows here, for error messages */
-  #expression(expected = operandStart): Expr {
+  #parseExpression(expected = operandStart): Expr {
     this.#depth += 1
     if (this.#depth > maxDepth) throw recursionLimitError()
     this.expectOperand(expected)
-    const condition = this.#logical(operators.or)
+    const condition = this.#parseLogical(operators.or)
     if (!this.isNext('?')) {
       this.#depth -= 1
       return condition
     }
     const at = this.consume().start
-    const whenTrue = this.#logical(operators.or)
+    const whenTrue = this.#parseLogical(operators.or)
     this.expect(':')
-    const whenFalse = this.#expression()
+    const whenFalse = this.#parseExpression()
     this.#depth -= 1
     return this.#builder.call(spanBetween(condition, whenFalse, at), operators.conditional, [
       condition,
@@ -89,11 +89,11 @@ class Parser extends TokenReader {
   }
 
   /** Parses a chain of `||` or `&&` into a balanced tree, as the API server does. */
-  #logical(operator: typeof operators.or | typeof operators.and): Expr {
+  #parseLogical(operator: typeof operators.or | typeof operators.and): Expr {
     const next = (): Expr =>
       operator === operators.or
-        ? this.#logical(operators.and)
-        : this.#binary(relationalOperators, () => this.#sum())
+        ? this.#parseLogical(operators.and)
+        : this.#parseBinary(relationalOperators, () => this.#parseAdditive())
     const symbol = operator === operators.or ? '||' : '&&'
     const terms = [next()]
     const offsets: number[] = []
@@ -101,10 +101,10 @@ class Parser extends TokenReader {
       offsets.push(this.consume().start)
       terms.push(next())
     }
-    return this.#balanced(operator, terms, offsets)
+    return this.#buildBalancedTree(operator, terms, offsets)
   }
 
-  #balanced(operator: string, terms: readonly Expr[], offsets: readonly number[]): Expr {
+  #buildBalancedTree(operator: string, terms: readonly Expr[], offsets: readonly number[]): Expr {
     const middle = Math.floor(offsets.length / 2)
     const at = offsets[middle]
     const [only] = terms
@@ -112,16 +112,18 @@ class Parser extends TokenReader {
       if (only === undefined) throw this.unexpected(operandStart)
       return only
     }
-    const left = this.#balanced(operator, terms.slice(0, middle + 1), offsets.slice(0, middle))
-    const right = this.#balanced(operator, terms.slice(middle + 1), offsets.slice(middle + 1))
+    const left = this.#buildBalancedTree(operator, terms.slice(0, middle + 1), offsets.slice(0, middle))
+    const right = this.#buildBalancedTree(operator, terms.slice(middle + 1), offsets.slice(middle + 1))
     return this.#builder.call(spanBetween(left, right, at), operator, [left, right])
   }
 
-  #sum(): Expr {
-    return this.#binary(additiveOperators, () => this.#binary(multiplicativeOperators, () => this.#unary()))
+  #parseAdditive(): Expr {
+    return this.#parseBinary(additiveOperators, () =>
+      this.#parseBinary(multiplicativeOperators, () => this.#parseUnary()),
+    )
   }
 
-  #binary(symbols: ReadonlyMap<string, string>, operand: () => Expr): Expr {
+  #parseBinary(symbols: ReadonlyMap<string, string>, operand: () => Expr): Expr {
     let left = operand()
     for (;;) {
       const { kind, text } = this.token
@@ -133,18 +135,18 @@ class Parser extends TokenReader {
     }
   }
 
-  #unary(): Expr {
+  #parseUnary(): Expr {
     this.expectOperand(operandStart)
     const { text, start } = this.token
     if ((!this.isNext('!') && !this.isNext('-')) || this.#isNegativeNumber())
-      return this.#member(this.#primary())
+      return this.#parseMember(this.#parsePrimary())
     let count = 0
     while (this.isNext(text)) {
       this.consume()
       count += 1
     }
     if (!this.#isNegativeNumber()) this.#expectMember(text)
-    const operand = this.#member(this.#primary())
+    const operand = this.#parseMember(this.#parsePrimary())
     if (count % 2 === 0) return operand
     const operator = text === '!' ? operators.not : operators.negate
     return this.#builder.call({ at: start, start, end: operand.end }, operator, [operand])
@@ -166,16 +168,16 @@ class Parser extends TokenReader {
     throw this.unexpected(operandStart, token.kind === 'end' ? 'extraneous' : 'mismatched')
   }
 
-  #member(first: Expr): Expr {
+  #parseMember(first: Expr): Expr {
     let operand = first
     for (;;) {
-      if (this.isNext('.')) operand = this.#selectOrCall(operand)
+      if (this.isNext('.')) operand = this.#parseSelectOrCall(operand)
       else if (this.isNext('[')) operand = this.#index(operand)
       else return operand
     }
   }
 
-  #selectOrCall(operand: Expr): Expr {
+  #parseSelectOrCall(operand: Expr): Expr {
     const at = this.consume().start
     if (this.isNext('?')) {
       const question = this.consume()
@@ -184,21 +186,21 @@ class Parser extends TokenReader {
         this.issues.push(...this.unexpected('{IDENTIFIER, ESC_IDENTIFIER}', 'extraneous').issues)
         this.consume()
       }
-      const field = this.#fieldName(question)
+      const field = this.#parseFieldName(question)
       const name = this.#builder.literal(spanOf(field), { type: 'string', value: field.text })
       return this.#builder.call({ at, start: operand.start, end: field.end }, operators.optSelect, [
         operand,
         name,
       ])
     }
-    const field = this.#fieldName(this.token)
+    const field = this.#parseFieldName(this.token)
     if (!this.isNext('('))
       return this.#builder.select({ at, start: operand.start, end: field.end }, operand, field.text)
-    const { open, args, end } = this.#arguments()
+    const { open, args, end } = this.#parseArguments()
     return this.#call({ at: open, start: operand.start, end }, field.text, args, operand)
   }
 
-  #fieldName(before: Token): Token {
+  #parseFieldName(before: Token): Token {
     const token = this.token
     if (token.kind === 'escaped') throw syntaxError("unsupported syntax: '`'", before.start)
     if (token.kind === 'ident') return this.consume()
@@ -208,9 +210,9 @@ class Parser extends TokenReader {
     throw token.text === 'in' && next.kind === 'end' ? mergeSyntaxErrors(error, unexpectedEnd(next)) : error
   }
 
-  #arguments(): { readonly open: number; readonly args: readonly Expr[]; readonly end: number } {
+  #parseArguments(): { readonly open: number; readonly args: readonly Expr[]; readonly end: number } {
     const open = this.enter(')').start
-    const args = this.#list(')', index => this.#expression(index === 0 ? argumentStart : operandStart))
+    const args = this.#list(')', index => this.#parseExpression(index === 0 ? argumentStart : operandStart))
     return { open, args, end: this.expect(')').end }
   }
 
@@ -219,7 +221,7 @@ class Parser extends TokenReader {
     const isOptional = this.isNext('?')
     if (isOptional) this.consume()
     if (isOptional && !this.#options.optionalSyntax) throw syntaxError("unsupported syntax '[?'", at)
-    const index = this.#expression(isOptional ? operandStart : indexStart)
+    const index = this.#parseExpression(isOptional ? operandStart : indexStart)
     const end = this.expect(']').end
     const operator = isOptional ? operators.optIndex : operators.index
     return this.#builder.call({ at, start: operand.start, end }, operator, [operand, index])
@@ -230,28 +232,28 @@ class Parser extends TokenReader {
     return expanded ?? this.#builder.call(span, name, args, target)
   }
 
-  #primary(): Expr {
+  #parsePrimary(): Expr {
     const token = this.token
     switch (token.kind) {
       case 'int':
       case 'uint':
       case 'double':
-        return this.#number()
+        return this.#parseNumber()
       case 'string':
       case 'bytes':
-        return this.#quoted()
+        return this.#parseString()
       case 'keyword':
-        return this.#keyword()
+        return this.#parseKeyword()
       case 'ident':
-        return this.#identifier('')
+        return this.#parseIdentifier('')
       case 'symbol':
-        return this.#bracketed()
+        return this.#parseBracketed()
       default:
         throw this.unexpected(operandStart)
     }
   }
 
-  #keyword(): Expr {
+  #parseKeyword(): Expr {
     const { text } = this.token
     if (text === 'in') throw this.unexpected(operandStart)
     const token = this.consume()
@@ -260,65 +262,65 @@ class Parser extends TokenReader {
     return this.#builder.literal(spanOf(token), literal)
   }
 
-  #bracketed(): Expr {
+  #parseBracketed(): Expr {
     if (this.isNext('.')) {
       this.consume()
       if (this.token.kind !== 'ident') throw this.unexpected('IDENTIFIER', 'no viable alternative')
-      return this.#identifier('.')
+      return this.#parseIdentifier('.')
     }
-    if (this.#isNegativeNumber()) return this.#number()
-    if (this.isNext('[')) return this.#listLiteral()
-    if (this.isNext('{')) return this.#mapLiteral()
+    if (this.#isNegativeNumber()) return this.#parseNumber()
+    if (this.isNext('[')) return this.#parseListLiteral()
+    if (this.isNext('{')) return this.#parseMapLiteral()
     if (!this.isNext('(')) throw this.unexpected(operandStart)
     this.enter(')')
-    const inner = this.#expression()
+    const inner = this.#parseExpression()
     this.expect(')')
     return inner
   }
 
-  #listLiteral(): Expr {
+  #parseListLiteral(): Expr {
     const open = this.enter(']').start
     const optional: number[] = []
     const elements = this.#list(']', index => {
       if (this.#consumeOptional()) optional.push(index)
-      return this.#expression()
+      return this.#parseExpression()
     })
     const end = this.#closeLiteral(']').end
     return this.#builder.list({ at: open, start: open, end }, elements, optional)
   }
 
-  #mapLiteral(): Expr {
+  #parseMapLiteral(): Expr {
     const open = this.enter('}').start
     const entries = this.#list('}', (): MapEntry => {
       const optional = this.#consumeOptional()
-      const key = this.#expression()
+      const key = this.#parseExpression()
       const at = this.expect(':').start
-      return { id: this.#builder.id(), at, key, value: this.#expression(), optional }
+      return { id: this.#builder.id(), at, key, value: this.#parseExpression(), optional }
     })
     const end = this.#closeLiteral('}').end
     return this.#builder.map({ at: open, start: open, end }, entries)
   }
 
   /** An identifier, a global call, or a message literal `a.b.C{…}`. */
-  #identifier(leadingDot: string): Expr {
+  #parseIdentifier(leadingDot: string): Expr {
     const first = this.token
     if (first.kind !== 'ident') throw this.unexpected('IDENTIFIER')
-    const message = this.#messageName()
-    if (message !== null) return this.#messageLiteral(leadingDot + message, first)
+    const message = this.#parseMessageName()
+    if (message !== null) return this.#parseMessageLiteral(leadingDot + message, first)
     this.consume()
     const name = leadingDot + first.text
     const isCall = this.isNext('(')
     if (reserved.has(first.text) && !isCall)
       this.issues.push({ message: `reserved identifier: ${first.text}`, at: first.start })
     if (!isCall) return this.#builder.ident(spanOf(first), name)
-    const { open, args, end } = this.#arguments()
+    const { open, args, end } = this.#parseArguments()
     if (reserved.has(first.text))
       this.issues.push({ message: `reserved identifier: ${first.text}`, at: first.start })
     return this.#call({ at: open, start: first.start, end }, name, args, null)
   }
 
   /** Consumes a dotted name if `{` follows it; otherwise returns null. */
-  #messageName(): string | null {
+  #parseMessageName(): string | null {
     const names: string[] = []
     for (let ahead = 0; ; ahead += 2) {
       const token = this.peek(ahead)
@@ -332,16 +334,16 @@ class Parser extends TokenReader {
     }
   }
 
-  #messageLiteral(typeName: string, first: Token): Expr {
+  #parseMessageLiteral(typeName: string, first: Token): Expr {
     const at = this.enter('}').start
     const fields = this.#list('}', (index): Entry & { readonly field: string } => {
       const optional = this.#consumeOptional()
       const { kind } = this.token
       if (index === 0 && kind !== 'ident' && kind !== 'escaped')
         throw this.unexpected("{'}', ',', '?', IDENTIFIER, ESC_IDENTIFIER}")
-      const field = this.#fieldName(this.token).text
+      const field = this.#parseFieldName(this.token).text
       const colon = this.expect(':').start
-      return { id: this.#builder.id(), at: colon, field, value: this.#expression(), optional }
+      return { id: this.#builder.id(), at: colon, field, value: this.#parseExpression(), optional }
     })
     const end = this.expect('}').end
     return this.#builder.struct({ at, start: first.start, end }, typeName, fields)
@@ -390,7 +392,7 @@ class Parser extends TokenReader {
     return this.expect(closing)
   }
 
-  #number(): Expr {
+  #parseNumber(): Expr {
     const { start } = this.token
     const isNegative = this.isNext('-')
     if (isNegative) this.consume()
@@ -412,7 +414,7 @@ class Parser extends TokenReader {
     return this.#builder.literal(span, { type: 'int', value })
   }
 
-  #quoted(): Expr {
+  #parseString(): Expr {
     const token = this.consume()
     const span = spanOf(token)
     if (token.kind === 'string') {

@@ -36,12 +36,12 @@ const fractionOf = (nanoseconds: bigint): bigint =>
 
 /** Formats as RFC 3339 with the original offset and no trailing zeros: `2026-01-02T03:04:05.678Z`. */
 export function printTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
-  const { date, clock } = wallTime(nanoseconds, offsetMinutes)
+  const { date, clock } = formatLocalTime(nanoseconds, offsetMinutes)
   const zone = offsetMinutes === 0 ? 'Z' : printOffset(offsetMinutes, ':')
   return `${date}T${clock}${zone}`
 }
 
-function wallTime(
+function formatLocalTime(
   nanoseconds: bigint,
   offsetMinutes: number,
 ): { readonly date: string; readonly clock: string } {
@@ -62,7 +62,7 @@ function printOffset(minutes: number, separator: ':' | ''): string {
 
 /** Formats as in API server messages: `2026-01-02 03:04:05 +0000 UTC`. */
 export function showTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
-  const { date, clock } = wallTime(nanoseconds, offsetMinutes)
+  const { date, clock } = formatLocalTime(nanoseconds, offsetMinutes)
   const zone = printOffset(offsetMinutes, '')
   return `${date} ${clock} ${zone} ${offsetMinutes === 0 ? 'UTC' : zone}`
 }
@@ -90,11 +90,11 @@ export function showDuration({ nanoseconds }: DurationValue): string {
 export function printDuration({ nanoseconds }: DurationValue): string {
   // As in cel-go, the sum is a double, so long durations lose precision.
   const seconds = Number(nanoseconds / nanosPerSecond) + Number(nanoseconds % nanosPerSecond) / 1e9
-  return `${plainDecimal(seconds)}s`
+  return `${formatDecimal(seconds)}s`
 }
 
 /** Returns the shortest round-trip representation without an exponent. */
-function plainDecimal(value: number): string {
+function formatDecimal(value: number): string {
   const text = String(value)
   const [digits = '', power] = text.split('e')
   if (power === undefined) return text

@@ -53,8 +53,8 @@ export class YamlSyntaxError extends Error {
  * Matches `{{` at the start of a line or value. Braces inside a string, as in Prometheus rules, are not a
  * template.
  */
-const template = /^[ -]*(?:[\w./][\w./-]*: +)?\{\{/
-const exactCodes: ReadonlySet<SyntaxCode> = new Set([
+const templatePattern = /^[ -]*(?:[\w./][\w./-]*: +)?\{\{/
+const unambiguousCodes: ReadonlySet<SyntaxCode> = new Set([
   'tab',
   'carriageReturn',
   'encoding',
@@ -70,15 +70,15 @@ export function reportSyntaxError(
   lines: LineIndex,
   problems: ProblemList,
 ): void {
-  const cause = exactCodes.has(code) ? null : likelyCause(offset, document.from, lines)
+  const cause = unambiguousCodes.has(code) ? null : findLikelyCause(offset, document.from, lines)
   const from = cause?.offset ?? offset
   const to = Math.min(from + 1, document.text.length)
-  const fix = code === 'tab' ? replaceTabs(document.text, document.from, offset) : undefined
+  const fix = code === 'tab' ? createTabFix(document.text, document.from, offset) : undefined
   problems.add('error', syntaxMessages[cause?.code ?? code], { from, to }, fix)
 }
 
 /** The parser often detects an error one line late, so the previous line is checked too. */
-function likelyCause(
+function findLikelyCause(
   offset: number,
   documentStart: number,
   lines: LineIndex,
@@ -86,7 +86,7 @@ function likelyCause(
   const current = lines.lineStart(offset)
   for (const start of current > documentStart ? [current, lines.lineStart(current - 1)] : [current]) {
     const line = lines.lineText(start)
-    if (template.test(line)) return { code: 'template', offset: start + line.indexOf('{{') }
+    if (templatePattern.test(line)) return { code: 'template', offset: start + line.indexOf('{{') }
     if (line.startsWith('```')) return { code: 'fence', offset: start }
     if (line.includes('\u00a0')) return { code: 'noBreakSpace', offset: start + line.indexOf('\u00a0') }
     const comment = /(?<!\S)\/\/ /.exec(line)
@@ -99,7 +99,7 @@ function likelyCause(
  * Builds a fix for the offending tab and all leading tabs. Other tabs may be content, as in an embedded
  * Makefile.
  */
-function replaceTabs(text: string, from: number, errorOffset: number): ManifestProblem['fix'] {
+function createTabFix(text: string, from: number, errorOffset: number): ManifestProblem['fix'] {
   const edits: TextEdit[] = []
   const tabs = /\t[ \t]*/g
   tabs.lastIndex = from

@@ -25,11 +25,11 @@ export class Parser {
 
   /** @throws YamlSyntaxError, LimitError */
   parse(): TreeNode | null {
-    return this.#isJson ? this.#flowMap() : this.#blockNode(-1, 'explicit')
+    return this.#isJson ? this.#parseFlowMap() : this.#parseBlockNode(-1, 'explicit')
   }
 
   /** @param propertyLines preceding lines that had only this node's anchor or tag */
-  #blockNode(indent: number, position: Position, propertyLines = 0): TreeNode | null {
+  #parseBlockNode(indent: number, position: Position, propertyLines = 0): TreeNode | null {
     const cursor = this.#cursor
     cursor.skip()
     if (cursor.isAtDocumentEnd) return null
@@ -37,18 +37,18 @@ export class Parser {
     if (allowsBlock) cursor.rejectTab()
     if (!this.#isInside(indent, position)) return null
     const { column, lineStart } = cursor
-    if (allowsBlock && cursor.isAtIndicator('-')) return this.#blockList(column)
-    if (allowsBlock && cursor.isAtIndicator('?')) return this.#blockMap(column, null)
+    if (allowsBlock && cursor.isAtIndicator('-')) return this.#parseBlockList(column)
+    if (allowsBlock && cursor.isAtIndicator('?')) return this.#parseBlockMap(column, null)
     const properties = this.#nodes.properties(false)
     if (properties !== null && (cursor.isFirstOnLine || cursor.isAtEnd)) {
       if (propertyLines === 2) throw cursor.error('property', properties.from)
-      return this.#nodes.attach(properties, this.#blockNode(indent, position, propertyLines + 1))
+      return this.#nodes.attach(properties, this.#parseBlockNode(indent, position, propertyLines + 1))
     }
-    const node = this.#inlineNode(properties, indent, false)
+    const node = this.#parseInlineNode(properties, indent, false)
     if (!this.#isAtColon()) return node
     if (!allowsBlock) throw cursor.error('extraColon')
     if (cursor.lineStart !== lineStart) throw cursor.error('missingColon', node.from)
-    return this.#blockMap(column, node)
+    return this.#parseBlockMap(column, node)
   }
 
   /** Whether the next token is indented enough to be a child of the collection at `indent`. */
@@ -76,60 +76,60 @@ export class Parser {
     return cursor.column === column
   }
 
-  #blockList(column: number): TreeNode {
+  #parseBlockList(column: number): TreeNode {
     const cursor = this.#cursor
     const from = cursor.offset
     const items: ListItem[] = []
     this.#nodes.open()
-    do items.push(this.#nodes.item(cursor.offset++, this.#blockNode(column, 'afterDash')))
+    do items.push(this.#nodes.item(cursor.offset++, this.#parseBlockNode(column, 'afterDash')))
     while (this.#continuesAt(column) && cursor.isAtIndicator('-'))
     return this.#nodes.list(items, false, from)
   }
 
-  #blockMap(column: number, firstKey: TreeNode | null): TreeNode {
+  #parseBlockMap(column: number, firstKey: TreeNode | null): TreeNode {
     this.#nodes.open()
-    const first = firstKey === null ? this.#blockEntry(column) : this.#entryAfterKey(firstKey, column)
+    const first = firstKey === null ? this.#parseBlockEntry(column) : this.#parseEntryValue(firstKey, column)
     const entries = [first]
-    while (this.#continuesAt(column)) entries.push(this.#blockEntry(column))
+    while (this.#continuesAt(column)) entries.push(this.#parseBlockEntry(column))
     return this.#nodes.map(entries, false, first.from)
   }
 
-  #blockEntry(column: number): MapEntry {
+  #parseBlockEntry(column: number): MapEntry {
     const cursor = this.#cursor
     const { offset: from, lineStart } = cursor
     if (cursor.isAtIndicator('?')) {
       cursor.offset++
-      const key = this.#blockNode(column, 'explicit') ?? this.#nodes.scalar('plain', '', from, from + 1)
+      const key = this.#parseBlockNode(column, 'explicit') ?? this.#nodes.scalar('plain', '', from, from + 1)
       return this.#continuesAt(column) && cursor.isAtIndicator(':')
-        ? this.#nodes.entry(from, key, ++cursor.offset, this.#blockNode(column, 'explicit'))
+        ? this.#nodes.entry(from, key, ++cursor.offset, this.#parseBlockNode(column, 'explicit'))
         : this.#nodes.entry(from, key, -1, null)
     }
-    const key = this.#inlineNode(this.#nodes.properties(false), column, false)
+    const key = this.#parseInlineNode(this.#nodes.properties(false), column, false)
     if (!this.#isAtColon() || cursor.lineStart !== lineStart) throw cursor.error('missingColon', from)
-    return this.#entryAfterKey(key, column)
+    return this.#parseEntryValue(key, column)
   }
 
-  #entryAfterKey(key: TreeNode, column: number): MapEntry {
-    return this.#nodes.entry(key.from, key, ++this.#cursor.offset, this.#blockNode(column, 'afterKey'))
+  #parseEntryValue(key: TreeNode, column: number): MapEntry {
+    return this.#nodes.entry(key.from, key, ++this.#cursor.offset, this.#parseBlockNode(column, 'afterKey'))
   }
 
   /** Any node except a block collection. */
-  #inlineNode(properties: Properties | null, indent: number, isFlow: boolean): TreeNode {
-    const content = this.#content(indent, isFlow)
+  #parseInlineNode(properties: Properties | null, indent: number, isFlow: boolean): TreeNode {
+    const content = this.#parseContent(indent, isFlow)
     if (properties !== null) return this.#nodes.attach(properties, content)
     if (content === null) throw this.#cursor.error(this.#cursor.isAtIndicator('-') ? 'dash' : 'character')
     return content
   }
 
-  #content(indent: number, isFlow: boolean): TreeNode | null {
+  #parseContent(indent: number, isFlow: boolean): TreeNode | null {
     const cursor = this.#cursor
     const nodes = this.#nodes
     const { char, offset } = cursor
     switch (char) {
       case '{':
-        return this.#flowMap()
+        return this.#parseFlowMap()
       case '[':
-        return this.#flowList()
+        return this.#parseFlowList()
       case '*':
         return nodes.alias()
       case '"':
@@ -149,28 +149,28 @@ export class Parser {
     return reserved.has(char) ? null : nodes.scalar('plain', scanPlain(cursor, indent, isFlow), offset)
   }
 
-  #flowMap(): TreeNode {
+  #parseFlowMap(): TreeNode {
     const start = this.#cursor.offset
     const entries: MapEntry[] = []
-    this.#flowParts('}', (from, key) => entries.push(this.#flowEntry(from, key)))
+    this.#parseFlowItems('}', (from, key) => entries.push(this.#parseFlowEntry(from, key)))
     return this.#nodes.map(entries, true, start, this.#cursor.offset)
   }
 
-  #flowList(): TreeNode {
+  #parseFlowList(): TreeNode {
     const nodes = this.#nodes
     const start = this.#cursor.offset
     const items: ListItem[] = []
-    this.#flowParts(']', (from, node) => {
+    this.#parseFlowItems(']', (from, node) => {
       // `[a: b]` and `[? a]` contain a mapping without braces.
       const isPair = from < node.from || this.#cursor.char === ':'
       if (isPair) nodes.open()
-      items.push(nodes.item(from, isPair ? nodes.map([this.#flowEntry(from, node)], true, from) : node))
+      items.push(nodes.item(from, isPair ? nodes.map([this.#parseFlowEntry(from, node)], true, from) : node))
     })
     return nodes.list(items, true, start, this.#cursor.offset)
   }
 
   /** Reads up to the closing bracket. `finishPart` is called after the first node of each comma-separated part. */
-  #flowParts(closing: string, finishPart: (from: number, first: TreeNode) => void): void {
+  #parseFlowItems(closing: string, finishPart: (from: number, first: TreeNode) => void): void {
     const cursor = this.#cursor
     this.#nodes.open()
     const opening = cursor.offset++
@@ -178,26 +178,26 @@ export class Parser {
       if (cursor.isAtDocumentEnd) throw cursor.error('openBracket', opening)
       const from = cursor.offset
       if (cursor.char === '?') cursor.offset++
-      finishPart(from, this.#flowNode())
+      finishPart(from, this.#parseFlowNode())
       if (cursor.char === ',') cursor.offset++
       else if (cursor.char !== closing && !cursor.isAtDocumentEnd) throw cursor.error('comma')
     }
     cursor.offset++
   }
 
-  #flowEntry(from: number, key: TreeNode): MapEntry {
+  #parseFlowEntry(from: number, key: TreeNode): MapEntry {
     const cursor = this.#cursor
     if (cursor.char !== ':') return this.#nodes.entry(from, key, -1, null)
     // Only JSON allows a line break between a key and its colon. In YAML, a comma or bracket is missing.
     if (from === key.from && from < cursor.lineStart && !this.#isJson) throw cursor.error('comma')
     const colon = ++cursor.offset
     cursor.skip()
-    return this.#nodes.entry(from, key, colon, ',]}'.includes(cursor.char) ? null : this.#flowNode())
+    return this.#nodes.entry(from, key, colon, ',]}'.includes(cursor.char) ? null : this.#parseFlowNode())
   }
 
-  #flowNode(): TreeNode {
+  #parseFlowNode(): TreeNode {
     this.#cursor.skip()
-    const node = this.#inlineNode(this.#nodes.properties(true), -1, true)
+    const node = this.#parseInlineNode(this.#nodes.properties(true), -1, true)
     this.#cursor.skip()
     return node
   }

@@ -2,7 +2,7 @@ import type { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import { evaluateValidatingPolicy } from '#shared/admission/evaluation/decisions.ts'
 import {
   createEvaluationContext,
-  requestNamespace,
+  findRequestNamespace,
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import { decodeMutated } from '#shared/admission/evaluation/versions.ts'
@@ -15,7 +15,7 @@ import {
   policyStepLabels,
 } from '#shared/admission/trace/invocations.ts'
 import { runMutatingPolicies } from '#shared/admission/trace/mutatingPolicies.ts'
-import { createPasses } from '#shared/admission/trace/reinvocation.ts'
+import { createReinvocationState } from '#shared/admission/trace/reinvocation.ts'
 import { Run } from '#shared/admission/trace/run.ts'
 import type { ClusterState, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
@@ -30,7 +30,7 @@ import {
 import type { Subject } from '#shared/rbac/request.ts'
 import { admissionGroup, withPolicies } from './overlay.ts'
 import type { AuditEffect, AuditFinding, Coverage } from './types.ts'
-import { webhookResult } from './webhookResult.ts'
+import { auditWebhook } from './webhookResult.ts'
 
 export interface AuditorOptions {
   readonly compiled: CompiledPolicies
@@ -73,10 +73,11 @@ export class Auditor {
     this.#options = options
     const matches = (operation: string) => (object: KubeObject) =>
       matchesOperation(getParsedPolicy(object), operation)
-    const isRepeated = (object: KubeObject) => options.isExhaustive !== true && matches('CREATE')(object)
+    const isCoveredByCreate = (object: KubeObject) =>
+      options.isExhaustive !== true && matches('CREATE')(object)
     this.#clusterByOperation = [
       ['CREATE', withPolicies(cluster, matches('CREATE'))],
-      ['UPDATE', withPolicies(cluster, object => !isRepeated(object) && matches('UPDATE')(object))],
+      ['UPDATE', withPolicies(cluster, object => !isCoveredByCreate(object) && matches('UPDATE')(object))],
     ]
   }
 
@@ -114,7 +115,7 @@ export class Auditor {
     const decoded = request.object === null ? null : decodeMutated(request.object, request, cluster)
     const defaultedRequest = decoded?.type === 'decoded' ? { ...request, object: decoded.object } : request
     const run = new Run(defaultedRequest, cluster, this.#options)
-    runMutatingPolicies(run, createPasses(), 0)
+    runMutatingPolicies(run, createReinvocationState(), 0)
     const { steps, objects } = run.finish()
     for (const step of steps.filter(({ outcome }) => outcome !== 'notMatched')) {
       results.evaluations++
@@ -135,7 +136,7 @@ export class Auditor {
         if (!this.#options.webhooks.has(configuration.metadata.name)) continue
         for (const hook of this.#options.compiled.webhooks(configuration, cluster.minor)) {
           results.evaluations++
-          const result = webhookResult(hook, run)
+          const result = auditWebhook(hook, run)
           if (result === null) continue
           const source = { kind, policy: configuration.metadata.name, webhook: hook.webhook.name }
           results.findings.push({ ...source, ...result, object: toAuditedObject(object) })
@@ -240,7 +241,7 @@ function getValidationFindings(
     ...(param.name === '' ? {} : { param: param.name }),
     object: toAuditedObject(object),
   }
-  const namespace = requestNamespace(run.request, run.cluster)
+  const namespace = findRequestNamespace(run.request, run.cluster)
   if (namespace.type === 'missing')
     return [{ ...base, effect: 'unknown', message: 'The object’s namespace does not exist.' }]
   const { variables } = compiled.expressions()
@@ -248,7 +249,7 @@ function getValidationFindings(
     createEvaluationContext(run, invocation, variables, param.object),
     namespace,
   )
-  const evalContext = { ...baseContext, isBrief: true }
+  const evalContext = { ...baseContext, omitValues: true }
   const { failures, ignored, unknown, conditions } = evaluateValidatingPolicy(compiled, evalContext)
   const effect = toEffect(binding.validationActions)
   if (conditions.type !== 'false')

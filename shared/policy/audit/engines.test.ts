@@ -92,7 +92,7 @@ it('exports engine results in a separate JSON field and as SARIF notes by defaul
     engines: { gaps: ['Forbidden.'], findings: [{}] },
   })
   const sarif = (countsEngines: boolean): unknown =>
-    JSON.parse(formatAuditSarif({ ...report, countsEngines }, '1')).runs[0]
+    JSON.parse(formatAuditSarif({ ...report, countEngines: countsEngines }, '1')).runs[0]
   expect(sarif(false)).toMatchObject({
     results: [{ level: 'note' }],
     invocations: [{ executionSuccessful: true }],

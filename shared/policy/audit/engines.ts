@@ -52,7 +52,7 @@ export function isEngineObject(object: KubeObject): boolean {
 }
 
 /** Returns the object's own name or, for a PolicyException, the names of the policies that it refers to. */
-export function affectedNames(object: KubeObject): readonly string[] {
+export function getAffectedPolicyNames(object: KubeObject): readonly string[] {
   if (object.kind !== 'PolicyException') return [object.metadata.name]
   return [
     ...listAt(object, 'spec', 'policyRefs').map(ref => textAt(ref, 'name')),
@@ -71,7 +71,7 @@ export function withEngineKinds(cluster: ClusterState, objects: readonly KubeObj
 }
 
 /** Returns the `Kind/name` of each Kubernetes admission policy that Kyverno or Gatekeeper generates. */
-export function generatedPolicies(cluster: ClusterState): ReadonlySet<string> {
+export function getGeneratedPolicies(cluster: ClusterState): ReadonlySet<string> {
   return new Set(
     readEngines(cluster).policies.flatMap(({ generated }) =>
       generated === null ? [] : `${generated.kind}/${generated.name}`,
@@ -105,7 +105,7 @@ export class EngineAuditor {
   readonly #state: EngineState
   readonly #checks = new Set<EngineCheck>()
   /** Maps each generated admission policy binding to the Kyverno or Gatekeeper rule that it came from. */
-  readonly #sources = new Map<string, EngineRuleId>()
+  readonly #rulesByBinding = new Map<string, EngineRuleId>()
   readonly #uncertainties = new Set<string>()
 
   /**
@@ -120,7 +120,7 @@ export class EngineAuditor {
     for (const policy of state.policies)
       for (const check of policy.checks) {
         const names = [policy.ref.name, check.binding?.ref.name ?? policy.ref.name]
-        if (this.#addGenerated(policy, check) || !names.some(options.isSelected)) continue
+        if (this.#recordGeneratedPolicy(policy, check) || !names.some(options.isSelected)) continue
         if (types.includes(check.rule.type)) this.#checks.add(check)
         else if (options.isComparison)
           this.#uncertainties.add(
@@ -160,7 +160,7 @@ export class EngineAuditor {
 
   /** If the finding comes from a generated admission policy, adds the rule that generated the policy. */
   withSource(finding: AuditFinding): AuditFinding {
-    const generatedFrom = this.#sources.get(`${finding.kind}/${finding.policy}/${finding.binding}`)
+    const generatedFrom = this.#rulesByBinding.get(`${finding.kind}/${finding.policy}/${finding.binding}`)
     return generatedFrom === undefined ? finding : { ...finding, generatedFrom }
   }
 
@@ -203,7 +203,7 @@ export class EngineAuditor {
       evaluateEngines(this.#state, request, this.#cluster, {
         ...options,
         point,
-        isBrief: true,
+        omitValues: true,
         select: (_, check) => this.#checks.has(check) && select(check),
       })
     const results = isComparison
@@ -223,7 +223,7 @@ export class EngineAuditor {
     return isComparison ? results : [...results, ...retried]
   }
 
-  #addGenerated(policy: EnginePolicy, check: EngineCheck): boolean {
+  #recordGeneratedPolicy(policy: EnginePolicy, check: EngineCheck): boolean {
     if (policy.generated === null || check.rule.language !== 'cel') return false
     const { kind, name } = policy.generated
     const exists = (objectKind: string, objectName: string): boolean =>
@@ -234,7 +234,7 @@ export class EngineAuditor {
     const binding = (check.binding?.generatedNames ?? [`${name}-binding`]).find(item =>
       exists(`${kind}Binding`, item),
     )
-    if (binding !== undefined) this.#sources.set(`${kind}/${name}/${binding}`, toRuleId(policy, check))
+    if (binding !== undefined) this.#rulesByBinding.set(`${kind}/${name}/${binding}`, toRuleId(policy, check))
     return binding !== undefined
   }
 }

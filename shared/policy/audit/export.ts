@@ -36,9 +36,9 @@ const sourceColumns = ['engine', 'rule', 'source', 'time']
  * Formats findings as CSV (RFC 4180). Each gap (a reason why the audit is incomplete) is appended as a row
  * with the effect `incomplete`, so that readers of the file see it.
  */
-export function formatAuditCsv(report: AuditReport, hasSources = false): string {
-  const header = [...columns, ...(hasSources ? sourceColumns : [])]
-  const row = (fields: Readonly<Record<string, unknown>>): string =>
+export function formatAuditCsv(report: AuditReport, includeSources = false): string {
+  const header = [...columns, ...(includeSources ? sourceColumns : [])]
+  const formatRow = (fields: Readonly<Record<string, unknown>>): string =>
     csvLine(header.map(column => String(fields[column] ?? '')))
   const lines = allFindings(report).map(({ object, ...finding }) => {
     const fields: Readonly<Record<string, unknown>> = {
@@ -50,10 +50,10 @@ export function formatAuditCsv(report: AuditReport, hasSources = false): string 
       source: finding.source ?? 'audit',
       time: formatTime(finding),
     }
-    return row(fields)
+    return formatRow(fields)
   })
-  const gaps = [...collectGaps(report), ...engineGaps(report.engines)].map(message =>
-    row({ effect: 'incomplete', message }),
+  const gaps = [...collectGaps(report), ...getEngineGaps(report.engines)].map(message =>
+    formatRow({ effect: 'incomplete', message }),
   )
   return [csvLine(header), ...lines, ...gaps].join('')
 }
@@ -81,7 +81,7 @@ function formatNotEvaluated({ kind, policy, binding, rule, objects, reason }: No
 }
 
 /** Returns the reasons why the Kyverno and Gatekeeper results are incomplete. */
-export function engineGaps(engines: EngineAudit | undefined): readonly string[] {
+export function getEngineGaps(engines: EngineAudit | undefined): readonly string[] {
   if (engines === undefined) return []
   return [
     ...engines.gaps,
@@ -94,7 +94,7 @@ export function formatAuditJson(report: AuditReport): string {
   const { totals, assumptions, findings } = report
   const engines = report.engines && {
     ...report.engines,
-    gaps: engineGaps(report.engines),
+    gaps: getEngineGaps(report.engines),
     findings: report.engines.findings.map(finding => ({ ...finding, time: formatTime(finding) })),
   }
   const file = {
@@ -127,7 +127,7 @@ export function toSarifLevel(effect: AuditEffect): Level {
 
 /** Formats findings as SARIF 2.1.0. */
 export function formatAuditSarif(report: AuditReport, toolVersion: string): string {
-  const { assumptions, engines, countsEngines = false } = report
+  const { assumptions, engines, countEngines = false } = report
   const rules = new Map<string, number>()
   const results = allFindings(report).map(finding => {
     const ruleId = `${finding.kind}/${finding.policy}`
@@ -140,7 +140,7 @@ export function formatAuditSarif(report: AuditReport, toolVersion: string): stri
     return {
       ruleId,
       ruleIndex,
-      level: engine === undefined || countsEngines ? toSarifLevel(effect) : 'note',
+      level: engine === undefined || countEngines ? toSarifLevel(effect) : 'note',
       message: { text: escapeSarifText(message) },
       ...(change === undefined ? {} : { baselineState: baselineStates[change] }),
       locations: [{ logicalLocations: [{ name: object.name, fullyQualifiedName: name, kind: 'resource' }] }],
@@ -151,8 +151,8 @@ export function formatAuditSarif(report: AuditReport, toolVersion: string): stri
     toolVersion,
     rules: [...rules.keys()].map(id => ({ id, name: id })),
     results,
-    gaps: [...collectGaps(report), ...(countsEngines ? engineGaps(engines) : [])],
-    notes: [...assumptions, ...(countsEngines ? [] : engineGaps(engines))],
+    gaps: [...collectGaps(report), ...(countEngines ? getEngineGaps(engines) : [])],
+    notes: [...assumptions, ...(countEngines ? [] : getEngineGaps(engines))],
   })
 }
 

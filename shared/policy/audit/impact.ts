@@ -52,10 +52,13 @@ const keyOf = (result: AuditFinding | Coverage): string => `${result.kind} ${for
 
 /** Compares an object's results before and after a change, ignoring message and binding renames. */
 export function compareResults(before: ObjectAuditResult, after: ObjectAuditResult): readonly ImpactItem[] {
-  const unknown = [...after.findings.filter(({ effect }) => effect === 'unknown'), ...undecided(before)]
+  const unknown = [
+    ...after.findings.filter(({ effect }) => effect === 'unknown'),
+    ...findUnknownMatches(before),
+  ]
   const unknownKeys = new Set(unknown.map(keyOf))
-  const undecidedKeys = new Set([...undecided(before), ...undecided(after)].map(keyOf))
-  const isDecided = (coverage: Coverage): boolean => !undecidedKeys.has(keyOf(coverage))
+  const unknownMatchKeys = new Set([...findUnknownMatches(before), ...findUnknownMatches(after)].map(keyOf))
+  const isMatchKnown = (coverage: Coverage): boolean => !unknownMatchKeys.has(keyOf(coverage))
   const isKnown = (result: AuditFinding | Coverage): boolean => !unknownKeys.has(keyOf(result))
   const added = differenceBy(after.findings, before.findings, findingKey).filter(
     ({ effect }) => effect !== 'unknown' && effect !== 'called',
@@ -63,11 +66,14 @@ export function compareResults(before: ObjectAuditResult, after: ObjectAuditResu
   const allowed = differenceBy(before.findings, after.findings, findingKey).filter(
     finding => finding.effect === 'denied' && isKnown(finding),
   )
-  const [oldCoverage, newCoverage] = [before.coverage.filter(isDecided), after.coverage.filter(isDecided)]
+  const [oldCoverage, newCoverage] = [
+    before.coverage.filter(isMatchKnown),
+    after.coverage.filter(isMatchKnown),
+  ]
   const lost = differenceBy(oldCoverage, newCoverage, coverageKey)
-  const enforced = (entries: readonly Coverage[]) => entries.filter(({ isEnforced }) => isEnforced)
+  const filterEnforced = (entries: readonly Coverage[]) => entries.filter(({ isEnforced }) => isEnforced)
   const weakened = differenceBy(
-    differenceBy(enforced(oldCoverage), enforced(newCoverage), coverageKey),
+    differenceBy(filterEnforced(oldCoverage), filterEnforced(newCoverage), coverageKey),
     lost,
     coverageKey,
   )
@@ -81,9 +87,9 @@ export function compareResults(before: ObjectAuditResult, after: ObjectAuditResu
       finding.effect === 'reported' ? [] : toImpactItem(finding.effect, finding),
     ),
     ...allowed.map(finding => toImpactItem('allowed', finding)),
-    ...bySource(lost, entry => (isWebhook(entry) ? 'uncalled' : 'uncovered')),
-    ...bySource(weakened, () => 'unenforced'),
-    ...bySource(gained, entry => (isWebhook(entry) ? 'called' : 'covered')),
+    ...toCoverageItems(lost, entry => (isWebhook(entry) ? 'uncalled' : 'uncovered')),
+    ...toCoverageItems(weakened, () => 'unenforced'),
+    ...toCoverageItems(gained, entry => (isWebhook(entry) ? 'called' : 'covered')),
   ]
 }
 
@@ -91,7 +97,7 @@ export function compareResults(before: ObjectAuditResult, after: ObjectAuditResu
  * Returns the findings with an unknown result, excluding those from Kyverno or Gatekeeper rules that
  * definitely match the object.
  */
-function undecided({ findings, coverage }: ObjectAuditResult): readonly AuditFinding[] {
+function findUnknownMatches({ findings, coverage }: ObjectAuditResult): readonly AuditFinding[] {
   const matched = coverage.filter(({ engine }) => engine !== undefined)
   const unknown = findings.filter(({ effect }) => effect === 'unknown')
   return differenceBy<AuditFinding | Coverage, AuditFinding>(unknown, matched, keyOf)
@@ -115,7 +121,7 @@ function toImpactItem(type: ImpactType, finding: AuditFinding): ImpactItem {
   return { type, source: formatSource(finding), message: finding.message }
 }
 
-function bySource(
+function toCoverageItems(
   entries: readonly Coverage[],
   typeOf: (entry: Coverage) => ImpactType,
 ): readonly ImpactItem[] {

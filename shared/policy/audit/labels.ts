@@ -10,13 +10,13 @@ export const isViolation = ({ effect }: AuditFinding): boolean => violationEffec
  * Returns the Kyverno or Gatekeeper rule if the finding's policy was generated from one. Otherwise returns
  * the finding.
  */
-export function sourceRule(finding: AuditFinding): AuditFinding | EngineRuleId {
+export function getSourceRule(finding: AuditFinding): AuditFinding | EngineRuleId {
   return finding.generatedFrom ?? finding
 }
 
 /** A constraint's name, or a policy's name with its rule. */
 export function ruleLabel(finding: AuditFinding): string {
-  const { kind, policy, binding, rule } = sourceRule(finding)
+  const { kind, policy, binding, rule } = getSourceRule(finding)
   if (kind === 'ConstraintTemplate' && binding !== undefined) return binding
   return rule === undefined ? policy : `${policy}/${rule}`
 }

@@ -1,6 +1,6 @@
 /** Returns an object's top-level owner. */
 import { parseApiVersion } from '#shared/kube/index.ts'
-import { sourceRule } from './labels.ts'
+import { getSourceRule } from './labels.ts'
 import type { AuditedObject, AuditFinding } from './types.ts'
 
 export type OwnerResolver = (object: AuditedObject) => AuditedObject
@@ -26,7 +26,7 @@ export function groupByOwner(findings: readonly AuditFinding[], ownerOf: OwnerRe
   const groups = Map.groupBy(findings, finding => {
     const { object, effect, change, webhook } = finding
     if (object.name === '') return finding
-    const { kind, policy, binding, rule } = sourceRule(finding)
+    const { kind, policy, binding, rule } = getSourceRule(finding)
     // Kyverno generates `autogen-` rules for workloads from a Pod rule. Group them with that rule.
     const podRule = rule?.replace(/^autogen-(cronjob-)?/, '')
     return [kind, policy, binding, podRule, webhook, effect, change, objectKey(ownerOf(object))].join('\n')

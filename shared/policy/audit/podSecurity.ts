@@ -1,4 +1,4 @@
-import { workloadTemplate } from '#shared/admission/trace/workloadPod.ts'
+import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { findViolations } from '#shared/apiserver/plugins/podSecurity/evaluate.ts'
 import {
   compareLevels,
@@ -49,7 +49,7 @@ export function podSecurityResources({ served }: ClusterState): readonly Resourc
 }
 
 /** Returns the effects of new Pod Security levels on a Pod or a workload's Pod template. */
-export function podSecurityImpact(
+export function getPodSecurityImpact(
   object: KubeObject,
   changes: readonly LevelChange[],
   minor: number,
@@ -57,27 +57,33 @@ export function podSecurityImpact(
   const change = changes.find(({ namespace }) => namespace === object.metadata.namespace)
   if (change === undefined || object.kind === 'ReplicaSet') return []
   const isPod = object.apiVersion === 'v1' && object.kind === 'Pod'
-  const template = isPod ? object : workloadTemplate(object)
+  const template = isPod ? object : getWorkloadTemplate(object)
   if (template === undefined) return []
   const pod = toCheckedPod(objectOf(template.metadata), objectOf(template.spec))
-  const reasons = (level: LevelVersion): string =>
+  const formatViolations = (level: LevelVersion): string =>
     findViolations(level, pod, minor)
       .map(({ reason }) => reason)
       .join(', ')
-  const item = (type: ImpactItem['type'], level: LevelVersion, message = reasons(level)): ImpactItem => ({
+  const createItem = (
+    type: ImpactItem['type'],
+    level: LevelVersion,
+    message = formatViolations(level),
+  ): ImpactItem => ({
     type,
     source: `Pod Security ${formatLevel(level)}`,
     message,
   })
   const { before, after, isRelaxed } = change
-  const violates = (level: LevelVersion): boolean => reasons(level) !== ''
+  const violates = (level: LevelVersion): boolean => formatViolations(level) !== ''
   if (violates(after.enforce))
-    return violates(before.enforce) ? [] : [item(isPod ? 'denied' : 'podsDenied', after.enforce)]
+    return violates(before.enforce) ? [] : [createItem(isPod ? 'denied' : 'podsDenied', after.enforce)]
   const isNew = (mode: 'warn' | 'audit'): boolean => violates(after[mode]) && !violates(before[mode])
   return [
-    ...(isPod && violates(before.enforce) ? [item('allowed', before.enforce)] : []),
-    ...(isPod && isRelaxed ? [item('uncovered', before.enforce, 'This level is no longer enforced.')] : []),
-    ...(isNew('warn') ? [item('warned', after.warn)] : []),
-    ...(isNew('audit') ? [item('audited', after.audit)] : []),
+    ...(isPod && violates(before.enforce) ? [createItem('allowed', before.enforce)] : []),
+    ...(isPod && isRelaxed
+      ? [createItem('uncovered', before.enforce, 'This level is no longer enforced.')]
+      : []),
+    ...(isNew('warn') ? [createItem('warned', after.warn)] : []),
+    ...(isNew('audit') ? [createItem('audited', after.audit)] : []),
   ]
 }

@@ -46,7 +46,7 @@ const reportEffects = new Map<string, AuditEffect>([
 ])
 
 /** Kyverno writes a namespaced policy as `namespace/name`, and its kind in `source`. */
-function reportedRule(source: string, name: string, rule: string): EngineRuleId {
+function parseReportedRule(source: string, name: string, rule: string): EngineRuleId {
   const policy = name.replace(/^.*\//, '')
   const isNamespaced = policy !== name
   if (/^(Validating|Mutating)AdmissionPolicy$/.test(source))
@@ -78,7 +78,7 @@ export function readReport(report: KubeObject): ReportedFindings | null {
     const effect = reportEffects.get(textAt(result, 'result'))
     if (effect === undefined) return []
     const source = textAt(result, 'source') || textAt(report, 'source')
-    const id = reportedRule(source, textAt(result, 'policy'), textAt(result, 'rule'))
+    const id = parseReportedRule(source, textAt(result, 'policy'), textAt(result, 'rule'))
     const seconds = Number(at(result, 'timestamp', 'seconds'))
     const time = seconds > 0 && seconds < 1e11 ? seconds * 1000 : timeAt(metadata.creationTimestamp)
     const resources = listAt(result, 'resources')

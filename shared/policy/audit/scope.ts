@@ -12,15 +12,15 @@ export function getAuditResources(
   cluster: ClusterState,
   webhooks: ReadonlySet<string>,
 ): readonly ResourceInfo[] {
-  return matchedResources(cluster, collectRules(cluster, webhooks), matchesResource)
+  return findMatchingResources(cluster, collectRules(cluster, webhooks), matchesResource)
 }
 
 /**
  * Returns the resources that Kyverno and Gatekeeper rules match. These rules specify kinds, so a resource
  * also matches by the plural that is guessed from its kind.
  */
-export function engineRuleResources(cluster: ClusterState, rules: readonly Rule[]): readonly ResourceInfo[] {
-  return matchedResources(
+export function getEngineResources(cluster: ClusterState, rules: readonly Rule[]): readonly ResourceInfo[] {
+  return findMatchingResources(
     cluster,
     rules,
     (rule, info) =>
@@ -28,7 +28,7 @@ export function engineRuleResources(cluster: ClusterState, rules: readonly Rule[
   )
 }
 
-function matchedResources(
+function findMatchingResources(
   cluster: ClusterState,
   rules: readonly Rule[],
   matches: typeof matchesResource,

@@ -120,7 +120,7 @@ export interface AuditCaveats {
    * If true, Kyverno and Gatekeeper results keep their severity in SARIF output. Otherwise they have the
    * level `note`.
    */
-  readonly countsEngines?: boolean
+  readonly countEngines?: boolean
 }
 
 export interface AuditTotals {

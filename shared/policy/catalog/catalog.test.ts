@@ -14,9 +14,9 @@ import {
   webhooks,
 } from '#test/support/admission/cluster.ts'
 import { createSources } from '#test/support/findings/builders.ts'
-import { actionsOf, buildPolicyCatalog, catalogNamespace, getPolicyStatus } from './catalog.ts'
+import { actionsOf, buildPolicyCatalog, getPolicyStatus, toCatalogNamespace } from './catalog.ts'
 import { computeCoverage, createNamespaceResolver } from './coverage.ts'
-import { nativePolicies } from './native.ts'
+import { buildNativeCatalog } from './native.ts'
 import { getNamespacePodSecurity } from './podSecurity.ts'
 import type { CatalogPolicy } from './types.ts'
 import { webhookAsPolicy } from './webhooks.ts'
@@ -27,7 +27,7 @@ const objects = [
   namespace('kube-system', { [level('enforce')]: 'privileged' }),
   namespace('shop', { tier: 'prod', [level('enforce')]: 'restricted' }),
 ]
-const namespaces = objects.map(catalogNamespace)
+const namespaces = objects.map(toCatalogNamespace)
 const tier = (value: string) => ({ matchResources: { namespaceSelector: { matchLabels: { tier: value } } } })
 
 function catalog(
@@ -42,7 +42,7 @@ function catalog(
     served,
     parameters: () => parameters,
   }
-  return buildPolicyCatalog(snapshot.namespaces, [nativePolicies(snapshot)])
+  return buildPolicyCatalog(snapshot.namespaces, [buildNativeCatalog(snapshot)])
 }
 
 function firstPolicy(
@@ -141,7 +141,7 @@ it('lists the Pod Security levels in use, and treats an unlabeled namespace as u
     ['baseline:latest', ['Warn'], ['warned', 'exempt', 'exempt']],
     ['restricted:latest', ['Deny', 'Warn'], ['exempt', 'exempt', 'enforced']],
   ])
-  const allNamespaces = [...namespaces, catalogNamespace(namespace('plain'))]
+  const allNamespaces = [...namespaces, toCatalogNamespace(namespace('plain'))]
   expect(allNamespaces.map(item => computeCoverage(getNamespacePodSecurity(item), item).state)).toEqual([
     'warned',
     'exempt',

@@ -1,6 +1,6 @@
-import { bySeverity, type EntryFinding, toneOfFinding } from '#shared/admission/findings/types.ts'
+import { type EntryFinding, sortBySeverity, toneOfFinding } from '#shared/admission/findings/types.ts'
 import { identityOf, type KubeObject, type ObjectListState, toSourceNote } from '#shared/kube/index.ts'
-import { podSecurityLevels } from './podSecurity.ts'
+import { getPodSecurityPolicies } from './podSecurity.ts'
 import type {
   CatalogBinding,
   CatalogNamespace,
@@ -18,18 +18,18 @@ export function buildPolicyCatalog(
 ): PolicyCatalog {
   const namespaces =
     namespaceResult.state === 'known'
-      ? namespaceResult.items.map(catalogNamespace).sort((a, b) => (a.name < b.name ? -1 : 1))
+      ? namespaceResult.items.map(toCatalogNamespace).sort((a, b) => (a.name < b.name ? -1 : 1))
       : null
   const notes = [...engines.flatMap(({ sources }) => sources), toSourceNote('Namespace', namespaceResult)]
   return {
     sources: [...new Map(notes.map(note => [note.kind, note])).values()],
-    policies: [...engines.flatMap(({ policies }) => policies), ...podSecurityLevels(namespaces ?? [])],
+    policies: [...engines.flatMap(({ policies }) => policies), ...getPodSecurityPolicies(namespaces ?? [])],
     namespaces,
   }
 }
 
 /** The API server adds the name label to every Namespace, but a manifest may not have it. */
-export function catalogNamespace(object: KubeObject): CatalogNamespace {
+export function toCatalogNamespace(object: KubeObject): CatalogNamespace {
   const { name, labels } = identityOf(object)
   return { name, labels: { ...labels, 'kubernetes.io/metadata.name': name } }
 }
@@ -65,7 +65,7 @@ export function actionsOf({ bindings }: CatalogPolicy): readonly PolicyAction[] 
 
 /** The problems of the policy and its bindings, worst first. */
 export function getPolicyProblems({ problems, bindings }: CatalogPolicy): readonly EntryFinding[] {
-  return bySeverity([...problems, ...bindings.flatMap(binding => binding.problems)])
+  return sortBySeverity([...problems, ...bindings.flatMap(binding => binding.problems)])
 }
 
 export function getPolicyStatus(policy: CatalogPolicy): PolicyStatus {

@@ -1,12 +1,12 @@
 /** Whether a policy applies in a namespace, and why. */
 
-import { selectorError } from '#shared/admission/matching/selectorError.ts'
+import { getSelectorError } from '#shared/admission/matching/selectorError.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import {
   describeRequirement,
+  findUnmetRequirement,
   type LabelSelector,
   type NamespaceCondition,
-  unmetRequirement,
 } from '#shared/admission/model/selectors.ts'
 import { matchesName, ownValue } from '#shared/kube/index.ts'
 import type {
@@ -59,7 +59,7 @@ export function canApply(state: CoverageState): boolean {
 
 export function computeCoverage(policy: CatalogPolicy, namespace: CatalogNamespace): Coverage {
   const results: BindingCoverage[] = policy.bindings.map(binding => ({
-    ...bindingOutcome(binding, namespace),
+    ...getBindingOutcome(binding, namespace),
     binding,
   }))
   if (policy.fallback !== undefined && !results.some(({ state }) => canApply(state)))
@@ -68,7 +68,7 @@ export function computeCoverage(policy: CatalogPolicy, namespace: CatalogNamespa
   return { state: results[0]?.state ?? 'inactive', results }
 }
 
-function bindingOutcome(binding: CatalogBinding, namespace: CatalogNamespace): Outcome {
+function getBindingOutcome(binding: CatalogBinding, namespace: CatalogNamespace): Outcome {
   const { namespaces, override, actions } = binding
   if (namespaces === null) return { state: 'inactive', reason: 'Matches only cluster-scoped resources.' }
   if (override?.state === 'inactive') return override
@@ -125,7 +125,7 @@ interface TestResult {
 function testAll(conditions: readonly NamespaceCondition[], namespace: CatalogNamespace): TestResult {
   if (conditions.length === 0) return { matches: true, reason: 'Applies to all namespaces.' }
   const results = conditions.map((condition): TestResult => {
-    const { matches, reason } = test(condition, namespace)
+    const { matches, reason } = testCondition(condition, namespace)
     if (!condition.excludes || matches === null) return { matches, reason }
     // Report the reason only if the exclusion matches.
     return { matches: !matches, reason: matches ? reason : '' }
@@ -139,7 +139,7 @@ function testAll(conditions: readonly NamespaceCondition[], namespace: CatalogNa
   )
 }
 
-function test(condition: NamespaceCondition, namespace: CatalogNamespace): TestResult {
+function testCondition(condition: NamespaceCondition, namespace: CatalogNamespace): TestResult {
   const { field } = condition
   if (condition.type === 'selector') return testSelector(field, condition.selector, namespace)
   if (condition.type === 'names') {
@@ -162,14 +162,14 @@ function test(condition: NamespaceCondition, namespace: CatalogNamespace): TestR
 }
 
 function testSelector(field: string, selector: LabelSelector, { labels }: CatalogNamespace): TestResult {
-  const error = selectorError(selector)
+  const error = getSelectorError(selector)
   if (error !== null) return { matches: null, reason: `${field} is invalid: ${error}.` }
   if (labels === null)
     return {
       matches: null,
       reason: `${field} cannot be evaluated, because the namespace’s labels are unknown.`,
     }
-  const unmet = unmetRequirement(selector, labels)
+  const unmet = findUnmetRequirement(selector, labels)
   if (unmet === null) return { matches: true, reason: `${field} matches: ${describeSelector(selector)}.` }
   const value = ownValue(labels, unmet.key)
   const actual = value === undefined ? `no label ${unmet.key}` : `${unmet.key}=${String(value)}`

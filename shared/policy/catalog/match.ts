@@ -12,11 +12,14 @@ import type { Writer } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
 import type { Fact } from './types.ts'
 
-export function selectorCondition(field: string, selector: LabelSelector | undefined): NamespaceCondition[] {
+export function toSelectorConditions(
+  field: string,
+  selector: LabelSelector | undefined,
+): NamespaceCondition[] {
   return selector === undefined || isEmptySelector(selector) ? [] : [{ type: 'selector', field, selector }]
 }
 
-export function matchLimits(
+export function describeMatchLimits(
   objectSelectors: readonly (LabelSelector | undefined)[],
   conditions: readonly MatchCondition[],
   failurePolicy: Setting<string>,
@@ -35,14 +38,14 @@ export function matchLimits(
 }
 
 /** Creates a fact, which is a label and a value to display. Returns an empty list if the text is empty. */
-export function fact(term: string, text: string | undefined): Fact[] {
+export function createFact(term: string, text: string | undefined): Fact[] {
   return text ? [{ term, text }] : []
 }
 
-export function settingFact(term: string, setting: Setting<string> | null | undefined): Fact[] {
-  return fact(term, setting ? `${setting.value}${setting.isExplicit ? '' : ' (default)'}` : '')
+export function createSettingFact(term: string, setting: Setting<string> | null | undefined): Fact[] {
+  return createFact(term, setting ? `${setting.value}${setting.isExplicit ? '' : ' (default)'}` : '')
 }
 
-export function managersFact(writers: readonly Writer[]): Fact[] {
-  return fact('Field managers', formatNameList(writers.map(({ manager }) => manager)))
+export function createManagersFact(writers: readonly Writer[]): Fact[] {
+  return createFact('Field managers', formatNameList(writers.map(({ manager }) => manager)))
 }

@@ -10,20 +10,26 @@ import { describeResources, formatNameList } from '#shared/admission/model/forma
 import type { Policy } from '#shared/admission/model/policies.ts'
 import { getListError } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
-import { fact, managersFact, matchLimits, selectorCondition, settingFact } from './match.ts'
-import { getTypeCheckStatus, nativeRules } from './nativeRules.ts'
+import {
+  createFact,
+  createManagersFact,
+  createSettingFact,
+  describeMatchLimits,
+  toSelectorConditions,
+} from './match.ts'
+import { getTypeCheckStatus, toCatalogRules } from './nativeRules.ts'
 import type { CatalogBinding, CatalogParameter, CatalogPolicy, CatalogSource, Outcome } from './types.ts'
 
 const engine = 'Kubernetes'
 const kinds = { validating: 'ValidatingAdmissionPolicy', mutating: 'MutatingAdmissionPolicy' }
 const validationActions = ['Deny', 'Warn', 'Audit'] as const
 
-export function nativePolicies(snapshot: PolicySnapshot): CatalogSource {
+export function buildNativeCatalog(snapshot: PolicySnapshot): CatalogSource {
   const { sources, policies, bindings } = buildPolicyInventory(snapshot)
   const byPolicy = Map.groupBy(bindings, ({ binding }) => `${binding.flavor}/${binding.policyName}`)
   const rows = policies.map(entry => {
     const result = snapshot.bindings[entry.policy.flavor]
-    return policyRow(
+    return toCatalogPolicy(
       entry,
       byPolicy.get(entry.id) ?? [],
       result.state !== 'loading' && getListError(result) === null,
@@ -35,12 +41,12 @@ export function nativePolicies(snapshot: PolicySnapshot): CatalogSource {
     sources: isLoading ? [...sources, { kind: 'Parameter', state: 'loading' }] : sources,
     policies: [
       ...rows,
-      ...[...byPolicy].flatMap(([id, orphanedBindings]) => missingPolicyRow(id, orphanedBindings)),
+      ...[...byPolicy].flatMap(([id, orphanedBindings]) => toMissingPolicy(id, orphanedBindings)),
     ],
   }
 }
 
-function policyRow(
+function toCatalogPolicy(
   entry: PolicyEntry,
   bindings: readonly BindingEntry[],
   hasAllBindings: boolean,
@@ -61,20 +67,20 @@ function policyRow(
     ref,
     resourceRules: match.rules,
     excludedRules: match.excludeRules,
-    rules: nativeRules(policy),
-    bindings: bindings.map(binding => bindingRow(binding, entry)),
+    rules: toCatalogRules(policy),
+    bindings: bindings.map(binding => toCatalogBinding(binding, entry)),
     ...(fallback && { fallback }),
     ...(policy.flavor === 'validating' && { check: getTypeCheckStatus(policy) }),
     facts: [
-      ...settingFact('Failure policy', policy.failurePolicy),
-      ...settingFact('Match policy', match.matchPolicy),
-      ...fact('Namespace selector', describeSelector(match.namespaceSelector)),
-      ...fact('Object selector', describeSelector(match.objectSelector)),
-      ...fact('Matching resources', formatNameList(covers, 12)),
-      ...fact('Parameter', paramKind ? `${paramKind.kind} (${paramKind.apiVersion})` : ''),
-      ...settingFact('Reinvocation', policy.reinvocationPolicy),
-      ...fact('API version', policy.apiVersion),
-      ...managersFact(policy.writers),
+      ...createSettingFact('Failure policy', policy.failurePolicy),
+      ...createSettingFact('Match policy', match.matchPolicy),
+      ...createFact('Namespace selector', describeSelector(match.namespaceSelector)),
+      ...createFact('Object selector', describeSelector(match.objectSelector)),
+      ...createFact('Matching resources', formatNameList(covers, 12)),
+      ...createFact('Parameter', paramKind ? `${paramKind.kind} (${paramKind.apiVersion})` : ''),
+      ...createSettingFact('Reinvocation', policy.reinvocationPolicy),
+      ...createFact('API version', policy.apiVersion),
+      ...createManagersFact(policy.writers),
     ],
     problems,
     changedAt: Math.max(0, ...writers.map(({ writtenAt }) => writtenAt)),
@@ -82,7 +88,7 @@ function policyRow(
   }
 }
 
-function missingPolicyRow(id: string, bindings: readonly BindingEntry[]): CatalogPolicy[] {
+function toMissingPolicy(id: string, bindings: readonly BindingEntry[]): CatalogPolicy[] {
   return bindings.slice(0, 1).map(({ binding }) => ({
     id,
     engine,
@@ -92,23 +98,23 @@ function missingPolicyRow(id: string, bindings: readonly BindingEntry[]): Catalo
     resourceRules: [],
     excludedRules: [],
     rules: [],
-    bindings: bindings.map(entry => bindingRow(entry, null)),
+    bindings: bindings.map(entry => toCatalogBinding(entry, null)),
     facts: [],
     problems: [],
     tools: [],
   }))
 }
 
-function bindingRow(entry: BindingEntry, owner: PolicyEntry | null): CatalogBinding {
+function toCatalogBinding(entry: BindingEntry, policyEntry: PolicyEntry | null): CatalogBinding {
   const { id, ref, binding, reach, params, problems } = entry
   const { match, paramRef } = binding
-  const override = getOverride(entry, owner)
+  const override = getOverride(entry, policyEntry)
   const namespaces = [
-    ...selectorCondition('The policy’s namespaceSelector', owner?.policy.match.namespaceSelector),
+    ...toSelectorConditions('The policy’s namespaceSelector', policyEntry?.policy.match.namespaceSelector),
     // The API server reports an unknown paramKind before it matches the binding.
     ...(params.type === 'kindNotServed'
       ? []
-      : selectorCondition('The binding’s namespaceSelector', match?.namespaceSelector)),
+      : toSelectorConditions('The binding’s namespaceSelector', match?.namespaceSelector)),
   ]
   return {
     id,
@@ -120,16 +126,16 @@ function bindingRow(entry: BindingEntry, owner: PolicyEntry | null): CatalogBind
         ? ['Mutate']
         : validationActions.filter(action => binding.validationActions.includes(action)),
     namespaces: reach?.namespacedKinds === false ? null : namespaces,
-    limits: owner === null ? [] : describeLimits(entry, owner.policy),
+    limits: policyEntry === null ? [] : describeLimits(entry, policyEntry.policy),
     ...(override && { override }),
     parameter: toParameter(entry),
     resourceRules: match?.rules ?? [],
     excludedRules: match?.excludeRules ?? [],
     facts: [
-      ...settingFact('Match policy', match?.matchPolicy),
-      ...fact('Parameter namespace', paramRef?.namespace),
-      ...fact('If parameter not found', paramRef?.notFoundAction),
-      ...managersFact(binding.writers),
+      ...createSettingFact('Match policy', match?.matchPolicy),
+      ...createFact('Parameter namespace', paramRef?.namespace),
+      ...createFact('If parameter not found', paramRef?.notFoundAction),
+      ...createManagersFact(binding.writers),
     ],
     problems,
   }
@@ -141,7 +147,7 @@ function describeLimits({ binding: { match } }: BindingEntry, policy: Policy): r
   return [
     ...(match?.rules.length ? [`Only ${describeResources(match.rules)}.`] : []),
     ...(excluded.length > 0 ? [`Except ${describeResources(excluded)}.`] : []),
-    ...matchLimits(selectors, policy.matchConditions, policy.failurePolicy),
+    ...describeMatchLimits(selectors, policy.matchConditions, policy.failurePolicy),
   ]
 }
 
@@ -156,13 +162,13 @@ function toParameter({ binding: { paramRef }, params }: BindingEntry): CatalogPa
 }
 
 /** Returns the outcome to show if the binding's actions do not apply, e.g. for a missing policy. */
-function getOverride(entry: BindingEntry, owner: PolicyEntry | null): CatalogBinding['override'] {
-  if (owner === null)
+function getOverride(entry: BindingEntry, policyEntry: PolicyEntry | null): CatalogBinding['override'] {
+  if (policyEntry === null)
     return entry.problems.some(({ id }) => id === 'binding-without-policy')
       ? { state: 'inactive', reason: 'The binding references a policy that does not exist.' }
       : { state: 'unknown', reason: 'The policy could not be read.' }
-  const { policy } = owner
-  const unmatched = [...owner.problems, ...entry.problems].find(
+  const { policy } = policyEntry
+  const unmatched = [...policyEntry.problems, ...entry.problems].find(
     ({ id, matchesNothing }) => id === 'no-rules' || matchesNothing,
   )
   if (unmatched !== undefined) return { state: 'inactive', reason: unmatched.detail }
@@ -179,10 +185,13 @@ function getOverride(entry: BindingEntry, owner: PolicyEntry | null): CatalogBin
           'The binding has no paramRef and failurePolicy is Ignore, so the policy may allow every request.',
       }
   }
-  return parameterOverride(entry, policy)
+  return getParameterOverride(entry, policy)
 }
 
-function parameterOverride({ params, problems }: BindingEntry, policy: Policy): CatalogBinding['override'] {
+function getParameterOverride(
+  { params, problems }: BindingEntry,
+  policy: Policy,
+): CatalogBinding['override'] {
   const problem = problems.find(({ id }) =>
     ['parameter-missing', 'parameter-invalid', 'parameter-kind-not-served'].includes(id),
   )

@@ -5,43 +5,43 @@ import { pluralize } from '#shared/text/index.ts'
 import type { CatalogCode, CatalogPolicy, CatalogRule } from './types.ts'
 
 /** Returns the policy's expressions in evaluation order. */
-export function nativeRules(policy: Policy): readonly CatalogRule[] {
+export function toCatalogRules(policy: Policy): readonly CatalogRule[] {
   const unmatchedWarnings = new Set(
     policy.typeChecking.state === 'warnings' ? policy.typeChecking.warnings : [],
   )
-  const code = (field: string, text: string): CatalogCode => {
+  const createCode = (field: string, text: string): CatalogCode => {
     const warnings = [...unmatchedWarnings].filter(({ fieldRef }) => fieldRef === `spec.${field}`)
     for (const warning of warnings) unmatchedWarnings.delete(warning)
     return { language: 'cel', text, warnings }
   }
-  const rule = (path: string, title: string, text: string): CatalogRule => ({
+  const createRule = (path: string, title: string, text: string): CatalogRule => ({
     path,
     title,
-    code: code(`${path}.expression`, text),
+    code: createCode(`${path}.expression`, text),
     message: '',
   })
   const { matchConditions, variables, validations, mutations, auditAnnotations } = policy
   const rules = [
     ...matchConditions.map(({ name, expression }, index) =>
-      rule(`matchConditions[${index}]`, `Match condition ${name}`, expression),
+      createRule(`matchConditions[${index}]`, `Match condition ${name}`, expression),
     ),
     ...variables.map(({ name, expression }, index) =>
-      rule(`variables[${index}]`, `Variable ${name}`, expression),
+      createRule(`variables[${index}]`, `Variable ${name}`, expression),
     ),
     ...validations.map(({ expression, message, messageExpression, reason }, index) => ({
-      ...rule(`validations[${index}]`, `Validation ${index + 1} of ${validations.length}`, expression),
+      ...createRule(`validations[${index}]`, `Validation ${index + 1} of ${validations.length}`, expression),
       message,
       ...(messageExpression !== '' && {
-        messageCode: code(`validations[${index}].messageExpression`, messageExpression),
+        messageCode: createCode(`validations[${index}].messageExpression`, messageExpression),
       }),
       ...(reason.isExplicit && { note: `Reason: ${reason.value}` }),
     })),
     ...mutations.map(({ patchType, expression }, index) => ({
-      ...rule(`mutations[${index}]`, `Mutation ${index + 1} of ${mutations.length}`, expression),
+      ...createRule(`mutations[${index}]`, `Mutation ${index + 1} of ${mutations.length}`, expression),
       note: `Patch type: ${patchType}`,
     })),
     ...auditAnnotations.map(({ key, valueExpression }, index) =>
-      rule(`auditAnnotations[${index}]`, `Audit annotation ${key}`, valueExpression),
+      createRule(`auditAnnotations[${index}]`, `Audit annotation ${key}`, valueExpression),
     ),
   ]
   const warningRules = [...unmatchedWarnings].map(({ fieldRef, text }) => ({

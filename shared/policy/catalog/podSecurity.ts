@@ -48,7 +48,7 @@ const emptyPolicy = {
 } satisfies Partial<CatalogPolicy>
 
 /** One policy for each level and version in use, with one binding for each mode. */
-export function podSecurityLevels(namespaces: readonly CatalogNamespace[]): readonly CatalogPolicy[] {
+export function getPodSecurityPolicies(namespaces: readonly CatalogNamespace[]): readonly CatalogPolicy[] {
   const activeModes = namespaces.flatMap(({ name, labels }) =>
     getActiveModes(labels ?? {}).map(entry => ({ ...entry, name })),
   )
@@ -63,7 +63,7 @@ export function podSecurityLevels(namespaces: readonly CatalogNamespace[]): read
       bindings: modeNames.flatMap(mode => {
         const names = group.filter(entry => entry.mode === mode).map(entry => entry.name)
         const namespaces = [{ type: 'names', field: `${labelPrefix}${mode}`, names }] as const
-        return names.length === 0 ? [] : [{ ...modeBinding(mode, name), namespaces }]
+        return names.length === 0 ? [] : [{ ...createModeBinding(mode, name), namespaces }]
       }),
     }
   })
@@ -78,7 +78,7 @@ export function getNamespacePodSecurity({ labels }: CatalogNamespace): CatalogPo
     const source = labels?.[`${labelPrefix}${mode}`] === undefined ? 'enforce' : mode
     const label = `${labelPrefix}${source}`
     const reason = `The namespace has the label ${label}=${labels?.[label]}.`
-    return { ...modeBinding(mode, formatLevel(level)), override: { state, reason } }
+    return { ...createModeBinding(mode, formatLevel(level)), override: { state, reason } }
   })
   return {
     ...emptyPolicy,
@@ -106,7 +106,7 @@ function getActiveModes(labels: Labels): readonly { readonly mode: Mode; readonl
     .filter(entry => entry.level.level !== 'privileged')
 }
 
-function modeBinding(mode: Mode, level: string): CatalogBinding {
+function createModeBinding(mode: Mode, level: string): CatalogBinding {
   return {
     id: `pod-security/${level}/${mode}`,
     name: `${mode}=${level}`,

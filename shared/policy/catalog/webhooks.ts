@@ -1,14 +1,14 @@
-import { failureReason } from '#shared/admission/health/health.ts'
+import { getFailureReason } from '#shared/admission/health/health.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { matchLimits, selectorCondition } from './match.ts'
+import { describeMatchLimits, toSelectorConditions } from './match.ts'
 import type { CatalogPolicy, Outcome } from './types.ts'
 
 /** Converts a webhook to a catalog policy so that the Coverage view can list it. */
 export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): CatalogPolicy {
   const { id, ref, webhook, reach, problems } = entry
   const kind = webhook.phase === 'mutating' ? 'Mutating webhook' : 'Validating webhook'
-  const override = getOverride(entry, failureReason(entry, health))
+  const override = getOverride(entry, getFailureReason(entry, health))
   return {
     id: `webhook/${id}`,
     engine: kind,
@@ -26,9 +26,9 @@ export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): Ca
         ref,
         actions: ['Call'],
         namespaces: reach.namespacedKinds
-          ? selectorCondition('namespaceSelector', webhook.namespaceSelector)
+          ? toSelectorConditions('namespaceSelector', webhook.namespaceSelector)
           : null,
-        limits: matchLimits([webhook.objectSelector], webhook.matchConditions, webhook.failurePolicy),
+        limits: describeMatchLimits([webhook.objectSelector], webhook.matchConditions, webhook.failurePolicy),
         ...(override && { override }),
         parameter: null,
         resourceRules: [],

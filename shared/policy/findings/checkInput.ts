@@ -7,20 +7,20 @@ import type {
   FindingSeverity,
   FixOperation,
 } from '#shared/admission/findings/types.ts'
-import { type HealthSources, webhookHealth } from '#shared/admission/health/health.ts'
+import { getWebhookHealth, type HealthSources } from '#shared/admission/health/health.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import {
   type BindingEntry,
+  buildPolicyInventorySteps,
   type PolicyEntry,
   type PolicyInventory,
   type PolicySnapshot,
-  policySteps,
 } from '#shared/admission/inventory/policyInventory.ts'
 import {
+  buildWebhookInventorySteps,
   type WebhookEntry,
   type WebhookInventory,
   type WebhookSnapshot,
-  webhookSteps,
 } from '#shared/admission/inventory/webhookInventory.ts'
 import type { PolicyFlavor } from '#shared/admission/model/policies.ts'
 import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
@@ -85,8 +85,8 @@ export interface FindingDraft {
 export type Check = (input: CheckInput) => readonly FindingDraft[]
 
 export function* buildCheckInput(sources: FindingSources): Steps<CheckInput> {
-  const webhooks = yield* webhookSteps(sources)
-  const policies = yield* policySteps(sources)
+  const webhooks = yield* buildWebhookInventorySteps(sources)
+  const policies = yield* buildPolicyInventorySteps(sources)
   const objectsByKey = new Map<string, KubeObject>()
   const groups = [sources.configurations, sources.policies, sources.bindings]
   for (const result of groups.flatMap(group => Object.values<ObjectListState>(group))) {
@@ -101,7 +101,7 @@ export function* buildCheckInput(sources: FindingSources): Steps<CheckInput> {
     webhooks,
     policies,
     health: yield* mapSteps(webhooks.webhooks, entry =>
-      webhookHealth(entry, byName.get(entry.webhook.name) ?? [], sources),
+      getWebhookHealth(entry, byName.get(entry.webhook.name) ?? [], sources),
     ),
     getObject: (kind, name) => objectsByKey.get(`${kind}/${name}`) ?? null,
     policyOf: binding => (binding.policy === null ? null : (byId.get(binding.policy) ?? null)),

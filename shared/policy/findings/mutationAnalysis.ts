@@ -12,7 +12,7 @@ export interface MutatedField {
 }
 
 /** Returns the fields that an apply configuration sets, based on the types that it constructs. */
-export function appliedFields(compiled: ExpressionSummary): readonly MutatedField[] {
+export function getAppliedFields(compiled: ExpressionSummary): readonly MutatedField[] {
   const results: MutatedField[] = []
   for (const node of walkExpr(compiled.expr)) {
     if (node.kind !== 'struct' || !/^Object(\.|$)/.test(node.typeName)) continue
@@ -20,7 +20,7 @@ export function appliedFields(compiled: ExpressionSummary): readonly MutatedFiel
     const name = node.fields.find(({ field }) => field === 'name')
     const item = literalText(name?.value) ?? ''
     for (const { field, value } of node.fields) {
-      if (isStructural(value)) continue
+      if (containsStruct(value)) continue
       const path = [...base, field]
       if (value.kind === 'map') {
         for (const { key, value: entry } of value.entries)
@@ -32,7 +32,7 @@ export function appliedFields(compiled: ExpressionSummary): readonly MutatedFiel
 }
 
 // Nested structs are visited separately.
-function isStructural(value: Expr): boolean {
+function containsStruct(value: Expr): boolean {
   if (value.kind === 'struct') return true
   for (const node of walkExpr(value))
     if (node.kind === 'struct' && node.typeName.startsWith('Object')) return true
@@ -54,7 +54,7 @@ export interface StaticPatchOperation {
   readonly value: string | null
 }
 
-export function patchOperations(compiled: ExpressionSummary): readonly StaticPatchOperation[] {
+export function getPatchOperations(compiled: ExpressionSummary): readonly StaticPatchOperation[] {
   const results: StaticPatchOperation[] = []
   for (const node of walkExpr(compiled.expr)) {
     if (node.kind !== 'struct' || node.typeName !== 'JSONPatch') continue
@@ -127,5 +127,5 @@ export function isGuarded(compiled: ExpressionSummary): boolean {
     if (node.kind === 'comprehension' && ['exists', 'all', 'exists_one', 'filter'].includes(node.macro))
       return true
   }
-  return patchOperations(compiled).some(({ op }) => op === 'test')
+  return getPatchOperations(compiled).some(({ op }) => op === 'test')
 }

@@ -15,8 +15,8 @@ import { checkBlastRadius } from './checks/blastRadius.ts'
 import { checkBypasses } from './checks/bypasses.ts'
 import { checkConnectivity } from './checks/connectivity.ts'
 import { checkDeclarations } from './checks/declarations.ts'
-import { checkEngines, engineGaps } from './checks/engines.ts'
-import { getUncheckedNotes, policyProblems, webhookProblems } from './checks/entries.ts'
+import { checkEngines, getEngineNotes } from './checks/engines.ts'
+import { checkPolicyEntries, checkWebhookEntries, getUncheckedNotes } from './checks/entries.ts'
 import { checkExpressionsStatically, getSkippedExpressionNotes } from './checks/expressions.ts'
 import { checkObservedCalls } from './checks/measured.ts'
 import { checkMutations } from './checks/mutations.ts'
@@ -26,8 +26,8 @@ import { checkTrials } from './checks/trials.ts'
 import { checkApiVersions } from './checks/versions.ts'
 
 const checks: readonly Check[] = [
-  webhookProblems,
-  policyProblems,
+  checkWebhookEntries,
+  checkPolicyEntries,
   checkBackends,
   checkConnectivity,
   checkBlastRadius,
@@ -72,7 +72,7 @@ export function* checkSteps(sources: FindingSources): Steps<CheckResults> {
   // affects the CLI's exit code.
   const sorted = [...sortBySeverity(drafts), ...sortBySeverity(deduplicate(checkEngines(input)))]
   // Deduplicate: kinds from two API groups can produce the same note, and views use notes as keys.
-  const engineNotes = [...new Set(engineGaps(input))]
+  const engineNotes = [...new Set(getEngineNotes(input))]
   return {
     findings: yield* mapSteps(sortBySeverity(sorted.slice(0, maxFindings)), toFinding),
     omitted: Math.max(0, sorted.length - maxFindings),

@@ -98,7 +98,7 @@ export class ExpressionTrial {
       namespaceObject: null,
       authorize: () => undefined,
     }
-    const group = (isMatchCondition: boolean): EvaluationGroup =>
+    const createGroup = (isMatchCondition: boolean): EvaluationGroup =>
       new EvaluationGroup({
         // Match conditions never see the namespace.
         input: isMatchCondition ? input : { ...input, namespaceObject: target.namespace },
@@ -107,12 +107,12 @@ export class ExpressionTrial {
         isCancelled,
       })
     const conditions = compiled.expressions.filter(({ role }) => isCondition(role))
-    const conditionGroup = group(true)
+    const conditionGroup = createGroup(true)
     const conditionResults = conditions.map(expression =>
       this.#evaluate(expression, conditionGroup, target, isCancelled),
     )
     if (conditionResults.some(result => result !== true)) return
-    const validationGroup = group(false)
+    const validationGroup = createGroup(false)
     for (const expression of compiled.expressions)
       if (expression.role === 'validation') this.#evaluate(expression, validationGroup, target, isCancelled)
   }

@@ -6,9 +6,9 @@ import type { SourceNote } from '#shared/kube/index.ts'
 /** A context's findings, with the status of the data that they are based on. */
 export interface FindingsView {
   /** Whether the user has opted in to reading serving certificates from Secrets. */
-  readonly readsSecrets: boolean
+  readonly readSecrets: boolean
   /** Whether the user has opted in to fetching webhook certificates with a TLS handshake. */
-  readonly probesServers: boolean
+  readonly probeServers: boolean
   /** Most severe first. */
   readonly findings: readonly Finding[]
   /** The number of least severe findings dropped by the size limit. Usually 0. */

@@ -31,7 +31,7 @@ export {
   checkExpressions,
   type ExpressionGroup,
   type ExpressionIssue,
-  expressionGroups,
+  getExpressionGroups,
 } from './typeCheck.ts'
 
 /** A subexpression and its value. Offsets are in UTF-16 code units. */

@@ -36,7 +36,7 @@ export interface ExpressionIssue {
 }
 
 /** Empty unless the object is a policy or a webhook configuration. */
-export function expressionGroups(object: KubeObject): readonly ExpressionGroup[] {
+export function getExpressionGroups(object: KubeObject): readonly ExpressionGroup[] {
   if (!object.apiVersion.startsWith('admissionregistration.k8s.io/')) return []
   if (object.kind.endsWith('AdmissionPolicy')) {
     const policy = readPolicy(object)
@@ -57,7 +57,7 @@ export function expressionGroups(object: KubeObject): readonly ExpressionGroup[]
   })
 }
 
-export interface TypeCheckSetup {
+export interface TypeCheckOptions {
   readonly minor: number
   readonly kinds: readonly { readonly kind: string; readonly schema: SchemaSet }[]
   readonly params: SchemaSet | null
@@ -66,7 +66,7 @@ export interface TypeCheckSetup {
 /** Compiles the expressions as the API server does on a write, then type-checks them against each kind. */
 export function checkExpressions(
   { texts, hasParams }: ExpressionTexts,
-  { minor, kinds, params }: TypeCheckSetup,
+  { minor, kinds, params }: TypeCheckOptions,
 ): readonly ExpressionIssue[] {
   const options = { minor: usableMinor(minor, 'new'), hasParams }
   const errors = findIssues(texts, new PolicyCompiler(options))

@@ -9,9 +9,9 @@ import { at, isMapping, type KubeObject, objectOf, stringsOf, textAt } from '#sh
 import { pluralize } from '#shared/text/index.ts'
 import {
   type CaseResult,
-  engineValidations,
   failed,
-  failedValidations,
+  getEngineValidations,
+  getFailedValidations,
   type Node,
   passed,
   queriesOf,
@@ -68,15 +68,15 @@ function readTest(test: Node, source: SuiteSource): Suite {
     parsed.some(({ evaluate }) => evaluate(() => undefined).some(({ outcome }) => outcome !== 'notMatched')),
   )
   return {
-    validations: engineValidations(state),
+    validations: getEngineValidations(state),
     cases: parsed.map(({ node, assertions, evaluate }) => ({
       name: `${name}/${node.get('name').text()}`,
       path: node.path,
       run: rego => {
         const results = evaluate(rego)
         return {
-          ...compare(assertions, results, matchesAny),
-          failed: failedValidations(results),
+          ...checkAssertions(assertions, results, matchesAny),
+          failed: getFailedValidations(results),
           queries: queriesOf(results),
         }
       },
@@ -141,7 +141,7 @@ function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSour
       const request =
         review === null
           ? createTestRequest(cluster, requestObject, {})
-          : reviewRequest(review, requestObject, cluster)
+          : createReviewRequest(review, requestObject, cluster)
       return evaluateEngines(readEngines(cluster, true), request, cluster, {
         point: 'test',
         rego,
@@ -151,7 +151,7 @@ function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSour
   }
 }
 
-function reviewRequest(review: unknown, requestObject: KubeObject, cluster: TestCluster): TraceRequest {
+function createReviewRequest(review: unknown, requestObject: KubeObject, cluster: TestCluster): TraceRequest {
   const base = createTestRequest(cluster, requestObject, {})
   const objectAt = (key: string): TraceRequest['object'] =>
     isMapping(at(review, key)) ? objectOf(at(review, key)) : null
@@ -171,18 +171,18 @@ function reviewRequest(review: unknown, requestObject: KubeObject, cluster: Test
   }
 }
 
-function compare(
+function checkAssertions(
   assertions: readonly Assertion[],
   results: readonly EngineResult[],
   matchesAnyCase: () => boolean,
 ): CaseResult {
-  const withOutcome = (expected: EngineResult['outcome']): EngineResult | undefined =>
+  const findByOutcome = (expected: EngineResult['outcome']): EngineResult | undefined =>
     results.find(({ outcome }) => outcome === expected)
-  const unevaluated = withOutcome('notEvaluated')
+  const unevaluated = findByOutcome('notEvaluated')
   if (unevaluated !== undefined) return undetermined(unevaluated.reason)
-  const error = withOutcome('error')
+  const error = findByOutcome('error')
   if (error?.check.rule.language === 'rego') return failed(error.reason)
-  const mismatch = withOutcome('notMatched')
+  const mismatch = findByOutcome('notMatched')
   const mismatchNote = mismatch === undefined ? '' : `The constraint does not match: ${mismatch.reason}`
   const messages = results.flatMap(({ outcome, messages = [] }) => (outcome === 'fail' ? messages : []))
   for (const { count, pattern, matches } of assertions) {

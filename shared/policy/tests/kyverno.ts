@@ -17,10 +17,10 @@ import {
 } from '#shared/kube/index.ts'
 import {
   type CaseResult,
-  engineValidations,
   failed,
-  failedValidations,
-  firstDifference,
+  findFirstDifference,
+  getEngineValidations,
+  getFailedValidations,
   type Node,
   passed,
   type Suite,
@@ -57,7 +57,7 @@ const resultKeys = [
   'patchedResource',
 ]
 
-interface Setup {
+interface SuiteContext {
   readonly source: SuiteSource
   readonly state: EngineState
   readonly policies: readonly KubeObject[]
@@ -66,7 +66,7 @@ interface Setup {
   evaluate(resource: KubeObject, operation: Operation): readonly EngineResult[]
 }
 
-function readSetup(root: Node, source: SuiteSource): Setup {
+function readSuiteContext(root: Node, source: SuiteSource): SuiteContext {
   const loadAll = (key: string): readonly KubeObject[] => root.itemsAt(key).flatMap(file => file.load(source))
   const loadOne = (key: string): Fields => {
     const file = root.get(key)
@@ -104,7 +104,9 @@ function readSetup(root: Node, source: SuiteSource): Setup {
   }
   const options = {
     point: 'test',
-    images: new Map(listAt(context, 'spec', 'images').map(item => [textAt(item, 'image'), imageData(item)])),
+    images: new Map(
+      listAt(context, 'spec', 'images').map(item => [textAt(item, 'image'), withImageDefaults(item)]),
+    ),
     roles: { roles: stringsOf(userInfo.roles), clusterRoles: stringsOf(userInfo.clusterRoles) },
   } as const
   const evaluate = (resource: KubeObject, operation: Operation): readonly EngineResult[] => {
@@ -130,19 +132,19 @@ function readSetup(root: Node, source: SuiteSource): Setup {
   return { source, state, policies, resources, values, evaluate }
 }
 
-const imageData = (image: unknown): Fields => ({ manifest: {}, config: {}, ...fieldsOf(image) })
+const withImageDefaults = (image: unknown): Fields => ({ manifest: {}, config: {}, ...fieldsOf(image) })
 
 export function readKyvernoTest(root: Node, source: SuiteSource): Suite {
-  const setup = readSetup(root.rejectTypos(...testKeys), source)
+  const suite = readSuiteContext(root.rejectTypos(...testKeys), source)
   const results = root.get('results')
   const entries = root.itemsAt('checks').length > 0 ? results.items() : results.requiredItems()
-  const cases = entries.flatMap(entry => readResult(entry.rejectTypos(...resultKeys), setup))
+  const cases = entries.flatMap(entry => readResult(entry.rejectTypos(...resultKeys), suite))
   const checks = root.itemsAt('checks').map(({ path }, index) => ({
     name: `checks[${index}]`,
     path,
     run: () => undetermined('Gatehouse does not evaluate assertion trees.'),
   }))
-  return { cases: [...cases, ...checks], validations: engineValidations(setup.state) }
+  return { cases: [...cases, ...checks], validations: getEngineValidations(suite.state) }
 }
 
 interface Expectation {
@@ -153,7 +155,7 @@ interface Expectation {
   readonly patched: readonly KubeObject[] | null
 }
 
-function readResult(entry: Node, setup: Setup): readonly TestCase[] {
+function readResult(entry: Node, suite: SuiteContext): readonly TestCase[] {
   const patchedFile = [entry.get('patchedResources'), entry.get('patchedResource')].find(
     file => file.text() !== '',
   )
@@ -164,10 +166,10 @@ function readResult(entry: Node, setup: Setup): readonly TestCase[] {
       .get(entry.get('status').isSet ? 'status' : 'result')
       .choice(['pass', 'fail', 'warn', 'skip', 'error']),
     operation: entry.get('operation').isSet ? entry.get('operation').choice(operations) : undefined,
-    patched: patchedFile?.load(setup.source) ?? null,
+    patched: patchedFile?.load(suite.source) ?? null,
   }
   const kind = entry.get('kind').text().split('/').at(-1) ?? ''
-  const candidates = setup.resources.filter(item => kind === '' || item.kind === kind)
+  const candidates = suite.resources.filter(item => kind === '' || item.kind === kind)
   const resourceNodes = [...entry.itemsAt('resources'), entry.get('resource')].filter(({ isSet }) => isSet)
   const targets =
     resourceNodes.length > 0
@@ -182,7 +184,7 @@ function readResult(entry: Node, setup: Setup): readonly TestCase[] {
       // Like Kyverno, use the first of several resources with the same name.
       const results = [
         ...Map.groupBy(matches, item => `${item.kind}/${qualifiedName(item)}`).values(),
-      ].flatMap(([first]) => (first === undefined ? [] : [check(expectation, first, setup)]))
+      ].flatMap(([first]) => (first === undefined ? [] : [check(expectation, first, suite)]))
       const worst = ['failed', 'undetermined', 'passed'].flatMap(outcome =>
         results.filter(item => item.outcome === outcome),
       )[0]
@@ -194,7 +196,7 @@ function readResult(entry: Node, setup: Setup): readonly TestCase[] {
 const qualifiedName = (object: KubeObject): string =>
   `${identityOf(object).namespace}/${identityOf(object).name}`
 
-function resolveOperation({ values }: Setup, policy: EnginePolicy, resource: KubeObject): Operation {
+function resolveOperation({ values }: SuiteContext, policy: EnginePolicy, resource: KubeObject): Operation {
   const findByName = (list: readonly unknown[], name: string): unknown =>
     list.find(item => textAt(item, 'name') === name)
   // Only legacy policy kinds support per-resource values.
@@ -207,12 +209,12 @@ function resolveOperation({ values }: Setup, policy: EnginePolicy, resource: Kub
   return operations.find(item => item === configured) ?? 'CREATE'
 }
 
-function check(expected: Expectation, resource: KubeObject, setup: Setup): CaseResult {
+function check(expected: Expectation, resource: KubeObject, suite: SuiteContext): CaseResult {
   const isExpectedPolicy = (namespace: string, name: string): boolean =>
     [name, `${namespace || 'default'}/${name}`].includes(expected.policy)
-  const policy = setup.state.policies.find(({ ref }) => isExpectedPolicy(ref.namespace, ref.name))
+  const policy = suite.state.policies.find(({ ref }) => isExpectedPolicy(ref.namespace, ref.name))
   if (policy === undefined) {
-    const unsupportedPolicy = setup.policies.find(item =>
+    const unsupportedPolicy = suite.policies.find(item =>
       isExpectedPolicy(identityOf(item).namespace, identityOf(item).name),
     )
     return unsupportedPolicy === undefined
@@ -222,8 +224,8 @@ function check(expected: Expectation, resource: KubeObject, setup: Setup): CaseR
         )
   }
   const ruleNames = [expected.rule, expected.rule.replace(/^autogen-(cronjob-)?/, '')]
-  const results = setup
-    .evaluate(resource, expected.operation ?? resolveOperation(setup, policy, resource))
+  const results = suite
+    .evaluate(resource, expected.operation ?? resolveOperation(suite, policy, resource))
     .filter(
       ({ policy: resultPolicy, check: { rule } }) =>
         resultPolicy === policy &&
@@ -241,7 +243,7 @@ function check(expected: Expectation, resource: KubeObject, setup: Setup): CaseR
     verdicts.find(({ outcome }) => outcome === 'failed') ??
     verdicts.find(({ outcome }) => outcome !== 'passed') ??
     passed
-  return { ...verdict, failed: failedValidations(matched) }
+  return { ...verdict, failed: getFailedValidations(matched) }
 }
 
 function compare(expected: Expectation, result: EngineResult, resource: KubeObject): CaseResult {
@@ -260,7 +262,7 @@ function compare(expected: Expectation, result: EngineResult, resource: KubeObje
   const actual = withoutEmpty(withDefaultNamespace((result.object ?? resource) as KubeObject))
   const differences = candidates
     .map(item => withoutEmpty(withDefaultNamespace(item)))
-    .map(item => firstDifference(item, actual) ?? firstDifference(actual, item))
+    .map(item => findFirstDifference(item, actual) ?? findFirstDifference(actual, item))
   if (differences.length === 0) return failed(`patchedResources contains no ${resource.kind} ${name}.`)
   return differences.includes(null) ? passed : failed(`The patched resource differs at ${differences[0]}.`)
 }

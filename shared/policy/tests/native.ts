@@ -11,9 +11,9 @@ import { identityOf, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { isStubWebhook, withStubWebhooks } from './engineWebhooks.ts'
 import {
   type CaseResult,
-  engineValidations,
   failed,
-  firstDifference,
+  findFirstDifference,
+  getEngineValidations,
   isFalse,
   type Node,
   passed,
@@ -37,7 +37,7 @@ function loadObject(node: Node, source: SuiteSource): KubeObject {
   return object
 }
 
-interface Setup {
+interface SuiteContext {
   readonly source: SuiteSource
   readonly objects: readonly KubeObject[]
   readonly state: EngineState
@@ -53,7 +53,7 @@ export function readNativeSuite(root: Node, source: SuiteSource): Suite {
     .choice([nativeApiVersion])
   const suiteObjects = root.itemsAt('objects').flatMap(node => loadObjects(node, source))
   const state = readEngines(createTestCluster(source, suiteObjects, []), true)
-  const native = suiteObjects
+  const nativeValidations = suiteObjects
     .filter(({ kind }) => kind === nativeKind)
     .map(readPolicy)
     .flatMap(({ name, validations }) =>
@@ -64,10 +64,10 @@ export function readNativeSuite(root: Node, source: SuiteSource): Suite {
         expression,
       })),
     )
-  const validations = [...native, ...engineValidations(state)]
+  const validations = [...nativeValidations, ...getEngineValidations(state)]
   const hasPolicies =
     state.policies.length > 0 || suiteObjects.some(({ kind }) => kind.endsWith('AdmissionPolicy'))
-  const setup = {
+  const suite = {
     source,
     state,
     validations,
@@ -79,7 +79,7 @@ export function readNativeSuite(root: Node, source: SuiteSource): Suite {
     cases: root
       .get('tests')
       .requiredItems()
-      .map(test => readCase(test, setup)),
+      .map(test => readCase(test, suite)),
     validations,
   }
 }
@@ -109,9 +109,9 @@ function readExpectation(node: Node): Expectation {
   }
 }
 
-function readCase(test: Node, setup: Setup): TestCase {
+function readCase(test: Node, suite: SuiteContext): TestCase {
   test.allowKeys('name', 'operation', 'object', 'oldObject', 'user', 'assumeWebhooks', 'expect')
-  const { source, state, compiled } = setup
+  const { source, state, compiled } = suite
   const object = loadObject(test.get('object'), source)
   const old = test.get('oldObject').isSet ? loadObject(test.get('oldObject'), source) : undefined
   const operation = test
@@ -126,13 +126,13 @@ function readCase(test: Node, setup: Setup): TestCase {
         groups: userNode.itemsAt('groups').map(item => item.text()),
       }
     : { username: 'admin', groups: ['system:masters', 'system:authenticated'] }
-  const allowsWebhooks = test.get('assumeWebhooks').choice(['allow', 'unknown'], 'unknown') === 'allow'
+  const assumeWebhooksAllow = test.get('assumeWebhooks').choice(['allow', 'unknown'], 'unknown') === 'allow'
   const expectation = readExpectation(test.get('expect'))
   return {
     name: test.get('name').required().text(),
     path: test.path,
     run: rego => {
-      const base = createTestCluster(source, setup.objects, [object])
+      const base = createTestCluster(source, suite.objects, [object])
       const applyNamespace = base.resourceOf(object).namespaced
         ? withDefaultNamespace
         : (item: KubeObject) => item
@@ -146,13 +146,13 @@ function readCase(test: Node, setup: Setup): TestCase {
       const cluster: ClusterState = {
         ...base,
         webhookResponse: ({ configuration }) =>
-          allowsWebhooks && !isStubWebhook(configuration) ? { type: 'answered', allowed: true } : null,
+          assumeWebhooksAllow && !isStubWebhook(configuration) ? { type: 'answered', allowed: true } : null,
       }
       const queries: RegoQuery[] = []
       const engines = { offline: state, rego: collectPendingQueries(rego, queries) }
       const trace = traceRequest(request, cluster, { compiled, engines, authorize: () => undefined })
       const steps = withChildren(trace.steps)
-      const failing = setup.validations.filter(({ kind, policy, field }) =>
+      const failing = suite.validations.filter(({ kind, policy, field }) =>
         steps.some(
           step =>
             step.kind === kind &&
@@ -160,7 +160,7 @@ function readCase(test: Node, setup: Setup): TestCase {
             step.expressions?.some(item => item.field === field && isFalse(item)),
         ),
       )
-      return { ...compare(expectation, trace, setup.hasPolicies), failed: failing, queries }
+      return { ...checkExpectation(expectation, trace, suite.hasPolicies), failed: failing, queries }
     },
   }
 }
@@ -187,7 +187,7 @@ function getParticipants({ steps }: Trace): readonly Participant[] {
     }))
 }
 
-function compare(expected: Expectation, trace: Trace, hasPolicies: boolean): CaseResult {
+function checkExpectation(expected: Expectation, trace: Trace, hasPolicies: boolean): CaseResult {
   const { verdict, status, steps, warnings } = trace
   const unknownReason = steps
     .flatMap(({ children = [] }) => children)
@@ -230,6 +230,6 @@ function compare(expected: Expectation, trace: Trace, hasPolicies: boolean): Cas
   if (expected.warnings?.length === 0 && warnings.length > 0)
     return failed(`Expected no warnings, but got: ${warnings.join('; ')}`)
   const difference =
-    expected.object === undefined ? null : firstDifference(expected.object, trace.objects.at(-1) ?? {})
+    expected.object === undefined ? null : findFirstDifference(expected.object, trace.objects.at(-1) ?? {})
   return difference === null ? passed : failed(`The admitted object differs at ${difference}.`)
 }

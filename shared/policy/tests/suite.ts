@@ -159,7 +159,7 @@ export class Node {
   }
 }
 
-export function engineValidations({ policies }: EngineState): readonly Validation[] {
+export function getEngineValidations({ policies }: EngineState): readonly Validation[] {
   return policies.flatMap(({ kind, ref, rules }) =>
     rules
       .flatMap(({ expressions }) => expressions)
@@ -168,7 +168,7 @@ export function engineValidations({ policies }: EngineState): readonly Validatio
   )
 }
 
-export function failedValidations(results: readonly EngineResult[]): readonly Validation[] {
+export function getFailedValidations(results: readonly EngineResult[]): readonly Validation[] {
   return results.flatMap(({ outcome, policy, check, expressions = [] }) =>
     check.rule.expressions
       .filter(({ role }) => outcome === 'fail' && role === 'validation')
@@ -189,13 +189,16 @@ export const queriesOf = (results: readonly EngineResult[]): readonly RegoQuery[
   results.flatMap(({ query }) => query ?? [])
 
 /** The first path at which `actual` lacks a value of `expected`, or null. Lists must have the same length. */
-export function firstDifference(expected: unknown, actual: unknown, path: Path = []): string | null {
+export function findFirstDifference(expected: unknown, actual: unknown, path: Path = []): string | null {
   const isList = Array.isArray(expected) && Array.isArray(actual) && expected.length === actual.length
   if (!isList && !(isMapping(expected) && isMapping(actual)))
     return (expected ?? null) === (actual ?? null) ? null : formatPath(path)
   for (const [key, value] of Object.entries(expected)) {
     const step = isList ? Number(key) : key
-    const difference = firstDifference(value, isList ? actual[Number(key)] : at(actual, key), [...path, step])
+    const difference = findFirstDifference(value, isList ? actual[Number(key)] : at(actual, key), [
+      ...path,
+      step,
+    ])
     if (difference !== null) return difference
   }
   return null

@@ -1,6 +1,10 @@
 /** A cluster that consists of a test's objects and nothing else. */
 
-import { bareNamespace, defaultServiceAccount, reconciled } from '#shared/admission/trace/reconciled.ts'
+import {
+  createDefaultNamespace,
+  createDefaultServiceAccount,
+  withControlPlaneFields,
+} from '#shared/admission/trace/reconciled.ts'
 import type { ClusterState, Operation, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   at,
@@ -76,7 +80,7 @@ export function createTestCluster(
   }
   for (const object of [...stored, ...requested]) resourceOf(object)
   const normalized = stored.map(object =>
-    reconciled(resourceOf(object).namespaced ? withDefaultNamespace(object) : object),
+    withControlPlaneFields(resourceOf(object).namespaced ? withDefaultNamespace(object) : object),
   )
   const byKind = Map.groupBy(normalized, object => keyOf(typeOf(object)))
   const cluster: TestCluster = {
@@ -92,9 +96,9 @@ export function createTestCluster(
           (namespace === '' || identity.namespace === namespace) && (name === '' || identity.name === name)
         )
       })
-      if (items.length === 0 && kind === 'Namespace' && name !== '') items.push(bareNamespace(name))
+      if (items.length === 0 && kind === 'Namespace' && name !== '') items.push(createDefaultNamespace(name))
       if (items.length === 0 && kind === 'ServiceAccount' && name === 'default')
-        items.push(defaultServiceAccount(namespace))
+        items.push(createDefaultServiceAccount(namespace))
       return { state: 'known', items, staleSince: null }
     },
     schema: kind => {

@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises'
-import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalGrant } from '#shared/rbac/permissions.ts'
 import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { expect, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
@@ -19,7 +19,7 @@ test('evaluates access in a snapshot and compares a subject with the sample clus
 }, info) => {
   const user = 'ines@lanternfish.example'
   const file = info.outputPath('rbac.json')
-  const items = minimalGrant(userSubject(user), accessRequest('delete', 'secrets', 'vault'))
+  const items = createMinimalGrant(userSubject(user), accessRequest('delete', 'secrets', 'vault'))
   await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
   await open({ args: ['--snapshot', file, '--assume-complete'] })
   await expect(page.getByRole('heading', { name: 'Overview of rbac.json' })).toBeVisible()

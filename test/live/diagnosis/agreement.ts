@@ -95,7 +95,7 @@ export function viewSources({ context, open }: Session, subjects: readonly KubeO
     [`map of ${ref.name}`]: async () => {
       using map = open('graph.map', {
         context,
-        scope: { type: 'object', ref, isBrief: true },
+        scope: { type: 'object', ref, commonKindsOnly: true },
         options: mapOptions,
       })
       return mapStatements(await map.loaded())

@@ -173,7 +173,7 @@ export const streamProbes: readonly Probe[] = [
       context,
       backend: {
         clientConfig: { service: { namespace: 'platform', name: 'image-verifier' } },
-        skipsVerification: true,
+        skipTlsVerify: true,
         isInjected: false,
         isManifest: false,
       },

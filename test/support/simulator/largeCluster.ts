@@ -4,7 +4,7 @@ import { mergeFields, touchManager } from '#main/offline/sample/heartbeats.ts'
 import { kinds } from '#main/offline/sample/kinds.ts'
 import { withManagers } from '#main/offline/sample/managedFields.ts'
 import { makeObject, stableSuffix, stableUid, toTimestamp } from '#main/offline/sample/objects.ts'
-import { containerStatus, podConditions, podSpec } from '#main/offline/sample/pods.ts'
+import { makeContainerStatus, makePodConditions, makePodSpec } from '#main/offline/sample/pods.ts'
 import { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
@@ -48,14 +48,14 @@ interface Template {
 }
 
 function createTemplate(now: number): Template {
-  const spec = podSpec(container)
+  const spec = makePodSpec(container)
   const base = makeObject('Pod', 'shop', 'web', now, { spec })
   const status = {
     phase: 'Running',
-    conditions: podConditions(now, true, now),
+    conditions: makePodConditions(now, true, now),
     hostIP: '10.20.0.11',
     startTime: toTimestamp(now),
-    containerStatuses: [containerStatus(base, container, { type: 'running' }, now)],
+    containerStatuses: [makeContainerStatus(base, container, { type: 'running' }, now)],
     qosClass: 'Burstable',
   }
   const shared = withManagers(base, [
@@ -139,7 +139,7 @@ export class Churn {
       readonly containerStatuses: readonly { readonly restartCount: number }[]
     }
     const restarts = (containerStatuses[0]?.restartCount ?? 0) + 1
-    const status = containerStatus(pod, container, { type: 'running', restarts, lastRestartAge: 0 }, now)
+    const status = makeContainerStatus(pod, container, { type: 'running', restarts, lastRestartAge: 0 }, now)
     const changed = touchManager(mergeFields(pod, 'status', { containerStatuses: [status] }), 'kubelet', now)
     this.#pods[index] = this.#store.put(kinds.Pod, changed)
     this.#changes++

@@ -18,7 +18,7 @@ import { dependencyKey, newStateKey } from '../trace/keys.ts'
 import { maskTexts } from '../trace/mask.ts'
 import type { AuditJob, Job, JobResults } from '../trace/messages.ts'
 import { ClusterStateLoader } from '../trace/stateLoader.ts'
-import { assumedAdmin, assumedVersion } from '../trace/user.ts'
+import { assumedAdmin, getVersionAssumption } from '../trace/user.ts'
 import { createMissingBindings, toDraft } from './draft.ts'
 import type { AuditProgress, ObjectId, Review } from './messages.ts'
 import { withRego } from './rego.ts'
@@ -87,7 +87,7 @@ export class AuditSession {
   ]
   readonly #loaderVersion = new Observable(0)
   #state: AuditView['state'] = 'reading'
-  #problem: Pick<AuditView, 'error' | 'line' | 'column'> = {}
+  #errorDetails: Pick<AuditView, 'error' | 'line' | 'column'> = {}
   #unexpectedError: unknown = null
   #progress: AuditProgress | null = null
   #done = 0
@@ -128,11 +128,11 @@ export class AuditSession {
       otherGroups = 0,
       policies = 0,
     } = this.#progress ?? {}
-    const engines = this.#engines()
+    const engines = this.#getEngineAudit()
     return {
       run: this.run,
       state: this.#state,
-      ...this.#problem,
+      ...this.#errorDetails,
       done: this.#done,
       total: Math.max(this.#total, this.#done),
       durationMs: this.#durationMs ?? clock.elapsed() - this.#startElapsedMs,
@@ -172,13 +172,13 @@ export class AuditSession {
   async exportFile(
     format: 'csv' | 'json' | 'sarif',
     signal: AbortSignal,
-    engines?: Pick<AuditCaveats, 'engines' | 'countsEngines'>,
+    engines?: Pick<AuditCaveats, 'engines' | 'countEngines'>,
   ): Promise<AuditFile> {
-    const ownEngines = this.#engines()
+    const engineAudit = this.#getEngineAudit()
     const findings =
-      ownEngines === undefined ? [] : (await this.findings()).filter(({ engine }) => engine !== undefined)
+      engineAudit === undefined ? [] : (await this.findings()).filter(({ engine }) => engine !== undefined)
     const engineResults =
-      engines ?? (ownEngines && { engines: { ...ownEngines, findings }, countsEngines: true })
+      engines ?? (engineAudit && { engines: { ...engineAudit, findings }, countEngines: true })
     const job = { type: 'exportAudit', format, caveats: { ...this.getCaveats(), ...engineResults } } as const
     const file = await this.#readResults(job, signal)
     return { ...file, text: maskTexts(file.text, this.#loader.loadedSecrets()) }
@@ -221,7 +221,7 @@ export class AuditSession {
     return this.#worker.run({ job, stateKey: this.#stateKey, getUpdates }, options)
   }
 
-  #engines(): EngineAudit | undefined {
+  #getEngineAudit(): EngineAudit | undefined {
     const engines = this.#progress?.engines
     if (engines == null) return undefined
     const notEvaluated = maskTexts(engines.notEvaluated, this.#loader.loadedSecrets())
@@ -254,7 +254,7 @@ export class AuditSession {
     } catch (error) {
       if (this.#readAbort.signal.aborted || isCancelled(error)) this.#finish('cancelled')
       else if (isAppError(error)) {
-        this.#problem = { ...this.#problem, error: error.body }
+        this.#errorDetails = { ...this.#errorDetails, error: error.body }
         this.#finish(this.#state === 'invalid' ? 'invalid' : 'failed')
       } else {
         this.#unexpectedError = error
@@ -335,7 +335,7 @@ export class AuditSession {
     }
     const { error, ...position } = parsed.problem
     this.#state = 'invalid'
-    this.#problem = position
+    this.#errorDetails = position
     throw new AppError(error)
   }
 
@@ -350,8 +350,8 @@ export class AuditSession {
       draft: this.#draft,
       ...(review === undefined ? {} : { review }),
     }
-    const version = assumedVersion(api.session.state.get().serverVersion)
-    if (version !== null && !this.#assumptions.includes(version)) this.#assumptions.push(version)
+    const versionNote = getVersionAssumption(api.session.state.get().serverVersion)
+    if (versionNote !== null && !this.#assumptions.includes(versionNote)) this.#assumptions.push(versionNote)
     await this.#runUntilSettled(() => this.#compute({ type: 'beginAudit', setup: options }))
     for (const kind of [...policyKinds, ...bindingKinds]) {
       const gap = getLoadError(kind, this.#loader.getObjects(admissionKindQuery(kind)))
@@ -402,7 +402,7 @@ export class AuditSession {
     return await this.#worker.run(work, { signal: this.#jobAbort.signal, timeoutMs: jobTimeoutMs })
   }
 
-  #scopesOf({ namespaced }: ResourceInfo): readonly string[] {
+  #getNamespaces({ namespaced }: ResourceInfo): readonly string[] {
     const { namespaces = [] } = this.#request
     if (namespaced) return namespaces.length === 0 ? [''] : namespaces
     // Skip cluster-scoped resources when specific namespaces are selected.
@@ -412,7 +412,7 @@ export class AuditSession {
   /** Estimates the total number of objects from the lists' remaining item counts. */
   async #countAll(): Promise<void> {
     const queue = (this.#progress?.resources ?? []).flatMap(info =>
-      this.#scopesOf(info).map(namespace => ({ info, namespace })),
+      this.#getNamespaces(info).map(namespace => ({ info, namespace })),
     )
     const { signal } = this.#readAbort
     await mapConcurrent(queue, countConcurrency, async ({ info, namespace }) => {
@@ -423,7 +423,7 @@ export class AuditSession {
   }
 
   async #readAll(info: ResourceInfo): Promise<void> {
-    for (const namespace of this.#scopesOf(info)) {
+    for (const namespace of this.#getNamespaces(info)) {
       let pendingPage: Promise<Page | null> | null = this.#readPage(info, namespace, '')
       while (pendingPage !== null) {
         const page: Page | null = await pendingPage

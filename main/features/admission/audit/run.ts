@@ -11,9 +11,9 @@ import {
 } from '#shared/policy/audit/auditor.ts'
 import { compareFindings } from '#shared/policy/audit/compare.ts'
 import {
-  affectedNames,
   EngineAuditor,
-  generatedPolicies,
+  getAffectedPolicyNames,
+  getGeneratedPolicies,
   isEngineObject,
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
@@ -21,8 +21,12 @@ import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/polic
 import { compareResults, ImpactTally } from '#shared/policy/audit/impact.ts'
 import { withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
-import { getLevelChange, podSecurityImpact, podSecurityResources } from '#shared/policy/audit/podSecurity.ts'
-import { engineRuleResources, getAuditResources } from '#shared/policy/audit/scope.ts'
+import {
+  getLevelChange,
+  getPodSecurityImpact,
+  podSecurityResources,
+} from '#shared/policy/audit/podSecurity.ts'
+import { getAuditResources, getEngineResources } from '#shared/policy/audit/scope.ts'
 import { AuditTally } from '#shared/policy/audit/tally.ts'
 import type { AuditCaveats, AuditedObject, AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
 import { bindingKinds, isAdmissionKind, policyKinds } from '../policies.ts'
@@ -54,7 +58,7 @@ export class AuditRun {
   readonly #isCancelled: () => boolean
   readonly #compiled = new CompiledPolicies()
   readonly #tally = new AuditTally()
-  readonly #engines = new EngineTally()
+  readonly #engineTally = new EngineTally()
   /** Findings from native policies and from Kyverno and Gatekeeper, in the order they were found. */
   readonly #findings: AuditFinding[] = []
   readonly #impact = new ImpactTally()
@@ -77,23 +81,23 @@ export class AuditRun {
     const { cluster, getDependencies } = this.#getClusterState()
     const { review } = this.#config
     const scenarios = this.#createScenarios(cluster, () => undefined)
-    const last = scenarios[1] ?? scenarios[0]
+    const finalScenario = scenarios[1] ?? scenarios[0]
     this.#policyCount = policyKinds
-      .map(kind => last.cluster.objects(admissionKindQuery(kind)))
+      .map(kind => finalScenario.cluster.objects(admissionKindQuery(kind)))
       .reduce((count, list) => count + (list.state === 'known' ? list.items.length : 0), 0)
-    for (const kind of bindingKinds) last.cluster.objects(admissionKindQuery(kind))
-    this.#engines.begin(last.engines)
-    this.#engineNames = last.engines.names
+    for (const kind of bindingKinds) finalScenario.cluster.objects(admissionKindQuery(kind))
+    this.#engineTally.begin(finalScenario.engines)
+    this.#engineNames = finalScenario.engines.names
     const hasLevelChange = review?.changes.some(change => getLevelChange(change) !== null)
     const native = [
       ...(hasLevelChange ? podSecurityResources(cluster) : []),
-      ...(review === undefined ? [last] : scenarios).flatMap(scenario =>
+      ...(review === undefined ? [finalScenario] : scenarios).flatMap(scenario =>
         getAuditResources(scenario.cluster, this.#webhooks),
       ),
     ]
     const byName = new Map(native.map(info => [resourceName(info), info]))
     const rules = scenarios.flatMap(({ engines }) => engines.rules)
-    const engineOnly = engineRuleResources(cluster, rules).filter(info => !byName.has(resourceName(info)))
+    const engineOnly = getEngineResources(cluster, rules).filter(info => !byName.has(resourceName(info)))
     for (const info of engineOnly) byName.set(resourceName(info), info)
     // Listing Secrets raises alerts in many clusters, so skip them when previewing planned writes.
     if (review !== undefined) this.#skipsSecrets = byName.delete('/secrets')
@@ -101,7 +105,7 @@ export class AuditRun {
     this.#engineResources = engineOnly.map(resourceName)
     this.#byKind.clear()
     for (const info of this.#resources) this.#byKind.set(`${apiVersionOf(info)} ${info.kind}`, info)
-    return this.#progress(getDependencies())
+    return this.#getProgress(getDependencies())
   }
 
   /**
@@ -131,12 +135,12 @@ export class AuditRun {
       return [{ object, info, native, engines: scenarios.map(({ engines }) => engines.audit(object, info)) }]
     })
     if (this.#isCancelled() || (!isFinal && this.#isWaiting(getDependencies())))
-      return this.#progress(getDependencies())
-    if (queries.size > 0) return { ...this.#progress(getDependencies()), queries: [...queries.values()] }
-    for (const { engines } of scenarios) this.#engines.addGaps(engines.gaps)
-    const levels = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
+      return this.#getProgress(getDependencies())
+    if (queries.size > 0) return { ...this.#getProgress(getDependencies()), queries: [...queries.values()] }
+    for (const { engines } of scenarios) this.#engineTally.addGaps(engines.gaps)
+    const podSecurityChanges = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
     for (const { object, info, native, engines } of results) {
-      if (levels === undefined) this.#count(object, info, native, engines, scenarios[0].engines)
+      if (podSecurityChanges === undefined) this.#count(object, info, native, engines, scenarios[0].engines)
       else {
         const items = [native, engines].flatMap(([before, after]) =>
           before && after ? compareResults(before, after) : [],
@@ -147,11 +151,11 @@ export class AuditRun {
         )
         this.#impact.add(object.kind, owner, ownerInfo ?? info, [
           ...items,
-          ...podSecurityImpact(object, levels, cluster.minor),
+          ...getPodSecurityImpact(object, podSecurityChanges, cluster.minor),
         ])
       }
     }
-    return this.#progress(getDependencies())
+    return this.#getProgress(getDependencies())
   }
 
   /** One page of the native and engine findings. */
@@ -160,7 +164,7 @@ export class AuditRun {
   }
 
   notEvaluatedFor(object: ObjectId): readonly NotEvaluated[] {
-    return this.#engines.notEvaluatedFor(object)
+    return this.#engineTally.notEvaluatedFor(object)
   }
 
   #count(
@@ -188,7 +192,7 @@ export class AuditRun {
       this.#findings.push(...tally.findings.slice(previousCount))
     }
     add(this.#tally, native, this.#engineResources.includes(resourceName(info)) ? 0 : 1)
-    add(this.#engines, engines, engines.some(({ coverage }) => coverage.length > 0) ? 1 : 0)
+    add(this.#engineTally, engines, engines.some(({ coverage }) => coverage.length > 0) ? 1 : 0)
   }
 
   exportFile(format: 'csv' | 'json' | 'sarif', caveats: AuditCaveats): AuditFile {
@@ -232,7 +236,7 @@ export class AuditRun {
     ]
     // Kyverno and Gatekeeper can generate native policies, which would be outdated after a change to the
     // source policy. Skip them and evaluate the source.
-    const outdated = written.some(isEngineObject) ? generatedPolicies(cluster) : new Set<string>()
+    const outdated = written.some(isEngineObject) ? getGeneratedPolicies(cluster) : new Set<string>()
     const isSelected = this.#createPolicyFilter()
     const createScenario = (state: ClusterState): Scenario => {
       const filtered = withPolicies(
@@ -243,10 +247,14 @@ export class AuditRun {
       return { cluster: filtered, auditor: new Auditor(filtered, options), engines }
     }
     if (!isComparison) return [createScenario(cluster)]
-    const served = withEngineKinds(cluster, written)
+    const extendedCluster = withEngineKinds(cluster, written)
     return [
       createScenario(cluster),
-      createScenario(review === undefined ? withDraft(served, written) : withChanges(served, review.changes)),
+      createScenario(
+        review === undefined
+          ? withDraft(extendedCluster, written)
+          : withChanges(extendedCluster, review.changes),
+      ),
     ]
   }
 
@@ -274,7 +282,7 @@ export class AuditRun {
     return dependencies.some(dependency => !this.#store.has(dependency))
   }
 
-  #progress(dependencies: readonly Dependency[]): AuditProgress {
+  #getProgress(dependencies: readonly Dependency[]): AuditProgress {
     const { groups, others } = this.#tally.groups(maxGroups)
     return {
       dependencies,
@@ -282,7 +290,7 @@ export class AuditRun {
       resources: this.#resources,
       engineResources: this.#engineResources,
       policies: this.#policyCount,
-      engines: this.#engines.result(),
+      engines: this.#engineTally.result(),
       engineNames: this.#engineNames,
       queries: [],
       totals: this.#tally.totals,
@@ -295,6 +303,6 @@ export class AuditRun {
 }
 
 function policyNamesOf(object: KubeObject): readonly string[] {
-  if (isEngineObject(object)) return affectedNames(object)
+  if (isEngineObject(object)) return getAffectedPolicyNames(object)
   return [object.kind.endsWith('Binding') ? textAt(object, 'spec', 'policyName') : object.metadata.name]
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { findDenials } from '#shared/admission/trace/denials.ts'
-import { rbacCause } from './builtIn.ts'
+import { findRbacCause } from './builtIn.ts'
 
 const forbiddenText =
   'is forbidden: User "ada" cannot get resource "secrets" in API group "" in the namespace "shop"'
@@ -13,7 +13,7 @@ it.each([
   ['a quoted file name', `error when reading "app.yaml": secrets ${forbiddenText}`, ['']],
   ['two errors', `${namedError}\nsecrets ${forbiddenText}`, ['db.key', '']],
 ])('reads the object name of a Forbidden error: %s', (_, text, names) => {
-  expect(findDenials(text).flatMap(denial => rbacCause(denial).targets)).toMatchObject(
+  expect(findDenials(text).flatMap(denial => findRbacCause(denial).targets)).toMatchObject(
     names.map(name => ({
       request: { subject: 'User:ada', verb: 'get', resource: 'secrets', namespace: 'shop', name },
     })),
@@ -24,7 +24,7 @@ it.each([namedError, JSON.stringify({ message: namedError })])(
   'keeps the spaces in a user name: %s',
   text => {
     const denials = findDenials(text.replace('ada', 'Platform Operator'))
-    expect(denials.flatMap(denial => rbacCause(denial).targets)).toMatchObject([
+    expect(denials.flatMap(denial => findRbacCause(denial).targets)).toMatchObject([
       { request: { subject: 'User:Platform Operator' } },
     ])
   },
@@ -43,12 +43,12 @@ it.each([
 ])('reads an error with the line prefix %j, wrapped at any width', prefix => {
   const text =
     'Error from server (Forbidden): pods is forbidden: User "system:serviceaccount:shop:default" cannot list resource "pods" in API group "" in the namespace "shop"'
-  const expected = findDenials(text).map(rbacCause)
+  const expected = findDenials(text).map(findRbacCause)
   for (let width = 20; width < 160; width++)
     for (const pattern of [`.{1,${width}}`, `.{1,${width + 20}}(?: |$)`]) {
       const lines = text.match(new RegExp(pattern, 'g')) ?? []
       const log = lines.map((line, index) => prefix.replace('N', String(index + 8)) + line).join('\r\n')
       for (const variant of [log, `$ ./deploy.sh\n${log}\n$ `])
-        expect(findDenials(variant).map(rbacCause), variant).toEqual(expected)
+        expect(findDenials(variant).map(findRbacCause), variant).toEqual(expected)
     }
 })

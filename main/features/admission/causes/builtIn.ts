@@ -13,7 +13,7 @@ import {
   textAt,
   toRef,
 } from '#shared/kube/index.ts'
-import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
+import { getShortMessage, joinDetails, toLookupResult, toObjectTarget } from './lookup.ts'
 
 /** The whole denial without whitespace, because a wrapped line can split any word. */
 const compactText = ({ phrase, message }: Denial): string => phrase + message.replaceAll(' ', '')
@@ -29,7 +29,7 @@ function isSameQuantity(stored: unknown, reported: string): boolean {
   return stored !== undefined && quantityNumber(String(stored)) === quantityNumber(reported)
 }
 
-export function quotaCause(denial: Denial, sources: Sources): DenialCause {
+export function findQuotaCause(denial: Denial, sources: Sources): DenialCause {
   const { name } = denial.attribution
   const quotas = sources.readKind('', 'ResourceQuota', { namespace: denial.namespace, allowPartial: true })
   const candidates = itemsOf(quotas).filter(({ metadata }) => metadata.name === name)
@@ -46,20 +46,20 @@ export function quotaCause(denial: Denial, sources: Sources): DenialCause {
       (a, b) => Number(matchesReported(b, 'used', 'used')) - Number(matchesReported(a, 'used', 'used')),
     )
     .map(quota =>
-      objectTarget(
+      toObjectTarget(
         'ResourceQuota',
         coreRef('resourcequotas', quota),
-        shortMessage(denial).replace(/^, ?/, ''),
+        getShortMessage(denial).replace(/^, ?/, ''),
       ),
     )
-  return lookupResult(inNamespace(`ResourceQuota ${name}`, denial), [quotas], targets)
+  return toLookupResult(inNamespace(`ResourceQuota ${name}`, denial), [quotas], targets)
 }
 
 const limitPattern =
   /^(?:(min|max)imum(.+?)usage|maxlimittorequestratio)per(Container|Pod|PersistentVolumeClaim)is([\d.]*\d[A-Za-z]{0,2})/
 
 /** The message does not name the LimitRange, so it is found by the limit that the message reports. */
-export function limitRangeCause(denial: Denial, sources: Sources): DenialCause {
+export function findLimitRangeCause(denial: Denial, sources: Sources): DenialCause {
   const ranges = sources.readKind('', 'LimitRange', { namespace: denial.namespace, allowPartial: true })
   const [, field = 'maxLimitRequestRatio', resource, type = '', value = ''] =
     limitPattern.exec(compactText(denial)) ?? []
@@ -71,20 +71,20 @@ export function limitRangeCause(denial: Denial, sources: Sources): DenialCause {
   const limit = [field, resource, value, 'per', type].filter(Boolean).join(' ')
   const targets = itemsOf(ranges)
     .filter(range => listAt(range, 'spec', 'limits').some(hasLimit))
-    .map(range => objectTarget('LimitRange', coreRef('limitranges', range), limit))
+    .map(range => toObjectTarget('LimitRange', coreRef('limitranges', range), limit))
   const subject = type === '' ? 'LimitRange' : `LimitRange with ${limit}`
-  return lookupResult(inNamespace(subject, denial), [ranges], targets)
+  return toLookupResult(inNamespace(subject, denial), [ranges], targets)
 }
 
-export function podSecurityCause(denial: Denial, sources: Sources): DenialCause {
+export function findPodSecurityCause(denial: Denial, sources: Sources): DenialCause {
   const [, quoted = '', rest = ''] = /^([^"]{0,64})" ?:? ?(.*)$/.exec(denial.message) ?? []
   const level = quoted.replaceAll(' ', '')
   const checks = [...rest.matchAll(/(?:^|, ?)([^(),]{1,64}\([^()]*\))/gy)].map(([, check = '']) => check)
   const names = checks.map(check => check.slice(0, check.indexOf('(')).trim())
   const detail = joinDetails(denial.isWarning ? 'Warning' : '', names.join(', '))
   const resource = { group: '', version: 'v1', resource: 'namespaces' }
-  const target = (name: string): CauseTarget => ({
-    ...objectTarget('Namespace', { resource, namespace: '', name }, detail),
+  const toTarget = (name: string): CauseTarget => ({
+    ...toObjectTarget('Namespace', { resource, namespace: '', name }, detail),
     title: `Pod Security ${level} in namespace ${name}`,
     violation: { level, checks },
   })
@@ -98,19 +98,19 @@ export function podSecurityCause(denial: Denial, sources: Sources): DenialCause 
   const subject = denial.namespace ? `Namespace ${denial.namespace}` : `Namespace with Pod Security ${level}`
   // A user who cannot list namespaces can often still read their own.
   if (namespaces.state === 'unreadable' && denial.namespace !== '')
-    return lookupResult(subject, [], [target(denial.namespace)])
+    return toLookupResult(subject, [], [toTarget(denial.namespace)])
   const targets = itemsOf(namespaces)
     .filter(namespace =>
       denial.namespace === '' ? hasLevel(namespace) : namespace.metadata.name === denial.namespace,
     )
-    .map(({ metadata }) => target(metadata.name))
-  return lookupResult(subject, [namespaces], targets)
+    .map(({ metadata }) => toTarget(metadata.name))
+  return toLookupResult(subject, [namespaces], targets)
 }
 
 const forbiddenPattern =
   /^User"([^"]*)"cannot(.+?)(?:resource|path)"([^"]*)"(?:inAPIgroup"([^"]*)")?(?:inthenamespace"([a-z\d-]{1,63})")?/
 
-export function rbacCause(denial: Denial): DenialCause {
+export function findRbacCause(denial: Denial): DenialCause {
   const [, compactUser, verb = '', resource = '', group, namespace = ''] =
     forbiddenPattern.exec(compactText(denial)) ?? []
   if (compactUser === undefined) return causeWithNote('RBAC denied the request, but the error is incomplete.')
@@ -118,13 +118,13 @@ export function rbacCause(denial: Denial): DenialCause {
   const qualifiedResource = group ? resource.replace(/^[^/]*/, plural => `${plural}.${group}`) : resource
   const { name } = denial
   const action = name === '' ? `${verb} ${qualifiedResource}` : `${verb} ${qualifiedResource} "${name}"`
-  const [, accountNamespace = '', account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? []
+  const [, accountNamespace = '', serviceAccount] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? []
   const target: CauseTarget = {
     type: 'access',
     object: {
-      kind: account ? 'ServiceAccount' : 'User',
+      kind: serviceAccount ? 'ServiceAccount' : 'User',
       namespace: accountNamespace,
-      name: account ?? user,
+      name: serviceAccount ?? user,
       ref: null,
     },
     title: 'Forbidden by RBAC',
@@ -150,7 +150,7 @@ const pluginExplanations: Readonly<Record<string, string>> = {
   NamespaceLifecycle: 'The namespace does not exist, is being deleted, or is protected from deletion.',
 }
 
-export function pluginCause({ attribution }: Denial): DenialCause {
+export function findPluginCause({ attribution }: Denial): DenialCause {
   return causeWithNote(
     pluginExplanations[attribution.kind] ?? `The ${attribution.kind} admission plugin denied the request.`,
   )

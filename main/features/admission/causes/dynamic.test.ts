@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Sources } from '#main/cluster/live/index.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
-import { webhookCause } from './dynamic.ts'
+import { findWebhookCause } from './dynamic.ts'
 
 const items = [{ metadata: { name: 'acme' }, webhooks: [{ name: 'a.acme.io' }] }]
 const sources = { readKind: () => ({ state: 'known', items, staleSince: null }) } as unknown as Sources
@@ -11,7 +11,7 @@ it.each([
   ['context deadline exceeded', 'timeoutSeconds'],
 ])('mentions the relevant field for "%s"', (error, field) => {
   const [denial] = findDenials(`failed calling webhook "a.acme.io": Post "https://a": ${error}`)
-  expect(webhookCause(denial!, sources).targets[0]?.detail).toContain(field)
+  expect(findWebhookCause(denial!, sources).targets[0]?.detail).toContain(field)
 })
 
 it.each([

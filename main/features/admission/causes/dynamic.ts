@@ -4,17 +4,17 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import { type Denial, isMalfunction } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import { at, itemsOf, listAt, textAt } from '#shared/kube/index.ts'
-import { joinDetails, lookupResult, shortMessage } from './lookup.ts'
+import { getShortMessage, joinDetails, toLookupResult } from './lookup.ts'
 
 const group = 'admissionregistration.k8s.io'
 const toLinkedObject = (kind: string, name: string) => ({ kind, group, namespace: '', name, ref: null })
 
-export function policyCause(denial: Denial, sources: Sources): DenialCause {
+export function findPolicyCause(denial: Denial, sources: Sources): DenialCause {
   const { kind, name, phase, binding = '' } = denial.attribution
   const policies = sources.readKind(group, kind)
   const policy = itemsOf(policies).find(({ metadata }) => metadata.name === name)
   const subject = `${kind} ${name}`
-  if (policy === undefined) return lookupResult(subject, [policies], [])
+  if (policy === undefined) return toLookupResult(subject, [policies], [])
   const idOf = (object: string): string =>
     object === '' ? '' : `${phase === 'mutatingPolicy' ? 'mutating' : 'validating'}/${object}`
   const misconfiguredPart = /^failedtoconfigure(binding|policy)/.exec(denial.message.replaceAll(' ', ''))?.[1]
@@ -30,7 +30,7 @@ export function policyCause(denial: Denial, sources: Sources): DenialCause {
       rules.length > 1 ? `Ambiguous: ${titles} can produce this message` : titles,
       rules.length === 0 && misconfiguredPart === undefined ? 'No current rule matches this message' : '',
       isBindingError ? `Policy ${name}` : binding && `Binding ${binding}`,
-      shortMessage(denial),
+      getShortMessage(denial),
     ),
     selection: {
       policy: isBindingError ? '' : idOf(name),
@@ -38,7 +38,7 @@ export function policyCause(denial: Denial, sources: Sources): DenialCause {
       rules: rules.map(({ path }) => path),
     },
   }
-  return lookupResult(subject, [policies], [target])
+  return toLookupResult(subject, [policies], [target])
 }
 
 function readWebhooks(sources: Sources) {
@@ -57,7 +57,7 @@ function readWebhooks(sources: Sources) {
   return { lists, webhooks }
 }
 
-function webhookTarget(
+function toWebhookTarget(
   { phase, name, webhook }: Record<'phase' | 'name' | 'webhook', string>,
   detail: string,
 ): CauseTarget {
@@ -77,27 +77,27 @@ const callAdvice: readonly (readonly [RegExp, string])[] = [
   [/connection refused/, 'Nothing listens on the webhook’s port'],
 ]
 
-export function webhookCause(denial: Denial, sources: Sources): DenialCause {
+export function findWebhookCause(denial: Denial, sources: Sources): DenialCause {
   const { lists, webhooks } = readWebhooks(sources)
   const matches = webhooks.filter(({ webhook }) => webhook === denial.attribution.webhook)
   const [, advice = ''] =
     callAdvice.find(([pattern]) => isMalfunction(denial) && pattern.test(denial.message)) ?? []
-  const targets = matches.map(entry => webhookTarget(entry, joinDetails(advice, shortMessage(denial))))
-  return lookupResult(`Webhook ${denial.attribution.webhook}`, lists, targets)
+  const targets = matches.map(entry => toWebhookTarget(entry, joinDetails(advice, getShortMessage(denial))))
+  return toLookupResult(`Webhook ${denial.attribution.webhook}`, lists, targets)
 }
 
 /**
  * The API server times out a write after 34 s. Mutating webhooks run in sequence, so four default timeouts
  * exceed that.
  */
-export function timeoutCause(sources: Sources): DenialCause {
+export function findTimeoutCause(sources: Sources): DenialCause {
   const { lists, webhooks } = readWebhooks(sources)
   const slowWebhooks = webhooks.filter(({ timeout }) => timeout > 10)
   const mutating = webhooks.filter(({ phase }) => phase === 'Mutating')
   const targets = (slowWebhooks.length > 0 || mutating.length < 4 ? slowWebhooks : mutating)
     .sort((a, b) => b.timeout - a.timeout)
-    .map(entry => webhookTarget(entry, `Can delay a request by ${entry.timeout} s`))
-  const cause = lookupResult('Webhook with a long timeout', lists, targets)
+    .map(entry => toWebhookTarget(entry, `Can delay a request by ${entry.timeout} s`))
+  const cause = toLookupResult('Webhook with a long timeout', lists, targets)
   const note = 'A timeout does not name its cause. Trace the request to see which webhooks it calls.'
   return cause.state === 'found' ? { ...cause, note } : cause
 }

@@ -5,13 +5,13 @@ import { readEngines } from '#shared/admission/engines/engine.ts'
 import type { EngineState } from '#shared/admission/engines/model.ts'
 import { findGeneratedOrigin, hasGeneratedPrefix, toPolicyOrigin } from '#shared/admission/engines/origins.ts'
 import { findFailedExpression } from '#shared/admission/engines/ruleMatch.ts'
-import { originSelection, originTitle, originType } from '#shared/admission/trace/children.ts'
+import { formatOriginTitle, formatOriginType, toPolicySelection } from '#shared/admission/trace/children.ts'
 import type { Denial } from '#shared/admission/trace/denials.ts'
 import { findMentions } from '#shared/admission/trace/mentions.ts'
 import type { PolicyOrigin } from '#shared/apiserver/request/types.ts'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
-import { joinDetails, lookupResult, shortMessage } from './lookup.ts'
+import { getShortMessage, joinDetails, toLookupResult } from './lookup.ts'
 
 /** Reads the engine policies and returns them with their source lists. */
 function readState(sources: Sources): {
@@ -42,9 +42,9 @@ function toTarget(origin: PolicyOrigin, denial: Denial, note = ''): CauseTarget 
   return {
     type: 'policy',
     object: { kind, group, namespace: origin.namespace, name, ref: null },
-    title: `${originType(origin)} ${originTitle(origin)}`,
-    detail: joinDetails(denial.isWarning ? 'Warning' : '', template, note, shortMessage(denial)),
-    selection: originSelection(origin),
+    title: `${formatOriginType(origin)} ${formatOriginTitle(origin)}`,
+    detail: joinDetails(denial.isWarning ? 'Warning' : '', template, note, getShortMessage(denial)),
+    selection: toPolicySelection(origin),
   }
 }
 
@@ -65,13 +65,13 @@ function findMentionedRules(denial: Denial, text: string, sources: Sources): Den
       message,
     })
   })
-  const result = lookupResult(`Policy or constraint ${denial.attribution.name}`, lists, targets)
+  const result = toLookupResult(`Policy or constraint ${denial.attribution.name}`, lists, targets)
   const isAmbiguous = new Set(mentions.map(({ start }) => start)).size < mentions.length
   return result.state === 'found' && !isAmbiguous ? { ...result, note: '' } : result
 }
 
 /** Returns null unless a Kyverno or Gatekeeper webhook denied the request with a known rule. */
-export function engineDenialCause(denial: Denial, sources: Sources): DenialCause | null {
+export function findEngineDenialCause(denial: Denial, sources: Sources): DenialCause | null {
   const { webhook = '' } = denial.attribution
   if (!/kyverno|\.gatekeeper\.sh$/.test(webhook) || !denial.phrase.endsWith('deniedtherequest')) return null
   const namespace = /^resource \w+\/([a-z\d-]+)\//.exec(denial.message)?.[1] ?? denial.namespace
@@ -80,7 +80,7 @@ export function engineDenialCause(denial: Denial, sources: Sources): DenialCause
   return cause.state === 'found' || cause.state === 'loading' ? cause : null
 }
 
-export function engineWarningCause(denial: Denial, sources: Sources): DenialCause {
+export function findEngineWarningCause(denial: Denial, sources: Sources): DenialCause {
   return findMentionedRules(denial, `${denial.phrase} ${denial.message}`, sources)
 }
 
@@ -88,15 +88,15 @@ export function engineWarningCause(denial: Denial, sources: Sources): DenialCaus
  * Traces a denial by a generated native policy back to its Kyverno or Gatekeeper source. Returns null for
  * other policies.
  */
-export function generatedPolicyCause(denial: Denial, sources: Sources): DenialCause | null {
+export function findGeneratedPolicyCause(denial: Denial, sources: Sources): DenialCause | null {
   const { kind, name } = denial.attribution
   if (!hasGeneratedPrefix(name)) return null
   const { state, lists } = readState(sources)
-  if (lists.some(list => list.state === 'loading')) return lookupResult(name, lists, [])
+  if (lists.some(list => list.state === 'loading')) return toLookupResult(name, lists, [])
   const origin = findGeneratedOrigin(state, denial.attribution)
   const policy = state.policies.find(({ generated }) => generated?.name === name)
   const [rule] = policy?.rules ?? []
   if (origin === null || policy === undefined || rule === undefined) return null
   const field = findFailedExpression(policy, rule, denial.message)
-  return lookupResult(name, lists, [toTarget({ ...origin, field }, denial, `Generated ${kind} ${name}`)])
+  return toLookupResult(name, lists, [toTarget({ ...origin, field }, denial, `Generated ${kind} ${name}`)])
 }

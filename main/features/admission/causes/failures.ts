@@ -4,8 +4,8 @@ import type { Sources } from '#main/cluster/live/index.ts'
 import type { Denial } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause, HelmRevision } from '#shared/ipc/index.ts'
 import { itemsOf, type ObjectListState } from '#shared/kube/index.ts'
-import { timeoutCause } from './dynamic.ts'
-import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
+import { findTimeoutCause } from './dynamic.ts'
+import { getShortMessage, joinDetails, toLookupResult, toObjectTarget } from './lookup.ts'
 
 /** Reads the latest revisions of Helm releases inside a `LiveView`. */
 export interface RevisionReader {
@@ -19,7 +19,11 @@ const apiServices = { group: 'apiregistration.k8s.io', kind: 'APIService' }
 /**
  * Finds the cause of a conversion, discovery, timeout or Helm error. Returns null for an admission denial.
  */
-export function failureCause(denial: Denial, sources: Sources, releases: RevisionReader): DenialCause | null {
+export function findFailureCause(
+  denial: Denial,
+  sources: Sources,
+  releases: RevisionReader,
+): DenialCause | null {
   const { failure } = denial.attribution
   const find = ({ group, kind }: typeof crds, namePattern: string, detail: string): DenialCause => {
     const list = sources.readKind(group, kind, { format: 'metadata' })
@@ -27,8 +31,8 @@ export function failureCause(denial: Denial, sources: Sources, releases: Revisio
     const targets = itemsOf(list)
       .map(({ metadata }) => metadata.name)
       .filter(name => name === namePattern || name.replace(/^[^.]*/, '*') === namePattern)
-      .map(name => objectTarget(kind, { resource, namespace: '', name }, detail))
-    return lookupResult(`${kind} ${namePattern}`, [list], targets)
+      .map(name => toObjectTarget(kind, { resource, namespace: '', name }, detail))
+    return toLookupResult(`${kind} ${namePattern}`, [list], targets)
   }
   switch (failure?.type) {
     case undefined:
@@ -38,7 +42,7 @@ export function failureCause(denial: Denial, sources: Sources, releases: Revisio
       const info = sources.served.resources.find(
         resource => resource.group === group && resource.kind === kind,
       )
-      const detail = joinDetails('Conversion webhook failed', shortMessage(denial))
+      const detail = joinDetails('Conversion webhook failed', getShortMessage(denial))
       return find(crds, `${info?.resource ?? kind}.${group}`, detail)
     }
     case 'storedVersions': {
@@ -48,14 +52,14 @@ export function failureCause(denial: Denial, sources: Sources, releases: Revisio
     case 'discovery':
       return find(apiServices, `${failure.version || '*'}.${failure.group}`, 'The API was unavailable.')
     case 'timeout':
-      return timeoutCause(sources)
+      return findTimeoutCause(sources)
     default:
-      return releaseCause(denial, sources, releases)
+      return findReleaseCause(denial, sources, releases)
   }
 }
 
 /** Most Helm errors do not name the release, so it is found by its status or content. */
-function releaseCause(
+function findReleaseCause(
   { attribution: { failure }, namespace, message }: Denial,
   sources: Sources,
   releases: RevisionReader,
@@ -82,5 +86,5 @@ function releaseCause(
   const unreadable = revisions.flatMap(({ error }) =>
     error ? [{ state: 'unreadable', error } as const] : [],
   )
-  return lookupResult('Helm release with this error', [...lists, ...loading, ...unreadable], targets)
+  return toLookupResult('Helm release with this error', [...lists, ...loading, ...unreadable], targets)
 }

@@ -9,32 +9,42 @@ const maxTargets = 20
  * The result of a search for the cause in `lists`. An object is missing only if every list is complete.
  * @param subject what was searched for, such as `ResourceQuota compute`
  */
-export function lookupResult(
+export function toLookupResult(
   subject: string,
   lists: readonly ObjectListState[],
   targets: readonly CauseTarget[],
 ): DenialCause {
   if (lists.some(({ state }) => state === 'loading')) return { state: 'loading', targets: [], note: '' }
-  const gap = lists.map(getListError).find(error => error !== null)
+  const listError = lists.map(getListError).find(error => error !== null)
   if (targets.length > 0) {
     const note =
       targets.length === 1 ? '' : `Ambiguous: the error fits ${targets.length} objects (${subject}).`
-    return { state: 'found', targets: targets.slice(0, maxTargets), note, ...(gap && { gap: gap.message }) }
+    return {
+      state: 'found',
+      targets: targets.slice(0, maxTargets),
+      note,
+      ...(listError && { gap: listError.message }),
+    }
   }
-  if (gap) return { state: 'unknown', targets, note: `Could not look up ${subject}: ${gap.message}` }
+  if (listError)
+    return { state: 'unknown', targets, note: `Could not look up ${subject}: ${listError.message}` }
   if (lists.some(list => list.state === 'known' && list.staleSince !== null))
     return { state: 'unknown', targets, note: `Could not look up ${subject}: the connection was lost.` }
   return { state: 'missing', targets, note: `${subject} was not found in this context.` }
 }
 
-export function objectTarget(kind: string, ref: ObjectRef, detail: string): CauseTarget & { type: 'object' } {
+export function toObjectTarget(
+  kind: string,
+  ref: ObjectRef,
+  detail: string,
+): CauseTarget & { type: 'object' } {
   const { namespace, name } = ref
   const title = `${kind} ${namespace && `${namespace}/`}${name}`
   return { type: 'object', title, detail, ref, object: { kind, namespace, name, ref } }
 }
 
 /** The start of a denial's message, without the next error's prefix. */
-export function shortMessage({ message }: Denial): string {
+export function getShortMessage({ message }: Denial): string {
   const [firstMessage = ''] = message.split(
     / ?(?:Error from server|Error: |Warning: |The \w+ "[^"]*" is invalid)/,
   )

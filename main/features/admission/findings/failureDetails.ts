@@ -28,7 +28,7 @@ export function createFailure(object: FindingObject, finding: Finding | undefine
 }
 
 /** The Service that is missing or has no ready endpoints. */
-export function serviceDependency(findings: readonly Finding[]): LinkedObject | undefined {
+export function findFailingService(findings: readonly Finding[]): LinkedObject | undefined {
   const finding = findings.find(({ id }) => /^service-(missing|no-endpoints|not-ready)$/.test(id))
   const service = finding?.objects.find(({ kind }) => kind === 'Service')
   return service && { ...toLinkedObject(service), ...(finding?.id === 'service-missing' && { ref: null }) }

@@ -8,13 +8,13 @@ import { type CheckInput, policyRef } from '#shared/policy/findings/checkInput.t
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import {
   createFailure,
+  findFailingService,
   formatBlockedTitle,
   getAffectedNamespaces,
   matchesAnything,
-  serviceDependency,
   toLinkedObject,
 } from './failureDetails.ts'
-import { findUnverifiedWebhooks, webhookFailures } from './webhookFailures.ts'
+import { findUnverifiedWebhooks, findWebhookFailures } from './webhookFailures.ts'
 
 /** At high severity, these findings mean that the API server cannot evaluate the policy. */
 const policyErrorPattern =
@@ -22,25 +22,25 @@ const policyErrorPattern =
 const inactivePolicyPattern = /^(binding-without-policy|template-errors|engine-policy-not-(ready|received))$/
 const expiryPattern = /-(expires|expired)$/
 
-export function admissionFailures(view: FindingsView, input: CheckInput): FailureReport {
-  const webhooks = webhookFailures(view, input)
+export function getAdmissionFailures(view: FindingsView, input: CheckInput): FailureReport {
+  const webhooks = findWebhookFailures(view, input)
   const failures = [...webhooks.failures]
   const keyOf = ({ objects: [first] }: Finding): string => `${first?.kind}|${first?.ref.name}`
   const byObject = Map.groupBy(view.findings, keyOf)
-  let risks = 0
+  let riskCount = 0
   for (const finding of view.findings) {
     const [object] = finding.objects
     if (object === undefined || webhooks.covered.has(finding)) continue
     const findingFailures = toFailures(finding, object, byObject.get(keyOf(finding)) ?? [], input)
     failures.push(...findingFailures)
-    if (findingFailures.length === 0 && finding.severity !== 'info') risks++
+    if (findingFailures.length === 0 && finding.severity !== 'info') riskCount++
   }
   const { sources, metrics, trials, engineGaps = [] } = view
   const needsMetrics =
     !input.sources.served.isPartial && view.webhooks.some(({ status }) => status === 'notVerified')
   return {
     failures,
-    risks,
+    risks: riskCount,
     complete: view.loading === 0 && trials.done === trials.total,
     unreadable: [
       ...findUnverifiedWebhooks(input),
@@ -78,7 +78,7 @@ function toFailures(
   const base = createFailure(object, finding)
   const isBackend = kind === 'APIService' || kind === 'CustomResourceDefinition'
   if (isBackend && severity === 'high' && id !== 'ca-bundle-expires')
-    return [backendFailure(base, related, input)]
+    return [toBackendFailure(base, related, input)]
   // The first evidence line identifies the certificate, so configurations that share a CA yield one failure.
   if (expiryPattern.test(id))
     return [{ ...base, id: `${id}|${evidence[0]}`, state: 'progressing', effect: 'stuck' }]
@@ -89,10 +89,10 @@ function toFailures(
     const candidate = kind.endsWith('Binding') ? entry.ref : input.policyOf(entry)?.ref
     return candidate?.name === ref.name && candidate.resource.resource === ref.resource.resource
   })
-  return bindings.flatMap(entry => policyFailure(base, finding, entry, input) ?? [])
+  return bindings.flatMap(entry => toPolicyFailure(base, finding, entry, input) ?? [])
 }
 
-function backendFailure(base: Failure, findings: readonly Finding[], { sources }: CheckInput): Failure {
+function toBackendFailure(base: Failure, findings: readonly Finding[], { sources }: CheckInput): Failure {
   const { kind, name } = base.responsible
   const crd = itemsOf(sources.crds).find(({ metadata }) => metadata.name === name)
   const customKind = textAt(crd, 'spec', 'names', 'kind')
@@ -104,21 +104,21 @@ function backendFailure(base: Failure, findings: readonly Finding[], { sources }
         ? `API ${name.replace(/^(\w+)\.(.+)/, '$2/$1')} is unavailable`
         : `${customKind} requests that need conversion are blocked`,
     errorKey: `${kind}|${name}`,
-    dependency: serviceDependency(findings),
+    dependency: findFailingService(findings),
     namespaces: null,
   }
 }
 
-function policyFailure(
+function toPolicyFailure(
   base: Failure,
   { id, severity }: Finding,
   entry: BindingEntry,
   input: CheckInput,
 ): Failure | null {
   const { binding, params, reach } = entry
-  const owner = input.policyOf(entry)
-  if (owner === null || reach === null || !matchesAnything(reach)) return null
-  const { policy } = owner
+  const policyEntry = input.policyOf(entry)
+  if (policyEntry === null || reach === null || !matchesAnything(reach)) return null
+  const { policy } = policyEntry
   const isEnforcing = binding.flavor === 'mutating' || binding.validationActions.includes('Deny')
   const isParameter = id.startsWith('parameter-')
   const isBlocking =
@@ -133,7 +133,7 @@ function policyFailure(
     params.type !== 'kindNotServed' && binding.match?.rules.length ? binding.match.rules : policy.match.rules
   return {
     ...base,
-    affected: [toLinkedObject(policyRef(owner))],
+    affected: [toLinkedObject(policyRef(policyEntry))],
     effect: isBlocking ? 'blocked' : 'bypassed',
     title: isBlocking
       ? formatBlockedTitle(rules, reach, namespaces, input)

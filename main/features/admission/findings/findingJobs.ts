@@ -31,13 +31,13 @@ export function runFindingJob(
     case 'matchConditions':
       return matchesConditions(expressions.compileTexts(job.texts, job.minor), job.probe)
     case 'evaluateSamples':
-      return runTrial(job, getStore())
+      return evaluateSamples(job, getStore())
     default:
       return assertNever(job)
   }
 }
 
-function runTrial(
+function evaluateSamples(
   job: Extract<FindingJob, { type: 'evaluateSamples' }>,
   store: ClusterStateStore,
 ): TrialResults {

@@ -13,11 +13,11 @@ import { minorOf } from '#shared/kube/index.ts'
 import type { OpenPort } from '../health/certificateProber.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { BackgroundSources } from './backgroundSources.ts'
-import { admissionFailures } from './failures.ts'
-import { type FindingsResult, findingSteps } from './read.ts'
+import { getAdmissionFailures } from './failures.ts'
+import { computeFindings, type FindingsResult } from './read.ts'
 import { WorkerExpressions } from './workerExpressions.ts'
 
-export { type FindingsResult, findingSteps, WorkerExpressions }
+export { computeFindings, type FindingsResult, WorkerExpressions }
 
 export interface FindingsOptions extends LiveViewOptions {
   /** Compiles and evaluates the cluster's CEL expressions. */
@@ -33,8 +33,8 @@ export interface FindingsOptions extends LiveViewOptions {
 }
 
 export interface FindingsOptIns {
-  readonly readsSecrets?: boolean | undefined
-  readonly probesServers?: boolean | undefined
+  readonly readSecrets?: boolean | undefined
+  readonly probeServers?: boolean | undefined
 }
 
 /** Many checks scan all objects, so changes are debounced. */
@@ -44,18 +44,18 @@ export function openFindings(
   options: FindingsOptions,
 ): OpenState<FindingsOptIns, { readonly view: FindingsView; readonly report: FailureReport }> {
   const { api, clock, worker, decode, wrapSources, secretReadOptIns, serverProbeOptIns } = options
-  const live = new LiveView({ ...options, debounceMs })
-  const expressions = live.register(new WorkerExpressions(worker, live.onChange))
-  const background = live.register(new BackgroundSources(api, worker, clock, live.onChange))
-  const crds = live.register(new CrdSummaryWatch(live))
-  const applyOptIns = ({ readsSecrets, probesServers }: FindingsOptIns): void => {
-    if (readsSecrets === true) secretReadOptIns.add(api)
-    if (probesServers === true) serverProbeOptIns.add(api)
-    if (readsSecrets) background.readSecrets()
-    if (probesServers) background.probeServers(options.openPort)
+  const liveView = new LiveView({ ...options, debounceMs })
+  const expressions = liveView.register(new WorkerExpressions(worker, liveView.onChange))
+  const background = liveView.register(new BackgroundSources(api, worker, clock, liveView.onChange))
+  const crds = liveView.register(new CrdSummaryWatch(liveView))
+  const applyOptIns = ({ readSecrets, probeServers }: FindingsOptIns): void => {
+    if (readSecrets === true) secretReadOptIns.add(api)
+    if (probeServers === true) serverProbeOptIns.add(api)
+    if (readSecrets) background.readSecrets()
+    if (probeServers) background.probeServers(options.openPort)
   }
-  applyOptIns({ readsSecrets: secretReadOptIns.has(api), probesServers: serverProbeOptIns.has(api) })
-  return live.start(async sources => {
+  applyOptIns({ readSecrets: secretReadOptIns.has(api), probeServers: serverProbeOptIns.has(api) })
+  return liveView.start(async sources => {
     await slicer.pause()
     const minor = minorOf(api.session.state.get().serverVersion)
     const before = {
@@ -64,7 +64,7 @@ export function openFindings(
       completedJobs: expressions.completedJobs,
     }
     const { checkInput, ...result } = await slicer.run(
-      findingSteps(wrapSources(crds.apply(sources)), { decode, expressions, minor }, background),
+      computeFindings(wrapSources(crds.apply(sources)), { decode, expressions, minor }, background),
     )
     const { done, total } = background.trials.progress
     const { metrics, status } = background.calls.metricsPoller
@@ -73,8 +73,8 @@ export function openFindings(
       // Stay in the loading state if data arrived while the checks were running.
       loading: result.loading || before.loading || expressions.completedJobs - before.completedJobs,
       trials: { total, done: Math.min(done, before.done) },
-      readsSecrets: secretReadOptIns.has(api),
-      probesServers: serverProbeOptIns.has(api),
+      readSecrets: secretReadOptIns.has(api),
+      probeServers: serverProbeOptIns.has(api),
       webhooks: checkInput.health,
       policies: checkInput.policies.policies.map(({ id }) => ({
         id,
@@ -83,6 +83,6 @@ export function openFindings(
       metrics: status,
     }
     await slicer.pause()
-    return { view, report: admissionFailures(view, checkInput) }
+    return { view, report: getAdmissionFailures(view, checkInput) }
   }, applyOptIns)
 }

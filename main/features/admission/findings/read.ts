@@ -10,12 +10,12 @@ import type { CheckInput, FindingSources } from '#shared/policy/findings/checkIn
 import type { ExpressionProvider } from '#shared/policy/findings/expressions.ts'
 import { checkSteps } from '#shared/policy/findings/runChecks.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
-import { engineSnapshot } from '../engines.ts'
+import { readEngineSnapshot } from '../engines.ts'
 import { policySnapshot } from '../policies.ts'
-import { webhookSnapshot } from '../webhooks.ts'
+import { readWebhookSnapshot } from '../webhooks.ts'
 import type { BackgroundSources } from './backgroundSources.ts'
 
-export interface FindingsSetup {
+export interface CheckOptions {
   readonly decode: (caBundle: string) => CertificateBundle
   readonly expressions: ExpressionProvider & { readonly pending: number }
   readonly minor: number
@@ -30,9 +30,9 @@ export type FindingsResult = Pick<
  * Runs the admission checks, yielding between stages so that the caller can time-slice the work.
  * @param background if omitted, only the configuration of webhooks and native policies is checked
  */
-export function* findingSteps(
+export function* computeFindings(
   baseSources: Sources,
-  setup: FindingsSetup,
+  options: CheckOptions,
   background?: BackgroundSources,
 ): Steps<FindingsResult> {
   const { sources, loading } = trackLoading(baseSources)
@@ -42,7 +42,7 @@ export function* findingSteps(
     : notRequested
   const apiServices = isFullCheck ? sources.readKind('apiregistration.k8s.io', 'APIService') : notRequested
   const policies = policySnapshot(sources)
-  const webhooks = webhookSnapshot(sources, setup.decode)
+  const webhooks = readWebhookSnapshot(sources, options.decode)
   const unreadable: SourceNote[] = []
   const trackUnreadable = (kind: string, list: ObjectListState): ObjectListState => {
     if (list.state === 'unreadable' && !isNotInSnapshot(list.error)) unreadable.push(toSourceNote(kind, list))
@@ -54,15 +54,15 @@ export function* findingSteps(
     parameters: lookup => trackUnreadable(lookup.resource.kind, policies.parameters(lookup)),
     services: namespace => trackUnreadable('Service', webhooks.services(namespace)),
     slices: namespace => trackUnreadable('EndpointSlice', webhooks.slices(namespace)),
-    minor: setup.minor,
+    minor: options.minor,
     crds,
     loadCrd: name =>
       sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition', {
         fieldSelector: nameSelector(name),
       }),
     apiServices,
-    ...(isFullCheck && { engines: engineSnapshot(sources).state }),
-    expressions: setup.expressions,
+    ...(isFullCheck && { engines: readEngineSnapshot(sources).state }),
+    expressions: options.expressions,
     trials: background?.trials.results ?? [],
     serving: entry => background?.getServingCertificate(entry) ?? { state: 'notChecked' },
     calls: background?.calls,
@@ -81,7 +81,7 @@ export function* findingSteps(
     engines: isFullCheck ? yield* findEngines(sources, input) : [],
     sources: [...new Map(notes.map(note => [note.kind, note])).values()],
     notes: [...(background?.notes ?? []), ...result.notes].slice(0, maxNotes),
-    loading: loading() + (background?.loading ?? 0) + setup.expressions.pending,
+    loading: loading() + (background?.loading ?? 0) + options.expressions.pending,
   }
 }
 

@@ -8,10 +8,10 @@ import type { FindingsView } from '#shared/policy/findings/view.ts'
 import { pluralize } from '#shared/text/index.ts'
 import {
   createFailure,
+  findFailingService,
   formatBlockedTitle,
   getAffectedNamespaces,
   matchesAnything,
-  serviceDependency,
   toLinkedObject,
 } from './failureDetails.ts'
 
@@ -20,7 +20,7 @@ const callErrorPattern =
   /^(no-target|address-refused|service-(missing|port-missing|no-endpoints|not-ready)|ca-bundle-(missing|unreadable|expired|not-yet-valid)|serving-certificate-.*|review-versions|webhook-(deadlock|failing.*))$/
 
 /** Returns a failure for each failing webhook that matches requests, plus the related findings. */
-export function webhookFailures(
+export function findWebhookFailures(
   view: FindingsView,
   input: CheckInput,
 ): { readonly failures: readonly Failure[]; readonly covered: ReadonlySet<Finding> } {
@@ -39,12 +39,12 @@ export function webhookFailures(
     const [ownErrors, bypassed] = [errors.filter(isAboutWebhook), bypasses.filter(isAboutWebhook)]
     for (const finding of [...ownErrors, ...bypassed]) covered.add(finding)
     const policies = bypassed.flatMap(({ objects }) => objects.slice(0, 1).map(toLinkedObject))
-    return [webhookFailure(entry, health, ownErrors, policies, input)]
+    return [toWebhookFailure(entry, health, ownErrors, policies, input)]
   })
   return { failures, covered }
 }
 
-function webhookFailure(
+function toWebhookFailure(
   entry: WebhookEntry,
   { reason, observedAt }: WebhookHealth,
   findings: readonly Finding[],
@@ -72,7 +72,7 @@ function webhookFailure(
     detail: `Webhook ${webhook.name} is failing: ${reason}.`,
     evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, observedAt })),
     errorKey: `webhook|${webhook.name}`,
-    dependency: serviceDependency(findings),
+    dependency: findFailingService(findings),
     service: observedAt ? path.service && toLinkedObject({ kind: 'Service', ref: path.service.ref }) : null,
     affected: bypassed,
     namespaces,

@@ -65,7 +65,7 @@ export class ObservedCalls {
     this.#unsubscribe = api.session.lastError.subscribe(() => {
       const message = api.session.lastError.get()?.message ?? ''
       const name = parseFailedWebhookName(message)
-      if (name !== undefined) this.record(name, singleCall('error', clock.now(), message))
+      if (name !== undefined) this.record(name, createObservation('error', clock.now(), message))
     })
   }
 
@@ -91,7 +91,7 @@ export class ObservedCalls {
     if (fingerprint !== null) this.#revisions.set(id, revision)
     const events = (this.events.get(name) ?? [])
       .filter(({ message }) => parseFailedWebhookName(message) === name)
-      .map(({ at, message }) => singleCall('error', at - clockSkew, message))
+      .map(({ at, message }) => createObservation('error', at - clockSkew, message))
       .filter(({ at }) => now - at < maxEventAgeMs || at < revision.changedAt)
     const results = [name, id].flatMap(key => this.#results.get(key) ?? [])
     return {
@@ -101,6 +101,6 @@ export class ObservedCalls {
   }
 }
 
-export function singleCall(source: 'error' | 'test', at: number, error?: string): Observation {
+export function createObservation(source: 'error' | 'test', at: number, error?: string): Observation {
   return { source, from: at, at, counts: { calls: 1, failed: error ? 1 : 0 }, ...(error && { error }) }
 }

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import { connect, type DetailedPeerCertificate } from 'node:tls'
-import { signatureOptions } from '#main/cluster/session/index.ts'
+import { getSignatureOptions } from '#main/cluster/session/index.ts'
 import { AppError, appError, errorMessage } from '#shared/errors/index.ts'
 
 const handshakeTimeoutMs = 10_000
@@ -23,7 +23,7 @@ export function fetchCertificateChain(
   const fail = (error: unknown): void => reject(toHandshakeError(error))
   // Skip verification so that untrusted certificates can be inspected. No application data is sent.
   const socket = connect({
-    ...signatureOptions(),
+    ...getSignatureOptions(),
     socket: stream,
     servername: serverName,
     rejectUnauthorized: false,

@@ -18,7 +18,7 @@ const preferredResources = ['pods', 'configmaps']
 /**
  * Generates requests that match a webhook's rules and selectors, from starter manifests and existing objects.
  */
-export async function* testRequests(
+export async function* generateTestRequests(
   api: ApiClient,
   webhook: Webhook,
   signal: AbortSignal,
@@ -38,7 +38,7 @@ export async function* testRequests(
       : api.session.knownNamespaces()
   const namespace =
     api.session.knownNamespaces().find(name => namespaces.includes(name)) ?? namespaces[0] ?? 'default'
-  const operationsOf = (info: ResourceInfo): readonly TraceQuery['operation'][] =>
+  const getMatchingOperations = (info: ResourceInfo): readonly TraceQuery['operation'][] =>
     operations.filter(
       operation =>
         info.verbs.includes(operation.toLowerCase()) &&
@@ -46,18 +46,19 @@ export async function* testRequests(
     )
   const kinds = api.discovery
     .get()
-    .resources.filter(info => operationsOf(info).length > 0)
+    .resources.filter(info => getMatchingOperations(info).length > 0)
     .toSorted((a, b) => preferredResources.indexOf(b.resource) - preferredResources.indexOf(a.resource))
   for (const info of kinds.slice(0, maxKinds)) {
     const starter = parse(starterManifest(info, namespace)) as KubeObject
-    if (operationsOf(info).includes('CREATE')) yield buildRequest(webhook, info, 'CREATE', starter, namespace)
+    if (getMatchingOperations(info).includes('CREATE'))
+      yield buildRequest(webhook, info, 'CREATE', starter, namespace)
     const rank = ({ metadata }: KubeObject): number =>
       Number(selectorMatches(webhook.objectSelector, metadata.labels ?? {}))
     const objects = (await list(info))
       .filter(({ metadata }) => !info.namespaced || namespaces.includes(metadata.namespace ?? ''))
       .toSorted((a, b) => rank(b) - rank(a))
     for (const object of objects.slice(0, maxObjects))
-      for (const operation of operationsOf(info))
+      for (const operation of getMatchingOperations(info))
         yield buildRequest(webhook, info, operation, object, object.metadata.namespace ?? '')
   }
 }

@@ -6,16 +6,16 @@ import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { type DryRunResponse, dryRun } from '../trace/dryRun.ts'
-import { mayHaveChanged } from '../trace/observe.ts'
+import { hasUnknownMutation } from '../trace/observe.ts'
 import { requireTrace, runOnce, type TraceCall } from '../trace/runTrace.ts'
-import { ObservedCalls, singleCall } from './calls.ts'
-import { testRequests } from './testRequests.ts'
+import { createObservation, ObservedCalls } from './calls.ts'
+import { generateTestRequests } from './testRequests.ts'
 
 const maxDryRuns = 4
 
 type Result = Pick<WebhookTest, 'outcome' | 'message'>
 
-const unknown = (message: string): Result => ({ outcome: 'unknown', message })
+const unknownResult = (message: string): Result => ({ outcome: 'unknown', message })
 
 /** Sends dry runs until one reaches the webhook, and adds the result to the webhook's status. */
 export async function testWebhook(
@@ -27,12 +27,12 @@ export async function testWebhook(
   if (webhook === undefined) throw appError('gone', `Webhook ${name} was not found.`)
   const { id, series } = getCallIdentifiers(webhook)
   const { calls, release } = ObservedCalls.acquire(api, setup.clock, () => undefined)
-  let result: WebhookTest = unknown(
+  let result: WebhookTest = unknownResult(
     'Could not build a request that this webhook matches. Write one in Trace and run a dry run.',
   )
   let dryRunCount = 0
   try {
-    for await (const query of testRequests(api, webhook, signal)) {
+    for await (const query of generateTestRequests(api, webhook, signal)) {
       const { state } = await runOnce(call, query, { dryRun: true })
       if (state.state === 'invalid') continue
       const { trace, request } = requireTrace(state)
@@ -46,15 +46,18 @@ export async function testWebhook(
       if (dryRunCount === 0) await calls.metricsPoller.read()
       const response = await dryRun(api, request, null, signal)
       const at = setup.clock.now()
-      const interval = (await calls.metricsPoller.read()).get(series)
-      const counts = interval?.source === 'metrics' ? interval.counts : {}
+      const observation = (await calls.metricsPoller.read()).get(series)
+      const counts = observation?.source === 'metrics' ? observation.counts : {}
       result = {
         ...classifyResult(webhook, steps, response, counts, trace.steps),
         request: `${request.verb} ${request.kind.kind} ${[query.namespace, request.name].filter(Boolean).join('/')}`,
         durationMs: Math.round(response.durationMs),
       }
       if (result.outcome !== 'unknown')
-        calls.record(id, singleCall('test', at, result.outcome === 'failed' ? result.message : undefined))
+        calls.record(
+          id,
+          createObservation('test', at, result.outcome === 'failed' ? result.message : undefined),
+        )
       if (result.outcome !== 'unknown' || response.allowed || ++dryRunCount === maxDryRuns) break
     }
     return result
@@ -68,27 +71,28 @@ function classifyResult(
   steps: readonly TraceStep[],
   { allowed, message }: DryRunResponse,
   { calls = 0, failed = 0 }: Counts,
-  chain: readonly TraceStep[],
+  allSteps: readonly TraceStep[],
 ): Result {
   const isIgnored = failurePolicy.value === 'Ignore'
-  const isShared = new Set(steps.map(step => `${step.phase}/${step.name}`)).size > 1
-  if (isShared && (!allowed || failed > 0))
-    return unknown(`Another webhook with the same name also matches the request. ${message}`)
+  const isNameAmbiguous = new Set(steps.map(step => `${step.phase}/${step.name}`)).size > 1
+  if (isNameAmbiguous && (!allowed || failed > 0))
+    return unknownResult(`Another webhook with the same name also matches the request. ${message}`)
   if (parseFailedWebhookName(message) === name) return { outcome: 'failed', message: parseCallError(message) }
   if (message.includes(`admission webhook "${name}" denied the request`))
     return { outcome: 'passed', message }
   if (failed > 0 && failed >= calls)
     return { outcome: 'failed', message: 'API server metrics show that the test call failed' }
-  if (!allowed) return unknown(`Another step rejected the request: ${message}`)
+  if (!allowed) return unknownResult(`Another step rejected the request: ${message}`)
   // An earlier mutation can change the fields that selectors and match conditions read.
   const readsObject = matchConditions.length + objectSelector.requirements.length > 0
   const isCertain = steps.some(
     step =>
-      step.outcome === 'called' && !(readsObject && chain.slice(0, chain.indexOf(step)).some(mayHaveChanged)),
+      step.outcome === 'called' &&
+      !(readsObject && allSteps.slice(0, allSteps.indexOf(step)).some(hasUnknownMutation)),
   )
   if ((calls > 0 && failed === 0) || (isCertain && !isIgnored))
     return { outcome: 'passed', message: 'The webhook allowed the request.' }
-  return unknown(
+  return unknownResult(
     isIgnored
       ? 'The request was allowed, but failurePolicy Ignore hides failed calls, and no metrics confirm the call.'
       : 'The request was allowed, but the webhook may not have been called.',

@@ -28,9 +28,14 @@ const headlines: Readonly<Record<ImpactType, readonly [Severity, (objects: strin
 }
 
 const maxCauses = 20
-const cause = (source: string, message: string): ImpactCause => ({ source, message, count: 0, examples: [] })
+const createCause = (source: string, message: string): ImpactCause => ({
+  source,
+  message,
+  count: 0,
+  examples: [],
+})
 
-export function objectEffects(groups: readonly ImpactGroup[]): readonly ImpactEffect[] {
+export function getObjectEffects(groups: readonly ImpactGroup[]): readonly ImpactEffect[] {
   return Object.entries(headlines).flatMap(([id, [severity, headline]]) =>
     groups
       .filter(({ type }) => type === id)
@@ -60,15 +65,18 @@ function createEffect(
   return [{ id, severity, headline, count, causes: causes.slice(0, maxCauses), omittedCauses }]
 }
 
-export function findingEffects(
+export function getFindingEffects(
   added: readonly Finding[],
   resolved: readonly Finding[],
 ): readonly ImpactEffect[] {
-  const effect = (id: string, level: Severity, verb: string, findings: readonly Finding[]) => {
+  const toEffect = (id: string, level: Severity, verb: string, findings: readonly Finding[]) => {
     const causes = groupFindings(findings).map(({ title, severity, members }) => {
       const names = [...new Set(members.map(({ objects }) => objects[0]?.ref.name))]
       const evidence = [...new Set(members.flatMap(item => item.evidence))]
-      return cause(`${title} (${severity}) in ${names.join(', ')}`, evidence.slice(0, maxCauses).join(' '))
+      return createCause(
+        `${title} (${severity}) in ${names.join(', ')}`,
+        evidence.slice(0, maxCauses).join(' '),
+      )
     })
     return createEffect(
       id,
@@ -80,15 +88,18 @@ export function findingEffects(
   }
   const has = (severity: Finding['severity']): boolean => added.some(item => item.severity === severity)
   const severity = has('high') ? 'danger' : has('medium') ? 'warning' : 'info'
-  return [...effect('findings', severity, 'add', added), ...effect('resolved', 'info', 'resolve', resolved)]
+  return [
+    ...toEffect('findings', severity, 'add', added),
+    ...toEffect('resolved', 'info', 'resolve', resolved),
+  ]
 }
 
 /** Effects that apply even if no existing object matches: Pod Security levels and webhook rules. */
-export function configurationEffects(changes: readonly ObjectChange[]): readonly ImpactEffect[] {
+export function getConfigurationEffects(changes: readonly ObjectChange[]): readonly ImpactEffect[] {
   const levels = changes.flatMap(change => getLevelChange(change) ?? [])
-  const added = changes.flatMap(({ before, after }) => newRequests(before, after))
-  const reconfigured = changes.flatMap(change => changedCalls(change))
-  const removed = changes.flatMap(({ before, after }) => newRequests(after, before))
+  const added = changes.flatMap(({ before, after }) => findAddedRules(before, after))
+  const reconfigured = changes.flatMap(change => findCallSettingChanges(change))
+  const removed = changes.flatMap(({ before, after }) => findAddedRules(after, before))
   return [
     ...createEffect(
       'reconfigured',
@@ -101,7 +112,7 @@ export function configurationEffects(changes: readonly ObjectChange[]): readonly
       levels.some(({ isRelaxed }) => isRelaxed) ? 'warning' : 'info',
       `Would change the Pod Security level of ${pluralize(levels.length, 'namespace')}`,
       levels.map(({ namespace, modes }) =>
-        cause(namespace, `${modes.join(', ')}. Running Pods are not evicted.`),
+        createCause(namespace, `${modes.join(', ')}. Running Pods are not evicted.`),
       ),
     ),
     ...createEffect(
@@ -124,7 +135,7 @@ const callFields = [
 ]
 
 /** Finds webhooks whose call settings changed, which can affect every matching request. */
-function changedCalls({ before, after }: ObjectChange): readonly ImpactCause[] {
+function findCallSettingChanges({ before, after }: ObjectChange): readonly ImpactCause[] {
   if (after === null || !after.kind.endsWith('WebhookConfiguration')) return []
   return listOf(after.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
@@ -133,19 +144,21 @@ function changedCalls({ before, after }: ObjectChange): readonly ImpactCause[] {
       field => old !== undefined && !isDeepStrictEqual(at(old, field), at(webhook, field)),
     )
     const message = `Changing ${fields.join(', ')} can affect every matching request.`
-    return fields.length === 0 ? [] : cause(`Webhook ${name}`, message)
+    return fields.length === 0 ? [] : createCause(`Webhook ${name}`, message)
   })
 }
 
 /** For each webhook in `to`, the operations and resources that its rules in `from` do not list. */
-function newRequests(from: KubeObject | null, to: KubeObject | null): readonly ImpactCause[] {
+function findAddedRules(from: KubeObject | null, to: KubeObject | null): readonly ImpactCause[] {
   if (to === null || !to.kind.endsWith('WebhookConfiguration')) return []
   return listOf(to.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
     const old = new Set(listRequests(listOf(from?.webhooks).find(item => textAt(item, 'name') === name)))
     const added = [...new Set(listRequests(webhook))].filter(request => !old.has(request))
     const suffix = added.length > maxCauses ? ` and ${added.length - maxCauses} more` : ''
-    return added.length === 0 ? [] : cause(`Webhook ${name}`, added.slice(0, maxCauses).join(', ') + suffix)
+    return added.length === 0
+      ? []
+      : createCause(`Webhook ${name}`, added.slice(0, maxCauses).join(', ') + suffix)
   })
 }
 

@@ -16,13 +16,13 @@ export interface FindingChanges {
 }
 
 /** Runs the configuration checks with and without the changes. */
-export function findingChanges(
+export function diffFindings(
   sources: Sources,
   changes: readonly ObjectChange[],
   check: (sources: Sources) => FindingsResult,
 ): FindingChanges {
   const before = check(sources)
-  const after = check(changedSources(sources, changes))
+  const after = check(withPlannedChanges(sources, changes))
   if (before.loading + after.loading > 0) return { isLoading: true, added: [], resolved: [], gaps: [] }
   const unreadable = after.sources.flatMap(({ error }) => error?.message ?? [])
   const remaining = new Set(after.findings.map(({ key }) => key))
@@ -44,7 +44,7 @@ export function findingChanges(
 }
 
 /** Compiles only the policies whose findings can change. Mutating policies are also checked against each other. */
-export function scopedExpressions(
+export function createScopedProvider(
   { policies, namespaces }: Scope,
   delegate: WorkerExpressions,
 ): ExpressionProvider & { readonly pending: number } {
@@ -62,7 +62,7 @@ export function scopedExpressions(
   }
 }
 
-function changedSources(sources: Sources, changes: readonly ObjectChange[]): Sources {
+function withPlannedChanges(sources: Sources, changes: readonly ObjectChange[]): Sources {
   const withChanges = (
     list: ObjectListState,
     group: string,

@@ -13,15 +13,15 @@ import { AuditSession } from '../audit/auditSession.ts'
 import { stripServerMetadata } from '../audit/draft.ts'
 import type { AuditDependencies } from '../audit/handlers.ts'
 import { createBundleDecoder } from '../bundle.ts'
-import { findingSteps, WorkerExpressions } from '../findings/index.ts'
+import { computeFindings, WorkerExpressions } from '../findings/index.ts'
 import { OwnerIndex } from '../owners.ts'
 import { isAdmissionKind } from '../policies.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
-import { configurationEffects, findingEffects, objectEffects } from './effects.ts'
-import { type FindingChanges, findingChanges, scopedExpressions } from './findings.ts'
+import { getConfigurationEffects, getFindingEffects, getObjectEffects } from './effects.ts'
+import { createScopedProvider, diffFindings, type FindingChanges } from './findings.ts'
 import { computeScope, getEngineKinds, type Scope } from './scope.ts'
 
-export function admissionImpact(
+export function createAdmissionImpact(
   deps: AuditDependencies,
 ): (planned: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> {
   const worker = new AdmissionWorker()
@@ -62,8 +62,8 @@ function openImpact(
   let audit: AuditSession | null = null
   let findings: FindingChanges | null = null
   view.register({ close: () => audit?.close() })
-  return view.start((live): Impact => {
-    const sources = deps.sourcesFor(context, live)
+  return view.start((liveSources): Impact => {
+    const sources = deps.sourcesFor(context, liveSources)
     scope ??= computeScope(changes, sources)
     if (scope === null) return { ...noImpact, state: isAdmissionChange ? 'running' : 'pending' }
     const gaps = [...dryRunGaps, ...scope.gaps]
@@ -77,9 +77,11 @@ function openImpact(
         ...(scope.policies === null ? {} : { policies: [...scope.policies] }),
       },
     )
-    const checks = { decode, minor, expressions: scopedExpressions(scope, expressions) }
+    const checkOptions = { decode, minor, expressions: createScopedProvider(scope, expressions) }
     if (findings === null || findings.isLoading)
-      findings = findingChanges(sources, changes, candidate => runSteps(findingSteps(candidate, checks)))
+      findings = diffFindings(sources, changes, candidate =>
+        runSteps(computeFindings(candidate, checkOptions)),
+      )
     return buildImpact({ ...scope, gaps }, audit, findings)
   })
 }
@@ -88,11 +90,11 @@ function buildImpact(scope: Scope, audit: AuditSession, findings: FindingChanges
   const { state, done, total, gaps, error, assumptions, engines } = audit.view()
   const { impact, skipsSecrets, resources } = audit.impact()
   const matchesPods = resources.some(({ group, resource }) => group === '' && resource === 'pods')
-  const configuration = configurationEffects(scope.changes)
+  const configEffects = getConfigurationEffects(scope.changes)
   const effects = [
-    ...objectEffects(impact),
-    ...configuration,
-    ...findingEffects(findings.added, findings.resolved),
+    ...getObjectEffects(impact),
+    ...configEffects,
+    ...getFindingEffects(findings.added, findings.resolved),
   ]
   return {
     state: state === 'reading' || state === 'running' || findings.isLoading ? 'running' : 'done',
@@ -120,7 +122,7 @@ function buildImpact(scope: Scope, audit: AuditSession, findings: FindingChanges
       'Each object is evaluated as a CREATE request and as an unchanged UPDATE request from a member of system:masters.',
       'Existing objects stay as they are until they are next written. Webhooks are not called.',
       'Objects that do not exist yet, Events and Leases are not evaluated.',
-      ...(configuration.some(({ id }) => id === 'podSecurity')
+      ...(configEffects.some(({ id }) => id === 'podSecurity')
         ? ['The API server is assumed to have no Pod Security defaults or exemptions.']
         : []),
       // Drop the audit's first assumption, which describes the simulated requests. The first entry above

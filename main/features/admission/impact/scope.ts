@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Sources } from '#main/cluster/live/index.ts'
-import { engineResources } from '#shared/admission/engines/engine.ts'
+import { getEngineResources } from '#shared/admission/engines/engine.ts'
 import {
   at,
   getListError,
@@ -15,7 +15,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
-import { affectedNames, isEngineObject } from '#shared/policy/audit/engines.ts'
+import { getAffectedPolicyNames, isEngineObject } from '#shared/policy/audit/engines.ts'
 import { applyChanges } from '#shared/policy/audit/overlay.ts'
 import { hasParamKind, usesParameter, versionsOf } from '#shared/policy/audit/parameters.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
@@ -70,7 +70,7 @@ export function getEngineKinds(
 ): ReadonlySet<string> {
   const templates = changes.flatMap(versionsOf).filter(({ kind }) => kind === 'ConstraintTemplate')
   return new Set([
-    ...engineResources({ resources, failedGroups: new Set() }).map(({ kind }) => kind),
+    ...getEngineResources({ resources, failedGroups: new Set() }).map(({ kind }) => kind),
     ...templates.map(template => textAt(template, 'spec', 'crd', 'spec', 'names', 'kind')),
   ])
 }
@@ -100,15 +100,15 @@ export function computeScope(changes: readonly ObjectChange[], sources: Sources)
       users: parameterized.filter(policy => usesParameter(policy, change, bindings)),
     }))
     .filter(({ users }) => users.length > 0)
-  const direct = [...Object.values(changed).flat(), ...parameters.map(({ change }) => change)]
-  const names = [
+  const directChanges = [...Object.values(changed).flat(), ...parameters.map(({ change }) => change)]
+  const policyNames = [
     ...namesOf([...changed.policies.flatMap(versionsOf), ...parameters.flatMap(({ users }) => users)]),
     ...changed.bindings.flatMap(versionsOf).map(binding => textAt(binding, 'spec', 'policyName')),
-    ...engineObjects.flatMap(affectedNames),
+    ...engineObjects.flatMap(getAffectedPolicyNames),
   ]
   const rules = [
     ...[...stored, ...changed.policies.flatMap(versionsOf), ...engineObjects]
-      .filter(({ metadata }) => relabeled.length > 0 || names.includes(metadata.name))
+      .filter(({ metadata }) => relabeled.length > 0 || policyNames.includes(metadata.name))
       .flatMap(policy => listAt(policy, 'spec', 'matchConstraints', 'resourceRules')),
     ...[...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]
       .flatMap(configuration => listOf(configuration.webhooks))
@@ -116,10 +116,10 @@ export function computeScope(changes: readonly ObjectChange[], sources: Sources)
   ]
   const [unreadable] = policies.flatMap(list => getListError(list) ?? [])
   return {
-    changes: [...new Set([...direct, ...relabeled])],
-    policies: relabeled.length > 0 ? null : names,
+    changes: [...new Set([...directChanges, ...relabeled])],
+    policies: relabeled.length > 0 ? null : policyNames,
     webhooks: namesOf([...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]),
-    namespaces: direct.length > 0 ? [] : namesOf(relabeled.flatMap(versionsOf)),
+    namespaces: directChanges.length > 0 ? [] : namesOf(relabeled.flatMap(versionsOf)),
     gaps: [
       ...(unreadable !== undefined && changes.some(isLikelyParameter)
         ? [
@@ -127,7 +127,7 @@ export function computeScope(changes: readonly ObjectChange[], sources: Sources)
           ]
         : []),
       ...webhooks.flatMap(list => getListError(list)?.message ?? []),
-      ...ruleGaps(rules),
+      ...describeSkippedRequests(rules),
       ...(engineObjects.some(({ kind }) => kind === 'ExpansionTemplate')
         ? ['The effect of an ExpansionTemplate is not evaluated.']
         : []),
@@ -147,7 +147,7 @@ function isLikelyParameter(change: ObjectChange): boolean {
  * Returns a note if the rules match requests that are not simulated, such as DELETE, CONNECT and subresource
  * requests.
  */
-function ruleGaps(rules: readonly unknown[]): readonly string[] {
+function describeSkippedRequests(rules: readonly unknown[]): readonly string[] {
   const values = (field: string) => rules.flatMap(rule => stringsOf(at(rule, field)))
   const resources = values('resources')
   const skipped = [

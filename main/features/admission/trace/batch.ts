@@ -6,7 +6,7 @@ import { type Fields, type KubeObject, type ResourceInfo, textAt } from '#shared
 import type { AdmissionWorker } from './admissionWorker.ts'
 import { BatchState } from './batchState.ts'
 import { maskTrace } from './mask.ts'
-import { openSession, requireTrace, type TraceSetup, waitForResult } from './runTrace.ts'
+import { openSession, requireTrace, type TraceDependencies, waitForResult } from './runTrace.ts'
 import { applySizeLimits } from './size.ts'
 import type { TraceResult, TraceSession } from './traceSession.ts'
 
@@ -19,12 +19,12 @@ export interface BatchOptions {
   readonly now?: number
 }
 
-const earlierAssumption =
+const priorDocumentsNote =
   'Earlier documents in the input are assumed to be applied and in effect, unless they are denied.'
 
 /** Traces requests one after another. They share their watches, and each sees the objects added before it. */
 export class TraceBatch {
-  readonly #setup: TraceSetup
+  readonly #deps: TraceDependencies
   readonly #api: ApiClient
   readonly #options: BatchOptions
   readonly #state = new BatchState()
@@ -33,8 +33,8 @@ export class TraceBatch {
   #latest: TraceResult | null = null
   #hasPriorObjects = false
 
-  constructor(setup: TraceSetup, api: ApiClient, options: BatchOptions) {
-    this.#setup = setup
+  constructor(deps: TraceDependencies, api: ApiClient, options: BatchOptions) {
+    this.#deps = deps
     this.#api = api
     this.#options = options
   }
@@ -51,7 +51,7 @@ export class TraceBatch {
   async trace(query: TraceQuery, object?: Fields): Promise<TraceResult> {
     const { signal, ...options } = this.#options
     const isFirst = this.#session === null
-    this.#session ??= openSession(this.#setup, this.#api, query, {
+    this.#session ??= openSession(this.#deps, this.#api, query, {
       ...options,
       dryRun: false,
       batch: this.#state,
@@ -59,13 +59,13 @@ export class TraceBatch {
     const session = this.#session
     if (object !== undefined) session.setParsed(query, object)
     if (!isFirst) session.setQuery(query)
-    const result = requireTrace(await waitForResult(session, this.#setup.clock, signal))
+    const result = requireTrace(await waitForResult(session, this.#deps.clock, signal))
     this.#latest = result
     const sizedTrace = applySizeLimits(result.trace, result.request)
     const trace = this.#hasPriorObjects
-      ? { ...sizedTrace, assumptions: [...sizedTrace.assumptions, earlierAssumption] }
+      ? { ...sizedTrace, assumptions: [...sizedTrace.assumptions, priorDocumentsNote] }
       : sizedTrace
-    return { ...result, trace: maskTrace(trace, session.loadedSecrets(), this.#setup.maskSecret) }
+    return { ...result, trace: maskTrace(trace, session.loadedSecrets(), this.#deps.maskSecret) }
   }
 
   /** Commits the latest request, so that later requests see its object and quota usage. */
@@ -93,15 +93,15 @@ export class TraceBatch {
  * the Rego queries. If there are any, their results are cached and `traceAll` runs again.
  */
 export async function traceSeries<Result>(
-  setup: TraceSetup,
+  deps: TraceDependencies,
   api: ApiClient,
   options: BatchOptions,
   traceAll: (batch: TraceBatch) => Promise<Result>,
 ): Promise<Result> {
   // Objects contain timestamps, so both passes need the same time to produce the same queries.
-  const now = setup.clock.now()
-  const runPass = (passSetup: TraceSetup): Promise<Result> => {
-    const batch = new TraceBatch(passSetup, api, { ...options, now })
+  const now = deps.clock.now()
+  const runPass = (passDeps: TraceDependencies): Promise<Result> => {
+    const batch = new TraceBatch(passDeps, api, { ...options, now })
     return traceAll(batch).finally(() => batch.close())
   }
   const queries: RegoQuery[] = []
@@ -113,10 +113,10 @@ export async function traceSeries<Result>(
     queries.push(...newQueries.filter(({ inventory }) => inventory === '{}'))
     return new Map()
   }
-  const first = await runPass({ ...setup, opa: { evaluate } })
+  const first = await runPass({ ...deps, opa: { evaluate } })
   if (!hasRego) return first
-  await setup.opa?.evaluate(queries, options.signal)
-  return runPass(setup)
+  await deps.opa?.evaluate(queries, options.signal)
+  return runPass(deps)
 }
 
 function storesObject({ operation, subresource, isObjectKnown }: TraceRequest): boolean {

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache'
 import type { Dependency } from '#shared/apiserver/request/types.ts'
 import { type KubeObject, type Resource, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
-import { resourcesDefinedBy } from './earlierObjects.ts'
+import { getCrdResources } from './earlierObjects.ts'
 import { dependencyKey } from './keys.ts'
 import type { StateUpdate } from './messages.ts'
 
@@ -27,7 +27,7 @@ export class BatchState {
 
   add(object: KubeObject): void {
     this.#objects.push(object)
-    this.#resources.push(...resourcesDefinedBy(object))
+    this.#resources.push(...getCrdResources(object))
   }
 
   secrets(): readonly KubeObject[] {
@@ -50,7 +50,7 @@ export class BatchState {
   }
 
   /** Merges `dependencies` with the retained ones. Returns null if exactly that set is already loaded. */
-  toLoad(dependencies: readonly Dependency[]): readonly Dependency[] | null {
+  mergeDependencies(dependencies: readonly Dependency[]): readonly Dependency[] | null {
     const merged = new Map(this.#retained.entries())
     for (const dependency of dependencies) merged.set(dependencyKey(dependency), dependency)
     if (merged.size === this.#loaded.size && [...merged.keys()].every(key => this.#loaded.has(key)))

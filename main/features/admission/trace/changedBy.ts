@@ -1,10 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { originTitle } from '#shared/admission/trace/children.ts'
+import { formatOriginTitle } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
 import { formatPath, type JsonObject, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
 import type { Traces } from './handlers.ts'
-import { differingFields, mayHaveChanged } from './observe.ts'
+import { findDifferingFields, hasUnknownMutation } from './observe.ts'
 import { createQuery } from './request.ts'
 
 /** A field that admission changes. `changedBy` is null if the responsible step is unknown. */
@@ -33,10 +33,10 @@ export async function findAdmissionChanges(
 ): Promise<readonly FieldChange[]> {
   const update = old && ({ operation: 'UPDATE', old: JSON.stringify(old) } as const)
   const { trace } = await traces.trace(api, { ...createQuery(ref, object), ...update }, signal)
-  return [...predictedChanges(trace), ...otherChanges(trace, stored)]
+  return [...getPredictedChanges(trace), ...getUnexplainedChanges(trace, stored)]
 }
 
-function predictedChanges({ steps, objects }: Trace): readonly FieldChange[] {
+function getPredictedChanges({ steps, objects }: Trace): readonly FieldChange[] {
   return steps.flatMap(step => {
     const { change, phase } = step
     // Defaults are not attributed to admission.
@@ -49,16 +49,16 @@ function predictedChanges({ steps, objects }: Trace): readonly FieldChange[] {
 }
 
 /** Changes that defaults and policies do not explain are attributed to the called webhooks. */
-function otherChanges({ steps, objects }: Trace, stored: KubeObject): readonly FieldChange[] {
-  const changedBy = [...new Set(steps.filter(mayHaveChanged).map(describeStep))].join(' or ') || null
-  return differingFields(objects.at(-1) ?? {}, stored as unknown as JsonObject)
+function getUnexplainedChanges({ steps, objects }: Trace, stored: KubeObject): readonly FieldChange[] {
+  const changedBy = [...new Set(steps.filter(hasUnknownMutation).map(describeStep))].join(' or ') || null
+  return findDifferingFields(objects.at(-1) ?? {}, stored as unknown as JsonObject)
     .filter(field => !allocatedFieldPattern.test(field))
     .map(field => ({ field, changedBy }))
 }
 
 function describeStep({ phase, kind, name, webhook, children = [] }: TraceStep): string {
   const rules = children.flatMap(({ outcome, origin }) =>
-    origin !== undefined && (outcome === 'mutated' || outcome === 'unknown') ? originTitle(origin) : [],
+    origin !== undefined && (outcome === 'mutated' || outcome === 'unknown') ? formatOriginTitle(origin) : [],
   )
   if (rules.length > 0) return `policy ${rules.join(' or ')}`
   if (webhook !== undefined) return `webhook ${webhook}`

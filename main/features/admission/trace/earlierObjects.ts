@@ -1,4 +1,4 @@
-import { defaultServiceAccount, reconciled } from '#shared/admission/trace/reconciled.ts'
+import { createDefaultServiceAccount, withControlPlaneFields } from '#shared/admission/trace/reconciled.ts'
 import {
   at,
   isSet,
@@ -26,11 +26,11 @@ interface KindEntry {
 const inheritedUsageUid = 'usage-taken-over'
 
 /** A quota from the input inherits the usage of the quota that it replaces. */
-function withClusterUsage(object: KubeObject, cluster: readonly KubeObject[]): KubeObject {
+function withClusterUsage(object: KubeObject, liveQuotas: readonly KubeObject[]): KubeObject {
   if (object.kind !== 'ResourceQuota') return object
-  const stored = cluster.find(item => objectKey(item) === objectKey(object))
+  const stored = liveQuotas.find(item => objectKey(item) === objectKey(object))
   if (stored === undefined || object.metadata.uid === inheritedUsageUid) return object
-  return reconciled({
+  return withControlPlaneFields({
     ...object,
     metadata: { ...object.metadata, uid: inheritedUsageUid },
     status: stored.status,
@@ -50,7 +50,7 @@ export class EarlierObjects {
     const key = `${parseApiVersion(object.apiVersion).group}/${object.kind}`
     const entry = this.#byKind.get(key) ?? { objects: new Map(), merged: new Map() }
     this.#byKind.set(key, entry)
-    entry.objects.set(objectKey(object), reconciled({ ...object, metadata }))
+    entry.objects.set(objectKey(object), withControlPlaneFields({ ...object, metadata }))
     entry.merged.clear()
   }
 
@@ -67,7 +67,7 @@ export class EarlierObjects {
     if (exactMatch !== undefined) return { state: 'known', staleSince: null, items: [exactMatch] }
     const cluster = readCluster()
     if (group === '' && kind === 'ServiceAccount' && name === 'default')
-      return this.#withDefaultAccount(cluster, namespace)
+      return this.#withDefaultServiceAccount(cluster, namespace)
     if (entry === undefined || name !== '') return cluster
     if (cluster.state === 'loading' || cluster.state === 'unreadable') return cluster
     const cached = entry.merged.get(objectQueryKey(query))
@@ -86,15 +86,15 @@ export class EarlierObjects {
   }
 
   /** A new namespace gets its default ServiceAccount. */
-  #withDefaultAccount(cluster: ObjectListState, namespace: string): ObjectListState {
+  #withDefaultServiceAccount(cluster: ObjectListState, namespace: string): ObjectListState {
     const isNew = this.#byKind.get('/Namespace')?.objects.has(`/${namespace}`) === true
     if (!isNew || cluster.state !== 'known' || cluster.items.length > 0) return cluster
-    return { state: 'known', staleSince: null, items: [defaultServiceAccount(namespace)] }
+    return { state: 'known', staleSince: null, items: [createDefaultServiceAccount(namespace)] }
   }
 }
 
 /** The resources that the API server would serve for a CRD. Empty for any other object. */
-export function resourcesDefinedBy(object: KubeObject): readonly ResourceInfo[] {
+export function getCrdResources(object: KubeObject): readonly ResourceInfo[] {
   if (object.apiVersion !== 'apiextensions.k8s.io/v1' || object.kind !== 'CustomResourceDefinition') return []
   const names = at(object, 'spec', 'names')
   const kind = textAt(names, 'kind')

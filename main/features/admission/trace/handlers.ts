@@ -14,7 +14,7 @@ import {
   openSession,
   runOnce,
   snapshotDryRunError,
-  type TraceSetup,
+  type TraceDependencies,
   traceOnce,
 } from './runTrace.ts'
 import { buildPolicyTest } from './saveTest.ts'
@@ -48,39 +48,39 @@ export interface Traces {
   close(): void
 }
 
-export function createTraces(setup: TraceSetup): Traces {
+export function createTraces(deps: TraceDependencies): Traces {
   const worker = new AdmissionWorker()
   // The Playground has its own worker, so that a slow expression does not delay traces.
   const playgroundWorker = new AdmissionWorker()
   return {
-    trace: (api, query, signal) => traceOnce({ setup, api, worker, signal }, query),
-    check: (api, query, signal) => dryRunOnce({ setup, api, worker, signal }, query),
-    watch: (api, query, options) => openStream(setup, api, query, { ...options, worker }),
-    batch: (api, options) => new TraceBatch(setup, api, { ...options, worker }),
-    series: (api, signal, traceAll) => traceSeries(setup, api, { signal, worker }, traceAll),
+    trace: (api, query, signal) => traceOnce({ setup: deps, api, worker, signal }, query),
+    check: (api, query, signal) => dryRunOnce({ setup: deps, api, worker, signal }, query),
+    watch: (api, query, options) => openStream(deps, api, query, { ...options, worker }),
+    batch: (api, options) => new TraceBatch(deps, api, { ...options, worker }),
+    series: (api, signal, traceAll) => traceSeries(deps, api, { signal, worker }, traceAll),
     handlers: {
       'admission.trace': ({ context, query, isPodOnly = false }, notify) =>
-        openStream(setup, setup.contexts.get(context), query, { worker, notify, isPodOnly }),
+        openStream(deps, deps.contexts.get(context), query, { worker, notify, isPodOnly }),
       'admission.check': async ({ context, query, consented = false }, signal) => {
-        const api = setup.contexts.get(context)
+        const api = deps.contexts.get(context)
         if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
-        return dryRunOnce({ setup, api, worker, signal }, query)
+        return dryRunOnce({ setup: deps, api, worker, signal }, query)
       },
       'admission.testWebhook': async ({ context, consented, ...webhook }, signal) => {
-        const api = setup.contexts.get(context)
-        if (setup.fromSnapshot(context)) throw snapshotDryRunError(context)
+        const api = deps.contexts.get(context)
+        if (deps.fromSnapshot(context)) throw snapshotDryRunError(context)
         if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
-        return testWebhook({ setup, api, worker, signal }, webhook)
+        return testWebhook({ setup: deps, api, worker, signal }, webhook)
       },
       'admission.saveTest': async ({ context, query, folder }, signal) => {
-        const api = setup.contexts.get(context)
-        const { name, text } = await buildPolicyTest({ setup, api, worker, signal }, query)
+        const api = deps.contexts.get(context)
+        const { name, text } = await buildPolicyTest({ setup: deps, api, worker, signal }, query)
         return { path: await writeNewFile({ folder, name, content: text, description: 'The test' }) }
       },
       'admission.functions': async ({ minor }) => listFunctions(minor),
       'admission.evaluate': async ({ context, input, query }, signal) => {
-        const api = setup.contexts.get(context)
-        const call = { setup, api, worker: playgroundWorker, signal }
+        const api = deps.contexts.get(context)
+        const call = { setup: deps, api, worker: playgroundWorker, signal }
         const options = { dryRun: false, playgroundInput: input, isForRenderer: true }
         const { state, secrets } = await runOnce(call, query, options)
         if (state.state === 'evaluated') return maskTexts(state.result, secrets)
@@ -99,16 +99,16 @@ export function createTraces(setup: TraceSetup): Traces {
 }
 
 function openStream(
-  setup: TraceSetup,
+  deps: TraceDependencies,
   api: ApiClient,
   query: TraceQuery,
   { notify, ...options }: StreamOptions & { readonly worker: AdmissionWorker },
 ): ReturnType<Handlers['admission.trace']> {
   return streamChanges(notify, onChange => {
-    const session = openSession(setup, api, query, { ...options, dryRun: false, isForRenderer: true })
+    const session = openSession(deps, api, query, { ...options, dryRun: false, isForRenderer: true })
     session.state.subscribe(onChange)
     return {
-      take: () => toTraceView(session, setup.maskSecret),
+      take: () => toTraceView(session, deps.maskSecret),
       update: params => session.setQuery(params.query),
       close: () => session.close(),
     }

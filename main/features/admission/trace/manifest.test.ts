@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { readManifest, singleObject } from './manifest.ts'
+import { getSingleObject, readManifest } from './manifest.ts'
 
-const readOneObject = (text: string) => singleObject(readManifest(text))
+const readOneObject = (text: string) => getSingleObject(readManifest(text))
 
 const invalid = (message: unknown, line?: number, column?: number) => ({
   type: 'invalid',

@@ -31,7 +31,7 @@ export function readManifest(text: string): Manifest {
 }
 
 /** The only object of a manifest. Zero or several objects are an error. */
-export function singleObject(
+export function getSingleObject(
   manifest: Manifest,
 ): ({ readonly type: 'object' } & ManifestObject) | Extract<Manifest, { type: 'invalid' }> {
   if (manifest.type === 'invalid') return manifest

@@ -26,7 +26,7 @@ export function mergeDryRun(trace: Trace, response: DryRunResponse): DryRunCompa
     : applyDeniedResult(trace, response, differences)
   const attributed = withObservedRules(steps, response, differences)
   const stepsWithWarnings = withWarnings(trace, attributed, response.warnings, differences)
-  const stored = allowed ? withStored(trace, stepsWithWarnings, response.object, differences) : null
+  const stored = allowed ? applyReturnedObject(trace, stepsWithWarnings, response.object, differences) : null
   const { pods: _predicted, ...workloadTrace } = trace
   return {
     differences,
@@ -42,7 +42,7 @@ export function mergeDryRun(trace: Trace, response: DryRunResponse): DryRunCompa
 }
 
 /** Adds the object that the dry run returned, with the steps that may have changed it. */
-function withStored(
+function applyReturnedObject(
   trace: Trace,
   steps: readonly TraceStep[],
   object: JsonObject | null,
@@ -50,10 +50,10 @@ function withStored(
 ): Pick<Trace, 'steps' | 'objects'> {
   const predicted = trace.objects.at(-1) ?? null
   if (object === null || predicted === null) return { steps, objects: trace.objects }
-  const fields = differingFields(predicted, object)
+  const fields = findDifferingFields(predicted, object)
   const objects = [...trace.objects, omitServerMetadata(object, predicted)]
   if (fields.length === 0) return { steps, objects }
-  const mutatorIndexes = trace.steps.flatMap((step, index) => (mayHaveChanged(step) ? [index] : []))
+  const mutatorIndexes = trace.steps.flatMap((step, index) => (hasUnknownMutation(step) ? [index] : []))
   const change = { before: trace.objects.length - 1, after: trace.objects.length }
   const [firstIndex] = mutatorIndexes
   if (firstIndex === undefined) {
@@ -78,16 +78,16 @@ function withStored(
 }
 
 /** Whether a step's changes to the object are unknown. */
-export function mayHaveChanged({ phase, outcome }: TraceStep): boolean {
+export function hasUnknownMutation({ phase, outcome }: TraceStep): boolean {
   const isMutating = phase === 'mutatingWebhook' || phase === 'mutatingPolicy'
   return isMutating && (outcome === 'called' || outcome === 'unknown')
 }
 
 /** The paths at which two objects differ, except server-set fields. */
-export function differingFields(predicted: JsonObject, stored: JsonObject): readonly string[] {
+export function findDifferingFields(predicted: JsonObject, stored: JsonObject): readonly string[] {
   const normalize = (object: JsonObject): KubeObject => withoutServerFields(object as unknown as KubeObject)
   const before = normalize(predicted)
-  const after = withPlaceholderSuffix(normalize(stored), generatedPrefixes(before, new Set()))
+  const after = withPlaceholderSuffix(normalize(stored), collectGeneratedPrefixes(before, new Set()))
   return listChanges(compare(before, after)).map(({ path }) => formatPath(path))
 }
 
@@ -95,24 +95,24 @@ export function differingFields(predicted: JsonObject, stored: JsonObject): read
 const suffixPlaceholder = 'xxxxx'
 
 /** Prefixes of names that get a random suffix. */
-function generatedPrefixes(value: unknown, into: Set<string>): ReadonlySet<string> {
+function collectGeneratedPrefixes(value: unknown, into: Set<string>): ReadonlySet<string> {
   if (typeof value === 'string') {
     if (value.endsWith(suffixPlaceholder)) into.add(value.slice(0, -suffixPlaceholder.length))
   } else if (typeof value === 'object' && value !== null)
-    for (const item of Object.values(value)) generatedPrefixes(item, into)
+    for (const item of Object.values(value)) collectGeneratedPrefixes(item, into)
   return into
 }
 
-function withPlaceholderSuffix(value: unknown, names: ReadonlySet<string>): unknown {
-  if (names.size === 0) return value
+function withPlaceholderSuffix(value: unknown, prefixes: ReadonlySet<string>): unknown {
+  if (prefixes.size === 0) return value
   if (typeof value === 'string') {
     const prefix = value.slice(0, -suffixPlaceholder.length)
-    return names.has(prefix) && /[a-z0-9]{5}$/.test(value) ? `${prefix}${suffixPlaceholder}` : value
+    return prefixes.has(prefix) && /[a-z0-9]{5}$/.test(value) ? `${prefix}${suffixPlaceholder}` : value
   }
-  if (Array.isArray(value)) return value.map(item => withPlaceholderSuffix(item, names))
+  if (Array.isArray(value)) return value.map(item => withPlaceholderSuffix(item, prefixes))
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => [name, withPlaceholderSuffix(item, names)]),
+    Object.entries(value).map(([name, item]) => [name, withPlaceholderSuffix(item, prefixes)]),
   )
 }
 

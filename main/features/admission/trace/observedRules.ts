@@ -1,6 +1,6 @@
 /** Attributes a dry run's denial and warnings to the rules behind Kyverno's and Gatekeeper's webhooks. */
 
-import { originTitle } from '#shared/admission/trace/children.ts'
+import { formatOriginTitle } from '#shared/admission/trace/children.ts'
 import { findMentions } from '#shared/admission/trace/mentions.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunResponse } from './dryRun.ts'
@@ -14,7 +14,7 @@ function rankOf({ outcome }: TraceStep, effect: Effect): number {
 }
 
 /** Groups the messages in `texts` by the rule that they mention. */
-function messagesByRule(
+function groupMessagesByRule(
   texts: readonly string[],
   rules: readonly TraceStep[],
   effect: Effect,
@@ -50,7 +50,9 @@ function markReported(
   if (rule.outcome === effect) return markObserved(rule, effect, rule.reason)
   const message = messages.join('\n')
   if (rule.certainty !== 'unknown' && rule.origin !== undefined)
-    differences.push(`Gatehouse did not predict that ${originTitle(rule.origin)} would fail: ${message}`)
+    differences.push(
+      `Gatehouse did not predict that ${formatOriginTitle(rule.origin)} would fail: ${message}`,
+    )
   return withPatternPath(markObserved(rule, effect, message), message)
 }
 
@@ -86,21 +88,25 @@ export function withObservedRules(
   { warnings }: DryRunResponse,
   differences: string[],
 ): readonly TraceStep[] {
-  const warned = messagesByRule(
+  const warned = groupMessagesByRule(
     warnings,
     steps.flatMap(({ children = [] }) => children),
     'warned',
   )
   return steps.map(step => {
     if (step.children === undefined) return step
-    const isDenier = step.outcome === 'denied' && step.certainty === 'observed'
-    const denied = messagesByRule(isDenier ? [step.status?.message ?? ''] : [], step.children, 'denied')
+    const isDenyingStep = step.outcome === 'denied' && step.certainty === 'observed'
+    const denied = groupMessagesByRule(
+      isDenyingStep ? [step.status?.message ?? ''] : [],
+      step.children,
+      'denied',
+    )
     const children = step.children.map(rule => {
       const messages = denied.get(rule) ?? warned.get(rule)
       if (messages === undefined) return markUnreported(rule, step)
       return markReported(rule, denied.has(rule) ? 'denied' : 'warned', messages, differences)
     })
-    const names = [...denied.keys()].flatMap(({ origin }) => (origin ? originTitle(origin) : []))
+    const names = [...denied.keys()].flatMap(({ origin }) => (origin ? formatOriginTitle(origin) : []))
     if (names.length > 0)
       return { ...step, children, reason: `The dry run was denied by ${names.join(', ')}.` }
     if (step.certainty !== 'observed' || !['passed', 'warned'].includes(step.outcome))

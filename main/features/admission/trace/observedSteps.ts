@@ -5,7 +5,7 @@ import {
   formatAttribution,
   matchesAttribution,
 } from '#shared/admission/trace/attribution.ts'
-import { unknownMutators } from '#shared/admission/trace/possibleDenial.ts'
+import { findUnknownMutators } from '#shared/admission/trace/possibleDenial.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunResponse } from './dryRun.ts'
 
@@ -57,15 +57,15 @@ export function applyDeniedResult(
   const anchor = trace.steps[anchorIndex]
   if (anchor === undefined) return [...trace.steps, createDenialStep(source, status)]
   const wasValid = code === 422 && anchor.phase === 'schema' && anchor.outcome === 'passed'
-  const suspects = wasValid ? unknownMutators(trace.steps.slice(0, anchorIndex)) : []
+  const possibleMutators = wasValid ? findUnknownMutators(trace.steps.slice(0, anchorIndex)) : []
   const hint =
-    suspects.length === 0
+    possibleMutators.length === 0
       ? ''
-      : `The manifest passes the validation that Gatehouse checks, so a change by ${suspects.join(' or ')} may have made the object invalid.`
+      : `The manifest passes the validation that Gatehouse checks, so a change by ${possibleMutators.join(' or ')} may have made the object invalid.`
   if (hint !== '') differences.push(hint)
   const steps = trace.steps.map((step, index) => {
     if (index === deniedIndex)
-      return { ...markObserved(step, 'denied', `${hint} ${deniedReason(step, message)}`), status }
+      return { ...markObserved(step, 'denied', `${hint} ${getDenialReason(step, message)}`), status }
     if (isConcurrent(step, anchor)) return markConcurrent(step)
     if (index < anchorIndex) return markPassed(step, 'A later step denied the request.')
     return step.outcome === 'notMatched'
@@ -90,7 +90,7 @@ export function applyTimeout(
   return { ...trace, verdict: 'denied', status, steps: [...trace.steps, { ...step, reason: cause }] }
 }
 
-function deniedReason({ outcome, isNotReached, reason }: TraceStep, message: string): string {
+function getDenialReason({ outcome, isNotReached, reason }: TraceStep, message: string): string {
   return outcome === 'denied' && isNotReached !== true ? reason : `API server response: ${message}`
 }
 

@@ -1,6 +1,6 @@
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type Fields, isMapping, type JsonObject } from '#shared/kube/index.ts'
-import { type Manifest, singleObject } from './manifest.ts'
+import { getSingleObject, type Manifest } from './manifest.ts'
 import { containsCredential } from './mask.ts'
 
 /** Above this many characters, parsed objects stay in the worker. Copying a large object blocks both threads. */
@@ -19,11 +19,11 @@ export function outlineManifest(manifest: Manifest): Manifest {
   if (manifest.type === 'invalid') return manifest
   return {
     ...manifest,
-    objects: manifest.objects.map(({ object, line }) => ({ object: outline(object), line })),
+    objects: manifest.objects.map(({ object, line }) => ({ object: toOutline(object), line })),
   }
 }
 
-function outline(object: Fields): Fields {
+function toOutline(object: Fields): Fields {
   const fields = pickScalars(object, 'apiVersion', 'kind', 'metadata')
   if (!isMapping(object.metadata)) return fields
   return { ...fields, metadata: pickScalars(object.metadata, 'name', 'namespace', 'generateName') }
@@ -57,7 +57,7 @@ function restoreObject(
   read: (text: string) => Manifest,
 ): JsonObject | null {
   if (text === undefined || outlined === null) return outlined
-  const parsed = singleObject(read(text))
+  const parsed = getSingleObject(read(text))
   if (parsed.type === 'invalid') throw new Error('The parsed input unexpectedly contains no object.')
   const { object } = parsed
   const fullMetadata = isMapping(object.metadata) ? object.metadata : {}

@@ -2,7 +2,7 @@ import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types
 import type { PlaygroundInput, PlaygroundResult } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { evaluateExpression, evaluatePolicy } from '#shared/policy/playground/index.ts'
-import { invalidManifest, readManifest, singleObject } from './manifest.ts'
+import { getSingleObject, invalidManifest, readManifest } from './manifest.ts'
 
 /** Evaluates Playground input against a request. Runs in a worker, because expressions can be slow. */
 export function evaluatePlayground(
@@ -16,7 +16,7 @@ export function evaluatePlayground(
     const evaluations = evaluateExpression(input.text, request, cluster, { isCancelled })
     return { state: 'evaluated', ...evaluations, durationMs: performance.now() - start }
   }
-  const parsed = singleObject(readManifest(input.text))
+  const parsed = getSingleObject(readManifest(input.text))
   if (parsed.type === 'invalid') return { state: 'invalid', part: 'input', ...parsed.problem }
   const { object, line } = parsed
   if (object.kind !== 'ValidatingAdmissionPolicy' && object.kind !== 'MutatingAdmissionPolicy') {

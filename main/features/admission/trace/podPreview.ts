@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { podCause, podOutlook } from '#shared/admission/trace/headline.ts'
-import { workloadTemplate } from '#shared/admission/trace/workloadPod.ts'
+import { describePodCause, getPodOutcome } from '#shared/admission/trace/headline.ts'
+import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { PodPreview } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
@@ -23,12 +23,12 @@ export async function previewPods(
   signal: AbortSignal,
 ): Promise<readonly (PodPreview | null)[]> {
   const batch = traces.batch(api, { signal, isPodOnly: true })
-  const isWorkload = ({ object }: PlannedObject): boolean => workloadTemplate(object) !== undefined
+  const isWorkload = ({ object }: PlannedObject): boolean => getWorkloadTemplate(object) !== undefined
   let outage: PodPreview | null = null
   const preview = async ({ ref, object }: PlannedObject): Promise<PodPreview> => {
     try {
       const { trace } = await batch.trace(createQuery(ref, object), object)
-      return { outlook: podOutlook(trace), cause: podCause(trace) }
+      return { outlook: getPodOutcome(trace), cause: describePodCause(trace) }
     } catch (error) {
       if (!isAppError(error) || signal.aborted) throw error
       const unknown = { outlook: 'unknown', cause: error.body.message } as const

@@ -57,7 +57,7 @@ export function resolveTarget({
 }
 
 /** Whether the existing object must be read from the cluster. */
-export function needsStored({ operation, object, old, subresource, name }: TraceQuery): boolean {
+export function needsStoredObject({ operation, object, old, subresource, name }: TraceQuery): boolean {
   if (old !== undefined) return false
   if (object.type === 'stored') return operation !== 'CONNECT'
   if (operation === 'UPDATE') return object.type === 'text'
@@ -67,7 +67,7 @@ export function needsStored({ operation, object, old, subresource, name }: Trace
 /** Builds the request, or explains why it is invalid. */
 export function buildTraceRequest(inputs: RequestInputs): RequestResult {
   const { query, info } = inputs
-  const kind = requestKind(info, query.subresource)
+  const kind = getRequestKind(info, query.subresource)
   if (kind === null)
     return invalidRequest(
       'gone',
@@ -78,8 +78,8 @@ export function buildTraceRequest(inputs: RequestInputs): RequestResult {
   if (mismatch !== null) return mismatch
   if (query.object.type !== 'unknown' && query.operation !== 'CREATE' && target.name === '')
     return invalidRequest('invalid', 'Specify the name of the object.')
-  const old = needsStored(query)
-    ? storedObject(inputs, target.name)
+  const old = needsStoredObject(query)
+    ? findStoredObject(inputs, target.name)
     : { object: (inputs.old?.object ?? null) as KubeObject | null }
   if ('type' in old) return old
   return assembleRequest(inputs, kind, target, old.object)
@@ -101,7 +101,8 @@ function assembleRequest(
         ? asSubresource(withoutManagedFields(stored), subresource)
         : skeleton
   const old = stored === null ? null : asSubresource(stored, subresource)
-  const isNew = operation === 'CREATE' || (operation === 'UPDATE' && stored === null && needsStored(query))
+  const isNew =
+    operation === 'CREATE' || (operation === 'UPDATE' && stored === null && needsStoredObject(query))
   const canCreate = subresource === '' && (query.isPatch === true || createsOnUpdate(info))
   if (operation === 'UPDATE' && isNew && !canCreate)
     return invalidRequest('gone', `${info.resource} "${target.name}" not found`)
@@ -134,7 +135,7 @@ function assembleRequest(
 }
 
 /** The kind of the request body. Null if the subresource does not exist. */
-export function requestKind(info: ResourceInfo, subresource: string): GroupVersionKind | null {
+export function getRequestKind(info: ResourceInfo, subresource: string): GroupVersionKind | null {
   const { group, version, kind } = info
   if (subresource === '') return { group, version, kind }
   const match = info.subresources.find(({ name }) => name === subresource)
@@ -185,7 +186,7 @@ function findMismatch(
 
 type OldObjectResult = { readonly object: KubeObject | null } | Exclude<RequestResult, { type: 'request' }>
 
-function storedObject({ stored, info, object, query }: RequestInputs, name: string): OldObjectResult {
+function findStoredObject({ stored, info, object, query }: RequestInputs, name: string): OldObjectResult {
   switch (stored.state) {
     case 'loading':
       return { type: 'reading' }
@@ -208,7 +209,7 @@ function storedObject({ stored, info, object, query }: RequestInputs, name: stri
 }
 
 function verbOf({ operation, subresource, isPatch }: TraceQuery, minor: number | undefined): string {
-  if (operation === 'CONNECT') return connectVerb(subresource, minor)
+  if (operation === 'CONNECT') return getConnectVerb(subresource, minor)
   return operation === 'UPDATE' && isPatch === true ? 'patch' : operation.toLowerCase()
 }
 
@@ -272,7 +273,7 @@ export function findResourceForObject(
 const firstWebSocketMinor = 31
 
 /** The verb that kubectl of the server's version uses to connect. Before 1.31, streams began with a POST. */
-function connectVerb(subresource: string, minor: number = firstWebSocketMinor): string {
+function getConnectVerb(subresource: string, minor: number = firstWebSocketMinor): string {
   return subresource === 'proxy' || minor >= firstWebSocketMinor ? 'get' : 'create'
 }
 

@@ -2,7 +2,7 @@ import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import { createPodRequest, workloadTemplate } from '#shared/admission/trace/workloadPod.ts'
+import { createPodRequest, getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { AppError, appError, isAppError, isCancelled } from '#shared/errors/index.ts'
@@ -22,7 +22,7 @@ import {
   type TraceSessionOptions,
 } from './traceSession.ts'
 
-export interface TraceSetup extends SnapshotChecks {
+export interface TraceDependencies extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
@@ -36,7 +36,7 @@ const loadTimeoutMs = 30_000
 
 /** One request from the renderer or the CLI. */
 export interface TraceCall {
-  readonly setup: TraceSetup
+  readonly setup: TraceDependencies
   readonly api: ApiClient
   readonly worker: AdmissionWorker
   readonly signal: AbortSignal
@@ -49,26 +49,26 @@ type RunOptions = Pick<
 
 /** Opens a trace session. The caller closes it. */
 export function openSession(
-  setup: TraceSetup,
+  deps: TraceDependencies,
   api: ApiClient,
   query: TraceQuery,
   options: RunOptions & Pick<TraceCall, 'worker'>,
 ): TraceSession {
-  const isSnapshot = setup.fromSnapshot(api.context)
-  const wrapSources = (sources: Sources): Sources => setup.sourcesFor(api.context, sources)
-  const { watches, clock, opa } = setup
+  const isSnapshot = deps.fromSnapshot(api.context)
+  const wrapSources = (sources: Sources): Sources => deps.sourcesFor(api.context, sources)
+  const { watches, clock, opa } = deps
   return new TraceSession({ api, watches, clock, opa, wrapSources, isSnapshot, ...options }, query)
 }
 
 /** Runs a session until its first result. @throws AppError on timeout */
 export async function runOnce(
-  { setup, api, worker, signal }: TraceCall,
+  { setup: deps, api, worker, signal }: TraceCall,
   query: TraceQuery,
   options: RunOptions,
 ) {
-  const session = openSession(setup, api, query, { ...options, worker })
+  const session = openSession(deps, api, query, { ...options, worker })
   try {
-    const state = await waitForResult(session, setup.clock, signal)
+    const state = await waitForResult(session, deps.clock, signal)
     return { state, secrets: [...session.loadedSecrets()], loaded: session.getLoadedObjects() }
   } finally {
     session.close()
@@ -85,8 +85,8 @@ export async function traceOnce(call: TraceCall, query: TraceQuery): Promise<Tra
 
 /** Traces a request, sends it as a dry run, and compares the results. @throws AppError */
 export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<DryRunCheckResult> {
-  const { setup, api, signal } = call
-  if (setup.fromSnapshot(api.context)) throw snapshotDryRunError(api.context)
+  const { setup: deps, api, signal } = call
+  if (deps.fromSnapshot(api.context)) throw snapshotDryRunError(api.context)
   const { state, secrets } = await runOnce(call, query, { dryRun: true })
   const prediction = requireTrace(state)
   const response = await dryRun(api, prediction.request, query.user, signal)
@@ -102,7 +102,7 @@ export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<Dr
   const { trace, differences } = mergeDryRun(applySizeLimits(prediction.trace, prediction.request), response)
   const objects = trace.objects as unknown as readonly KubeObject[]
   const messages = maskTexts({ message, warnings, differences }, [...secrets, ...objects])
-  const masked = maskTrace(trace, secrets, setup.maskSecret)
+  const masked = maskTrace(trace, secrets, deps.maskSecret)
   // The workload's own mutations may have copied Secret values into the template.
   const pods = maskTexts(await checkPod(call, query, prediction, response), secrets)
   return {
@@ -123,7 +123,7 @@ async function checkPod(
   { object }: DryRunResponse,
 ): Promise<Trace | null> {
   const { operation, subresource, namespace } = request
-  if (operation === 'DELETE' || subresource !== '' || workloadTemplate(object) === undefined) return null
+  if (operation === 'DELETE' || subresource !== '' || getWorkloadTemplate(object) === undefined) return null
   const { old: _old, ...rest } = query
   const text = JSON.stringify(object)
   const podQuery: TraceQuery = { ...rest, operation: 'CREATE', object: { type: 'text', text } }
@@ -204,7 +204,7 @@ async function dryRunPod(
 ): Promise<Trace> {
   const request = createPodRequest(workload.object, workload.namespace)
   if (request === null) return predicted
-  const unconfirmed = (reason: string): Trace => ({
+  const markUnconfirmed = (reason: string): Trace => ({
     ...predicted,
     assumptions: [
       `The Pod's result is a prediction, because its dry run failed: ${reason}`,
@@ -214,10 +214,10 @@ async function dryRunPod(
   try {
     const response = await dryRun(api, request, { username: request.user.username, groups: [] }, signal)
     return inconclusivePattern.test(response.message)
-      ? unconfirmed(response.message)
+      ? markUnconfirmed(response.message)
       : mergeDryRun(predicted, response).trace
   } catch (error) {
     if (!isAppError(error) || isCancelled(error)) throw error
-    return unconfirmed(error.body.message)
+    return markUnconfirmed(error.body.message)
   }
 }

@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { readEngines } from '#shared/admission/engines/engine.ts'
-import { causeOfStep, withChildren } from '#shared/admission/trace/children.ts'
+import { getStepCause, withChildren } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
@@ -11,7 +11,7 @@ import { containsCredential } from './mask.ts'
 import { requireTrace, runOnce, type TraceCall } from './runTrace.ts'
 import type { LoadedObjects, TraceResult } from './traceSession.ts'
 
-const cannotSave = (reason: string): AppError => appError('invalid', `Cannot save the test. ${reason}`)
+const createSaveError = (reason: string): AppError => appError('invalid', `Cannot save the test. ${reason}`)
 
 const isInvolved = ({ outcome, isNotReached }: TraceStep): boolean =>
   outcome !== 'notMatched' && !isNotReached
@@ -26,14 +26,14 @@ function findDenial({ verdict, steps, gaps }: Trace): TraceStep | undefined {
     ({ outcome, phase }) => outcome === 'unknown' && (denial === undefined || phase === 'mutatingPolicy'),
   )
   if (undecided !== undefined)
-    throw cannotSave(
+    throw createSaveError(
       `The result of ${undecided.name || undecided.kind} cannot be computed without a cluster.`,
     )
   if (verdict !== 'allowed' && verdict !== 'denied')
-    throw cannotSave(gaps[0]?.message ?? 'The verdict is unknown.')
-  const cause = denial && causeOfStep(denial)
+    throw createSaveError(gaps[0]?.message ?? 'The verdict is unknown.')
+  const cause = denial && getStepCause(denial)
   if (cause !== undefined && (cause.phase === 'authorization' || cause.webhook !== undefined))
-    throw cannotSave(`Policy tests do not cover authorization or webhook calls. ${cause.reason}`)
+    throw createSaveError(`Policy tests do not cover authorization or webhook calls. ${cause.reason}`)
   return cause
 }
 
@@ -104,27 +104,27 @@ export async function buildPolicyTest(call: TraceCall, query: TraceQuery) {
   const result = requireTrace(state)
   const { request, trace } = result
   if (request.kind.kind !== 'Secret' && containsCredential(request.object))
-    throw cannotSave('The object contains a token.')
+    throw createSaveError('The object contains a token.')
   if (trace.pods?.verdict === 'denied')
-    throw cannotSave(
+    throw createSaveError(
       'It would pass although the workload’s Pods are denied. Trace a Pod and save that instead.',
     )
   const denial = findDenial(trace)
   const isPolicy = (step: TraceStep): boolean => step.phase.endsWith('Policy')
-  const subject =
+  const primaryStep =
     denial ?? withChildren(trace.steps).find(step => isPolicy(step) && step.outcome === 'passed')
-  const name = subject?.origin?.constraint?.name ?? subject?.origin?.name ?? subject?.name
+  const name = primaryStep?.origin?.constraint?.name ?? primaryStep?.origin?.name ?? primaryStep?.name
   const [message = ''] = denial !== undefined && isPolicy(denial) ? denial.reason.split('\n') : []
   const hasSecrets = secrets.length > 0 || request.kind.kind === 'Secret'
   const text = writePolicyTest({
     request,
     objects: [...(await fetchCrd(result, api, signal)), ...collectObjects(result, loaded, api)],
     verdict: denial === undefined ? 'allowed' : 'denied',
-    ...(subject !== undefined &&
-      subject.phase !== 'schema' && { policy: isPolicy(subject) ? (name ?? '') : subject.kind }),
+    ...(primaryStep !== undefined &&
+      primaryStep.phase !== 'schema' && { policy: isPolicy(primaryStep) ? (name ?? '') : primaryStep.kind }),
     ...(message !== '' && !hasSecrets && trace.status?.message.includes(message) && { message }),
   })
-  if (text === null) throw cannotSave('Policy tests need an object, and do not cover subresources.')
+  if (text === null) throw createSaveError('Policy tests need an object, and do not cover subresources.')
   const file = `${request.kind.kind}-${request.name || 'new'}`
     .toLowerCase()
     .replace(/[^\w.-]+/g, '-')

@@ -60,7 +60,7 @@ export class ClusterStateLoader {
   #dependencies: readonly Dependency[] = []
   #lists = new Map<string, ObjectListState>()
   #sentGeneration = 0
-  #sentServed: Discovery | null = null
+  #sentDiscovery: Discovery | null = null
   #sentObjects = new Map<string, SentObjects>()
   #sentSchemas = new Map<string, SchemaLookup>()
   #sentReviews = new Map<string, AuthorizationResult>()
@@ -137,11 +137,11 @@ export class ClusterStateLoader {
       this.#options.self,
     )
     const lists = new Map<string, ObjectListState>()
-    const awaitsReview = this.#awaitsReview()
+    const hasPendingReview = this.#hasPendingReview()
     for (const dependency of this.#dependencies) {
       if (dependency.type !== 'objects') continue
       // RBAC objects are only a fallback, so wait for pending access reviews first.
-      if (awaitsReview && dependency.query.group === 'rbac.authorization.k8s.io') continue
+      if (hasPendingReview && dependency.query.group === 'rbac.authorization.k8s.io') continue
       lists.set(objectQueryKey(dependency.query), readObjects(sources, api, dependency.query))
     }
     this.#lists = lists
@@ -187,7 +187,7 @@ export class ClusterStateLoader {
     }
   }
 
-  #awaitsReview(): boolean {
+  #hasPendingReview(): boolean {
     return this.#dependencies.some(
       dependency => dependency.type === 'authorization' && this.#reviews.isPending(dependency.query),
     )
@@ -227,7 +227,7 @@ export class ClusterStateLoader {
 
   #resetSent(generation: number): void {
     this.#sentGeneration = generation
-    this.#sentServed = null
+    this.#sentDiscovery = null
     this.#sentObjects = new Map()
     this.#sentSchemas = new Map()
     this.#sentReviews = new Map()
@@ -236,8 +236,8 @@ export class ClusterStateLoader {
   #discoveryUpdates(): readonly StateUpdate[] {
     const { api, wrapSources, now } = this.#options
     const discovery = api.discovery.get()
-    if (discovery === this.#sentServed) return []
-    this.#sentServed = discovery
+    if (discovery === this.#sentDiscovery) return []
+    this.#sentDiscovery = discovery
     const served: ServedResources = wrapSources(createSources(api, this.#watchSet, now())).served
     return [
       {

@@ -9,7 +9,7 @@ import type {
 import { AuthorizationCache } from '#shared/cel/kubernetes/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { KubeObject, ObjectListState, ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
-import { EarlierObjects, resourcesDefinedBy } from './earlierObjects.ts'
+import { EarlierObjects, getCrdResources } from './earlierObjects.ts'
 import { dependencyKey, kindKey, objectQueryKey } from './keys.ts'
 import type { ObjectsState, StateUpdate } from './messages.ts'
 
@@ -36,7 +36,7 @@ export class ClusterStateStore {
   readonly #objects = new Map<string, StoredObjects>()
   readonly #schemas = new Map<string, SchemaLookup>()
   readonly #reviews = new AuthorizationCache()
-  readonly #earlier = new EarlierObjects()
+  readonly #earlierObjects = new EarlierObjects()
   /** Resource types defined by CRDs in earlier documents of the traced manifest. */
   readonly #crdResources: ResourceInfo[] = []
 
@@ -75,9 +75,9 @@ export class ClusterStateStore {
   }
 
   #applyEarlier(object: KubeObject): void {
-    this.#earlier.add(object)
+    this.#earlierObjects.add(object)
     const { resources } = this.#served
-    const added = resourcesDefinedBy(object).filter(
+    const added = getCrdResources(object).filter(
       info => !resources.some(resource => kindKey(resource) === kindKey(info)),
     )
     if (added.length === 0) return
@@ -135,7 +135,7 @@ export class ClusterStateStore {
         now: options.now,
         served: this.#served,
         objects: query =>
-          this.#earlier.read(query, () => {
+          this.#earlierObjects.read(query, () => {
             record({ type: 'objects', query })
             return this.objects(query)
           }),

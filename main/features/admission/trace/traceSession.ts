@@ -21,12 +21,12 @@ import type { Subject } from '#shared/rbac/request.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import type { BatchState } from './batchState.ts'
 import { newStateKey } from './keys.ts'
-import { type Manifest, type ManifestError, singleObject } from './manifest.ts'
+import { getSingleObject, type Manifest, type ManifestError } from './manifest.ts'
 import type { JobResults } from './messages.ts'
 import { largeTextThreshold, type OutlinedTexts } from './outline.ts'
-import { buildTraceRequest, needsStored, type RequestResult, resolveTarget } from './request.ts'
+import { buildTraceRequest, needsStoredObject, type RequestResult, resolveTarget } from './request.ts'
 import { ClusterStateLoader } from './stateLoader.ts'
-import { assumedAdmin, assumedVersion, unnamedSelf } from './user.ts'
+import { assumedAdmin, getVersionAssumption, unidentifiedUser } from './user.ts'
 
 export interface TraceSessionOptions {
   readonly api: ApiClient
@@ -160,7 +160,7 @@ export class TraceSession {
     this.#isLoaderStale = true
     if (this.#options.batch !== undefined && this.state.get().state !== 'reading') return
     if (this.#timer !== null || this.#abortController.signal.aborted) return
-    const delayMs = this.#debounceMs()
+    const delayMs = this.#getDebounceMs()
     this.#timer = this.#options.clock.after(delayMs, () => {
       this.#timer = null
       if (this.#options.batch !== undefined && this.state.get().state !== 'reading') return
@@ -169,7 +169,7 @@ export class TraceSession {
     })
   }
 
-  #debounceMs(): number {
+  #getDebounceMs(): number {
     if ((this.#loader?.size ?? 0) >= largeStateSize) return largeDebounceMs
     return this.state.get().state === 'reading' ? loadingDebounceMs : debounceMs
   }
@@ -217,7 +217,7 @@ export class TraceSession {
     }
     this.#options.batch?.retain(result.dependencies)
     if ('result' in result) return this.#publishEvaluation(result.result, query)
-    const assumptions = [...result.trace.assumptions, ...this.#assumptions(query)]
+    const assumptions = [...result.trace.assumptions, ...this.#getAssumptions(query)]
     const pods = result.trace.pods === undefined ? {} : { pods: { ...result.trace.pods, dependencies: [] } }
     const trace = { ...result.trace, ...pods, assumptions: [...new Set(assumptions)], dependencies: [] }
     const { durationMs, objectsText } = result
@@ -227,7 +227,7 @@ export class TraceSession {
 
   #load(loader: ClusterStateLoader, dependencies: readonly Dependency[]): void {
     const { batch } = this.#options
-    const toLoad = batch === undefined ? dependencies : batch.toLoad(dependencies)
+    const toLoad = batch === undefined ? dependencies : batch.mergeDependencies(dependencies)
     if (toLoad !== null) loader.load(toLoad)
   }
 
@@ -238,7 +238,7 @@ export class TraceSession {
     }
     const since = this.#loader?.staleSince ?? null
     const stale = since === null ? [] : [formatStaleWarning(new Map([['the loaded objects', since]]))]
-    const assumptions = [...result.assumptions, ...this.#assumptions(query), ...stale]
+    const assumptions = [...result.assumptions, ...this.#getAssumptions(query), ...stale]
     this.state.set({ state: 'evaluated', result: { ...result, assumptions } })
   }
 
@@ -274,9 +274,9 @@ export class TraceSession {
       this.state.set({ state: 'reading', ...loader.progress })
   }
 
-  #assumptions(query: TraceQuery): readonly string[] {
-    const version = assumedVersion(this.#options.api.session.state.get().serverVersion)
-    const assumptions = version === null ? [] : [version]
+  #getAssumptions(query: TraceQuery): readonly string[] {
+    const versionNote = getVersionAssumption(this.#options.api.session.state.get().serverVersion)
+    const assumptions = versionNote === null ? [] : [versionNote]
     if (query.user !== null || this.#self !== null) return assumptions
     return [
       ...assumptions,
@@ -288,7 +288,7 @@ export class TraceSession {
 
   /** A self access review needs no username, so permissions are known even for an unidentified user. */
   #currentUser(): Subject {
-    return this.#self ?? (this.#options.isSnapshot ? assumedAdmin : unnamedSelf)
+    return this.#self ?? (this.#options.isSnapshot ? assumedAdmin : unidentifiedUser)
   }
 
   async #getLoader(): Promise<ClusterStateLoader> {
@@ -327,7 +327,7 @@ export class TraceSession {
     const { group, version, kind } = info
     const objectQuery = { group, version, kind, namespace, name }
     const dependencies: readonly Dependency[] =
-      needsStored(query) && name !== '' ? [{ type: 'objects', query: objectQuery }] : []
+      needsStoredObject(query) && name !== '' ? [{ type: 'objects', query: objectQuery }] : []
     let stored: ObjectListState = { state: 'loading' }
     // If the kind's CRD is only in an earlier input document, the cluster has no objects of that kind.
     if (served === null) stored = { state: 'known', staleSince: null, items: [] }
@@ -352,10 +352,10 @@ export class TraceSession {
     const { old = '' } = query
     // If the object does not exist, a delete uses the manifest as the old object.
     const isOld = object !== null && (request.oldObject as Fields | null) === object
-    const outlined = (manifest: string): boolean => manifest !== '' && this.#isOutlined(manifest, query)
+    const isOutlined = (manifest: string): boolean => manifest !== '' && this.#isOutlined(manifest, query)
     return {
-      ...(outlined(text) && request.operation !== 'DELETE' ? { object: text } : {}),
-      ...(outlined(old) ? { oldObject: old } : isOld && outlined(text) ? { oldObject: text } : {}),
+      ...(isOutlined(text) && request.operation !== 'DELETE' ? { object: text } : {}),
+      ...(isOutlined(old) ? { oldObject: old } : isOld && isOutlined(text) ? { oldObject: text } : {}),
     }
   }
 
@@ -365,7 +365,7 @@ export class TraceSession {
   }
 
   /** Manifests are parsed in the worker, so that slow input cannot block the main thread. */
-  async #parseObject(text: string, query: TraceQuery): Promise<ReturnType<typeof singleObject>> {
+  async #parseObject(text: string, query: TraceQuery): Promise<ReturnType<typeof getSingleObject>> {
     const isOutline = this.#isOutlined(text, query)
     const key = `${isOutline ? 'outline' : 'whole'} ${text}`
     let manifest = this.#parsed.get(key)
@@ -377,7 +377,7 @@ export class TraceSession {
       )
       this.#parsed.set(key, manifest)
     }
-    return singleObject(manifest)
+    return getSingleObject(manifest)
   }
 }
 

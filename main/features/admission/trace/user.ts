@@ -8,10 +8,10 @@ export const assumedAdmin: Subject = {
 }
 
 /** The assumed user if the API server does not identify the current user. */
-export const unnamedSelf: Subject = { username: '', groups: ['system:authenticated'] }
+export const unidentifiedUser: Subject = { username: '', groups: ['system:authenticated'] }
 
 /** Returns a note that says which Kubernetes version is assumed, or null if the version is known. */
-export function assumedVersion(serverVersion: string | undefined): string | null {
+export function getVersionAssumption(serverVersion: string | undefined): string | null {
   if (knownMinor(serverVersion) !== null) return null
   return `The Kubernetes version is unknown, so 1.${newestMinor} is assumed.`
 }

@@ -16,7 +16,7 @@ import type {
   ViolationSummary,
   ViolationsView,
 } from '#shared/ipc/index.ts'
-import { engineGaps, formatAuditCsv } from '#shared/policy/audit/export.ts'
+import { formatAuditCsv, getEngineGaps } from '#shared/policy/audit/export.ts'
 import { formatViolationCap } from '#shared/policy/audit/labels.ts'
 import { groupByOwner } from '#shared/policy/audit/owners.ts'
 import { AuditTally } from '#shared/policy/audit/tally.ts'
@@ -142,7 +142,7 @@ function openView(
           ...gaps,
           ...caps.map(formatViolationCap),
           ...(audit?.getCaveats().gaps ?? []),
-          ...engineGaps(engines),
+          ...getEngineGaps(engines),
         ],
       ]
       const findings = rows.filter(({ objects }) => objects === undefined).flatMap(row => row.members ?? row)

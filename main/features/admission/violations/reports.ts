@@ -1,9 +1,12 @@
-import { factStores, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
+import { createFactStoreFactory, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import { type ReportedFindings, readConstraint, readReport } from '#shared/policy/audit/reported.ts'
 
-const reportStores = factStores('objects', ({ object }) => object && readReport(object))
-const constraintStores = factStores('objects', ({ object }) => object && readConstraint(object))
+const reportStoreFactory = createFactStoreFactory('objects', ({ object }) => object && readReport(object))
+const constraintStoreFactory = createFactStoreFactory(
+  'objects',
+  ({ object }) => object && readConstraint(object),
+)
 
 const constraintGroup = 'constraints.gatekeeper.sh'
 const reportKinds = [
@@ -28,19 +31,19 @@ export class Reports {
   readonly #unsubscribe: Unsubscribe
 
   /** @param namespace watches only the reports of this namespace, or only cluster-scoped reports if empty */
-  constructor(setup: KindWatchOptions, namespace?: string) {
-    this.#options = setup
+  constructor(options: KindWatchOptions, namespace?: string) {
+    this.#options = options
     this.#namespace = namespace
     this.#syncWatches()
-    this.#unsubscribe = setup.api.discovery.subscribe(() => {
+    this.#unsubscribe = options.api.discovery.subscribe(() => {
       this.#syncWatches()
-      setup.onChange()
+      options.onChange()
     })
   }
 
   state(): ReportsState {
-    const kinds = [...this.#kinds.values()]
-    const sources = kinds.map(kind => kind.source())
+    const watches = [...this.#kinds.values()]
+    const sources = watches.map(kind => kind.source())
     const gaps = sources.flatMap(({ kind, state, error, namespaces }) => {
       if (error === null) return []
       if (state === 'stale') return `${kind} results may be outdated. ${error.message}`
@@ -54,10 +57,10 @@ export class Reports {
       if (groupVersion.startsWith(constraintGroup)) gaps.push(`Cannot list constraints. ${error.message}`)
     return {
       isLoading:
-        sources.some(({ state }) => state === 'loading') || kinds.some(kind => kind.isFallbackLoading),
+        sources.some(({ state }) => state === 'loading') || watches.some(kind => kind.isFallbackLoading),
       hasReports: sources.some(({ resource }) => resource !== null),
       gaps,
-      reported: kinds.flatMap(({ facts }) => facts),
+      reported: watches.flatMap(({ facts }) => facts),
     }
   }
 
@@ -70,11 +73,16 @@ export class Reports {
     const namespace = this.#namespace
     const reports = reportKinds
       .filter(({ namespaced }) => namespace === undefined || namespaced === (namespace !== ''))
-      .map(({ group, kind }) => ({ group, kind, stores: reportStores, ...(namespace ? { namespace } : {}) }))
+      .map(({ group, kind }) => ({
+        group,
+        kind,
+        stores: reportStoreFactory,
+        ...(namespace ? { namespace } : {}),
+      }))
     const constraints = this.#options.api.discovery
       .get()
       .resources.filter(({ group }) => group === constraintGroup)
-      .map(({ group, kind }) => ({ group, kind, stores: constraintStores }))
+      .map(({ group, kind }) => ({ group, kind, stores: constraintStoreFactory }))
     for (const query of [...reports, ...constraints]) {
       const key = `${query.group}/${query.kind}`
       if (!this.#kinds.has(key)) this.#kinds.set(key, new KindWatch(this.#options, query))

@@ -12,7 +12,7 @@ import type {
   ViolationScope,
 } from '#shared/ipc/index.ts'
 import { compareNames, parseApiVersion } from '#shared/kube/index.ts'
-import { isViolation, ruleLabel, sourceRule } from '#shared/policy/audit/labels.ts'
+import { getSourceRule, isViolation, ruleLabel } from '#shared/policy/audit/labels.ts'
 import { groupByOwner, type OwnerResolver } from '#shared/policy/audit/owners.ts'
 import { excludeAudited, type ReportedFindings } from '#shared/policy/audit/reported.ts'
 import type { AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
@@ -45,7 +45,7 @@ export function mergeResults(
   ]
   const capped = reported.flatMap(({ cap }) => cap ?? [])
   const listedCounts = countBy(capped.length === 0 ? [] : rows.filter(isViolation), row => {
-    const { kind, policy, binding } = sourceRule(row)
+    const { kind, policy, binding } = getSourceRule(row)
     return kind === 'ConstraintTemplate' ? `${policy}/${binding}` : undefined
   })
   const caps = capped
@@ -95,7 +95,7 @@ export function filterByScope(
       (apiVersion === '' || parseApiVersion(apiVersion).group === object.group))
   return {
     rows: rows.filter(row => {
-      const { kind, policy, binding } = sourceRule(row)
+      const { kind, policy, binding } = getSourceRule(row)
       return (
         (matchesObject(row.object) || matchesObject(ownerOf(row.object))) &&
         matchesKind(kind) &&
@@ -122,7 +122,7 @@ function groupOf(
     const name = row.objects === undefined ? namespace || '(cluster-scoped)' : '(not evaluated)'
     return { key: name, name, engine: '' }
   }
-  const { engine = 'Kubernetes', kind, policy } = sourceRule(row)
+  const { engine = 'Kubernetes', kind, policy } = getSourceRule(row)
   return { key: `${kind}/${policy}`, name: policy, engine }
 }
 
@@ -136,7 +136,7 @@ export function filterRows(
     if (groupBy !== undefined && group !== undefined && groupOf(row, groupBy).key !== group) return false
     if (words.length === 0) return true
     const { kind, namespace, name } = row.object
-    const { engine, policy } = sourceRule(row)
+    const { engine, policy } = getSourceRule(row)
     const rule = `${engine ?? ''} ${policy} ${ruleLabel(row)} ${row.source ?? 'audit'}`
     const searchText = `${rule} ${kind} ${namespace}/${name} ${row.message}`.toLowerCase()
     return words.every(word => searchText.includes(word)) || (row.members?.some(matches) ?? false)
@@ -245,7 +245,7 @@ export function countResults(
     ['reported', reportedOnly],
   ] as const) {
     for (const row of groupByOwner(rows, ownerOf)) {
-      const { kind, policy, binding } = sourceRule(row)
+      const { kind, policy, binding } = getSourceRule(row)
       const entry = getEntry(kind, policy, policyNamespace(row), binding)
       if (isViolation(row)) entry[field]++
       else if (row.effect === 'unknown' || row.effect === 'error') entry.isPartial = true

@@ -3,7 +3,7 @@ import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { forEachTarget, type Planner } from '../requests.ts'
+import { type Planner, planForTargets } from '../requests.ts'
 import { type OperationContext, operationError, type Target } from '../targets.ts'
 import { isHighImpactKind } from './effects.ts'
 import { buildDeleteBody } from './options.ts'
@@ -20,7 +20,7 @@ export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => 
       'NoDelete',
       `The API server does not support deleting individual ${ctx.info.kind} objects.`,
     )
-  const plan = forEachTarget(ctx, targets, 'delete', target => {
+  const plan = planForTargets(ctx, targets, 'delete', target => {
     const { ref, kind, object } = target
     const name = formatObjectName(kind, ref)
     // Deleting again is useful only to shorten the grace period.

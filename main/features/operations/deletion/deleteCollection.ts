@@ -4,7 +4,7 @@ import type { Operation } from '#shared/ipc/index.ts'
 import { parseFieldSelector, parseLabelSelector, pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { listKind } from '../listing.ts'
-import { consequence, warningIf } from '../requests.ts'
+import { createConsequence, warningIf } from '../requests.ts'
 import { type OperationContext, operationError } from '../targets.ts'
 import { buildDeleteBody } from './options.ts'
 import { previewDeletion } from './preview.ts'
@@ -37,7 +37,7 @@ export async function planDeleteCollection(
     title: `Delete ${description}`,
     requests: [createRequest(ctx, operation, `all matching objects (${description} at review time)`)],
     consequences: [
-      consequence(
+      createConsequence(
         'danger',
         `${description} currently ${total === 1 ? 'matches' : 'match'} the delete request. Matching objects created between this review and the deletion will also be deleted. This cannot be undone.`,
         found,

@@ -1,7 +1,7 @@
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { at, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
-import { deletableKinds, listKind } from '../listing.ts'
+import { getDeletableKinds, listKind } from '../listing.ts'
 import type { OperationContext, Target } from '../targets.ts'
 
 /** An object that will be garbage collected with its owner. */
@@ -42,7 +42,7 @@ export async function findDependents(ctx: OperationContext, targets: readonly Ta
   if (targets.length === 0) return none
   const namespaces = new Set(targets.map(({ ref }) => ref.namespace))
   const isClusterWide = namespaces.has('')
-  const kinds = deletableKinds(ctx).filter(
+  const kinds = getDeletableKinds(ctx).filter(
     info => (info.namespaced || isClusterWide) && !skippedResources.has(info.resource),
   )
   const queries = kinds.flatMap(info =>

@@ -5,15 +5,15 @@ import { pluralize } from '#shared/text/index.ts'
 import { evaluateEviction, loadPdbs } from '../drain/pdb.ts'
 import { findConsumerPods } from '../keys.ts'
 import {
-  deletableKinds,
+  getDeletableKinds,
   type Listing,
   listConsumers,
   listIfReadable,
   listKind,
   listNodePods,
-  usesClaim,
+  usesPvc,
 } from '../listing.ts'
-import { consequence, consequenceIfAny, warningIf } from '../requests.ts'
+import { consequenceIfAny, createConsequence, warningIf } from '../requests.ts'
 import { kindKey, type OperationContext, type Target } from '../targets.ts'
 
 export interface Effects {
@@ -78,7 +78,7 @@ export async function getDependentEffects(
 
 /** Warns if a list failed, so that the failure is not mistaken for an empty result. */
 function warnIfUnreadable({ listError: error }: Listing, text: string): readonly Consequence[] {
-  return error ? [consequence('danger', `${text} Could not list the affected objects: ${error}`)] : []
+  return error ? [createConsequence('danger', `${text} Could not list the affected objects: ${error}`)] : []
 }
 
 function staticEffect(severity: Consequence['severity'], text: string): Effect {
@@ -91,14 +91,14 @@ const maxNamespaces = 20
 
 /** Counts the objects in each namespace by kind. */
 const namespaceEffects: Effect = async (ctx, targets) => {
-  const infos = deletableKinds(ctx).filter(({ namespaced }) => namespaced)
+  const infos = getDeletableKinds(ctx).filter(({ namespaced }) => namespaced)
   const results = await mapConcurrent(targets.slice(0, maxNamespaces), 1, async ({ ref: { name } }) => {
     const counts = await mapConcurrent(infos, 6, async info => ({
       info,
       ...(await listKind(ctx, info, { namespace: name, metadataOnly: true, limit: maxObjectsPerKind })),
     }))
     return {
-      consequences: [describeContents(name, counts), ...(await namespacePvcEffects(ctx, name))],
+      consequences: [describeContents(name, counts), ...(await getNamespacePvcEffects(ctx, name))],
       contents: counts.flatMap(({ found }) => found),
     }
   })
@@ -130,27 +130,27 @@ function describeContents(
       : ` These resources could not be listed but will also be deleted: ${unlisted.join(', ')}.`
   const objects = nonEmpty.flatMap(({ found }) => found)
   const total = nonEmpty.reduce((sum, item) => sum + item.total, 0)
-  return consequence(summary === '' && caveat === '' ? 'info' : 'danger', text + caveat, objects, total)
+  return createConsequence(summary === '' && caveat === '' ? 'info' : 'danger', text + caveat, objects, total)
 }
 
-async function namespacePvcEffects(
+async function getNamespacePvcEffects(
   ctx: OperationContext,
   namespace: string,
 ): Promise<readonly Consequence[]> {
-  const claims = await listIfReadable(ctx, { group: '', kind: 'PersistentVolumeClaim' }, { namespace })
+  const pvcs = await listIfReadable(ctx, { group: '', kind: 'PersistentVolumeClaim' }, { namespace })
   return [
-    ...(await describeDataLoss(ctx, claims.found)),
-    ...warnIfUnreadable(claims, "Data in the namespace's PVCs may be lost."),
+    ...(await describeDataLoss(ctx, pvcs.found)),
+    ...warnIfUnreadable(pvcs, "Data in the namespace's PVCs may be lost."),
   ]
 }
 
 /** Data loss depends on the reclaim policy of each PVC's volume. */
 async function describeDataLoss(
   ctx: OperationContext,
-  claims: readonly Target[],
+  pvcs: readonly Target[],
 ): Promise<readonly Consequence[]> {
   const info = ctx.api.findKind('', 'PersistentVolume')
-  const bound = claims.filter(({ object }) => textAt(object, 'spec', 'volumeName') !== '')
+  const bound = pvcs.filter(({ object }) => textAt(object, 'spec', 'volumeName') !== '')
   if (info === null || bound.length === 0) return []
   const { found, listError } = await listKind(ctx, info)
   const policyOf = ({ object }: Target): string => {
@@ -158,8 +158,8 @@ async function describeDataLoss(
     const volume = found.find(({ ref }) => ref.name === name)
     return textAt(volume?.object, 'spec', 'persistentVolumeReclaimPolicy')
   }
-  const lost = bound.filter(claim => policyOf(claim) === 'Delete')
-  const retained = bound.filter(claim => policyOf(claim) === 'Retain')
+  const lost = bound.filter(pvc => policyOf(pvc) === 'Delete')
+  const retained = bound.filter(pvc => policyOf(pvc) === 'Retain')
   const unknownCount = bound.length - lost.length - retained.length
   return [
     ...consequenceIfAny(
@@ -180,7 +180,7 @@ async function describeDataLoss(
 }
 
 const pvcEffects: Effect = async (ctx, targets) => {
-  const consumers = await listConsumers(ctx, targets, usesClaim)
+  const consumers = await listConsumers(ctx, targets, usesPvc)
   return [
     ...(await describeDataLoss(ctx, targets)),
     ...consequenceIfAny(
@@ -204,7 +204,7 @@ const volumeEffects: Effect = async (_ctx, targets) => {
       'danger',
       "The volume's data may be lost because the reclaim policy is Delete.",
     ),
-    ...bound.slice(0, 20).map(volume => consequence('warning', text(volume), [volume])),
+    ...bound.slice(0, 20).map(volume => createConsequence('warning', text(volume), [volume])),
   ]
 }
 
@@ -212,7 +212,7 @@ const nodeEffects: Effect = async (ctx, targets) => {
   const listing = await listNodePods(ctx, targets, true)
   const pods = listing.found
   return [
-    consequence(
+    createConsequence(
       'warning',
       'Only the Node object is deleted. The machine keeps running, and its kubelet may register it again.',
       targets,
@@ -246,9 +246,9 @@ const serviceEffects: Effect = async (_ctx, targets) => {
 }
 
 const serviceAccountEffects: Effect = async (ctx, targets) => {
-  const usesAccount = ({ object }: Target, account: Target): boolean =>
-    (textAt(object, 'spec', 'serviceAccountName') || 'default') === account.ref.name
-  const running = await listConsumers(ctx, targets, usesAccount)
+  const usesServiceAccount = ({ object }: Target, serviceAccount: Target): boolean =>
+    (textAt(object, 'spec', 'serviceAccountName') || 'default') === serviceAccount.ref.name
+  const running = await listConsumers(ctx, targets, usesServiceAccount)
   return consequenceIfAny(
     running,
     'danger',
@@ -259,9 +259,9 @@ const serviceAccountEffects: Effect = async (ctx, targets) => {
 const statefulSetEffects: Effect = async (_ctx, targets) => {
   const policy = ({ object }: Target): string =>
     textAt(object, 'spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted') || 'Retain'
-  const withClaims = targets.filter(({ object }) => listAt(object, 'spec', 'volumeClaimTemplates').length > 0)
-  const lost = withClaims.filter(target => policy(target) === 'Delete')
-  const retained = withClaims.filter(target => policy(target) !== 'Delete')
+  const withPvcs = targets.filter(({ object }) => listAt(object, 'spec', 'volumeClaimTemplates').length > 0)
+  const lost = withPvcs.filter(target => policy(target) === 'Delete')
+  const retained = withPvcs.filter(target => policy(target) !== 'Delete')
   return [
     ...consequenceIfAny(
       lost,
@@ -286,14 +286,14 @@ const crdEffects: Effect = async (ctx, targets) => {
   })
   const consequences = results.map(({ target, kind, found, total, listError }) => {
     if (listError !== null)
-      return consequence(
+      return createConsequence(
         'danger',
         `All ${kind} objects will be deleted. Could not count them: ${listError}`,
         [target],
       )
     return total === 0
-      ? consequence('info', `No ${kind} objects exist.`, [target])
-      : consequence(
+      ? createConsequence('info', `No ${kind} objects exist.`, [target])
+      : createConsequence(
           'danger',
           `${pluralize(total, kind, pluralOf({ kind }))} will be deleted across all namespaces.${total > found.length ? ` Dependents were checked for only the first ${found.length}.` : ''}`,
           found,
@@ -336,7 +336,7 @@ const apiServiceEffects: Effect = async ({ api }, targets) => {
     const text = isLocal
       ? `The API server serves ${group || 'core'}/${version} itself and will recreate this APIService.`
       : `${group}/${version} will no longer be served (${kinds.join(', ') || 'no kinds'}), and clients that use it will fail. The extension API server keeps its data. If this API is unavailable, deleting the APIService unblocks namespaces stuck in Terminating.`
-    return consequence(isLocal ? 'info' : 'danger', text, [target])
+    return createConsequence(isLocal ? 'info' : 'danger', text, [target])
   })
 }
 

@@ -3,7 +3,7 @@ import { finalizersOf, mainOwner } from '#shared/kinds/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { zeroGracePeriodWarning } from '../pods.ts'
-import { consequence, consequenceIfAny, warningIf } from '../requests.ts'
+import { consequenceIfAny, createConsequence, warningIf } from '../requests.ts'
 import type { OperationContext, Target } from '../targets.ts'
 import { type Dependent, type Dependents, findDependents } from './dependents.ts'
 import { getDeletionEffects, getDependentEffects } from './effects.ts'
@@ -59,7 +59,9 @@ function describeDeleted(
     propagation === 'Foreground'
       ? ` The owner remains until its ${pluralize(blocking.length, 'blocking dependent')} ${blocking.length === 1 ? 'is' : 'are'} deleted.`
       : ' Dependents are deleted in the background.'
-  return [consequence('warning', `${formatKindCounts(deleted)} will also be deleted.${timing}`, deleted)]
+  return [
+    createConsequence('warning', `${formatKindCounts(deleted)} will also be deleted.${timing}`, deleted),
+  ]
 }
 
 function describeRetained(retained: readonly Target[]): readonly Consequence[] {
@@ -76,7 +78,7 @@ function describeOrphans(
   if (orphaned.length === 0) return []
   const kind = targets[0]?.kind ?? ''
   const note = propagation === null ? ` The default propagation policy for a ${kind} is Orphan.` : ''
-  return [consequence('warning', `${formatKindCounts(orphaned)} will be orphaned.${note}`, orphaned)]
+  return [createConsequence('warning', `${formatKindCounts(orphaned)} will be orphaned.${note}`, orphaned)]
 }
 
 /** Formats counts by kind, largest first: "3 Pods and 1 ReplicaSet". */
@@ -97,7 +99,7 @@ function describeReplacements(targets: readonly Target[]): readonly Consequence[
   const owner = owned[0] && mainOwner(owned[0].object)
   const subject = owned.length === 1 && owner ? `${owner.kind.kind} ${owner.name}` : 'Controllers'
   const text = `${subject} may immediately create ${owned.length === 1 ? 'a replacement' : `replacements for ${owned.length} objects`}.`
-  return [consequence('info', text, owned)]
+  return [createConsequence('info', text, owned)]
 }
 
 const maxFinalizerChecks = 2000
@@ -128,7 +130,7 @@ function describeFinalizer(finalizer: FinalizerStatus, objects: readonly Target[
   const { name, owner, state, waitsFor, isAlive } = finalizer
   const severity = isAlive === true ? 'info' : isAlive === null ? 'warning' : 'danger'
   const text = `Finalizer ${name} blocks deletion of ${formatKindCounts(objects)} until it is removed by ${owner} (${state}). ${waitsFor}`
-  return consequence(severity, text, objects)
+  return createConsequence(severity, text, objects)
 }
 
 function warnAboutScan(resources: readonly string[], message: string): readonly Consequence[] {

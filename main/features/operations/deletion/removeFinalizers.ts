@@ -7,11 +7,11 @@ import { pluralize } from '#shared/text/index.ts'
 import { replaceIfUnchanged } from '../patches.ts'
 import {
   actionRequest,
-  consequence,
   consequenceIfAny,
-  forEachTarget,
+  createConsequence,
   type Planner,
   patchRequest,
+  planForTargets,
 } from '../requests.ts'
 import { type OperationContext, operationError, refsOf, type Target, type Targets } from '../targets.ts'
 import { FinalizerOwners } from './finalizers.ts'
@@ -25,7 +25,7 @@ export const planRemoveFinalizers: Planner<'removeFinalizers'> = async (
   { finalizers: names },
 ) => {
   if (names.length === 0) throw operationError('NothingToDo', 'Select at least one finalizer to remove.')
-  const plan = forEachTarget(ctx, targets, 'remove finalizers from', (target, objectName) => {
+  const plan = planForTargets(ctx, targets, 'remove finalizers from', (target, objectName) => {
     const missing = names.filter(name => !finalizersOf(target.object).includes(name))
     if (missing.length === names.length)
       throw operationError('NothingToDo', `${objectName} has no finalizer ${missing.join(', ')}.`)
@@ -83,7 +83,7 @@ async function describeRisks(
     if (first === undefined) continue
     const { owner, state, removalRisk, waitsFor } = await owners.read(name, first)
     consequences.push(
-      consequence(
+      createConsequence(
         'danger',
         `Finalizer ${name} is normally removed by ${owner} (${state}). ${waitsFor} If you remove the finalizer manually: ${removalRisk}`,
         affected,

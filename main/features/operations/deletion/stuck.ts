@@ -13,8 +13,8 @@ import {
   toRef,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { deletableKinds, listConsumers, listIfReadable, listKind, usesClaim } from '../listing.ts'
-import { consequence, consequenceIfAny } from '../requests.ts'
+import { getDeletableKinds, listConsumers, listIfReadable, listKind, usesPvc } from '../listing.ts'
+import { consequenceIfAny, createConsequence } from '../requests.ts'
 import { kindKey, type OperationContext, type Target } from '../targets.ts'
 import { findDependents } from './dependents.ts'
 import { FinalizerOwners } from './finalizers.ts'
@@ -31,21 +31,21 @@ export async function explainStuck(ctx: OperationContext, target: Target): Promi
     return { name, owner, state: `${state}. ${waitsFor}` }
   })
   const causes = [
-    ...((await causesByKind[kindKey(ctx.info)]?.(ctx, target)) ?? []),
-    ...(names.includes('foregroundDeletion') ? await dependentCauses(ctx, target) : []),
+    ...((await blockerFinders[kindKey(ctx.info)]?.(ctx, target)) ?? []),
+    ...(names.includes('foregroundDeletion') ? await findDependentBlockers(ctx, target) : []),
   ]
   return { since: timeAt(deletionTimestamp), finalizers, causes }
 }
 
-const causesByKind: Readonly<Record<string, typeof podCauses>> = {
-  '/Namespace': namespaceCauses,
-  '/Pod': podCauses,
-  '/PersistentVolumeClaim': claimCauses,
-  '/PersistentVolume': (_ctx, target) => volumeCauses(target),
-  'apiextensions.k8s.io/CustomResourceDefinition': crdCauses,
+const blockerFinders: Readonly<Record<string, typeof findPodBlockers>> = {
+  '/Namespace': findNamespaceBlockers,
+  '/Pod': findPodBlockers,
+  '/PersistentVolumeClaim': findPvcBlockers,
+  '/PersistentVolume': (_ctx, target) => findVolumeBlockers(target),
+  'apiextensions.k8s.io/CustomResourceDefinition': findCrdBlockers,
 }
 
-async function dependentCauses(ctx: OperationContext, target: Target): Promise<readonly Consequence[]> {
+async function findDependentBlockers(ctx: OperationContext, target: Target): Promise<readonly Consequence[]> {
   const { deleted } = await findDependents(ctx, [target])
   const blocking = deleted.filter(({ isBlocking }) => isBlocking)
   return consequenceIfAny(blocking, 'warning', `Deletion is blocked by ${formatKindCounts(blocking)}.`)
@@ -66,7 +66,7 @@ const namespaceConditionMessages: Readonly<Record<string, readonly [Consequence[
   NamespaceFinalizersRemaining: ['warning', 'Objects in the namespace still have finalizers.'],
 }
 
-async function namespaceCauses(ctx: OperationContext, target: Target): Promise<readonly Consequence[]> {
+async function findNamespaceBlockers(ctx: OperationContext, target: Target): Promise<readonly Consequence[]> {
   const conditions = listAt(target.object, 'status', 'conditions').filter(
     condition => textAt(condition, 'status') === 'True',
   )
@@ -83,7 +83,9 @@ async function namespaceCauses(ctx: OperationContext, target: Target): Promise<r
       type === 'NamespaceFinalizersRemaining'
         ? objects.filter(item => finalizersOf(item.object).length > 0)
         : objects
-    return [consequence(entry[0], `${entry[1]} Condition message: ${textAt(condition, 'message')}`, relevant)]
+    return [
+      createConsequence(entry[0], `${entry[1]} Condition message: ${textAt(condition, 'message')}`, relevant),
+    ]
   })
 }
 
@@ -98,21 +100,24 @@ async function listUnavailableApiServices(ctx: OperationContext): Promise<readon
 
 /** Lists a sample of each kind of object that remains in a namespace. */
 async function listRemainingObjects(ctx: OperationContext, namespace: string): Promise<readonly Target[]> {
-  const infos = deletableKinds(ctx).filter(({ namespaced }) => namespaced)
+  const infos = getDeletableKinds(ctx).filter(({ namespaced }) => namespaced)
   const lists = await mapConcurrent(infos, 6, info =>
     listKind(ctx, info, { namespace, metadataOnly: true, limit: 50 }),
   )
   return lists.flatMap(({ found }) => found)
 }
 
-async function podCauses(ctx: OperationContext, { object, ref }: Target): Promise<readonly Consequence[]> {
+async function findPodBlockers(
+  ctx: OperationContext,
+  { object, ref }: Target,
+): Promise<readonly Consequence[]> {
   const node = textAt(object, 'spec', 'nodeName')
   const deadline = Date.parse(object.metadata.deletionTimestamp ?? '')
   const remainingMs = deadline - ctx.clock.now()
   if (remainingMs > 0) {
     const graceSeconds = numberAt(object, 'metadata', 'deletionGracePeriodSeconds') ?? 0
     return [
-      consequence(
+      createConsequence(
         'info',
         `The Pod is terminating, with ${formatAge(remainingMs)} left of its ${graceSeconds}-second grace period.`,
       ),
@@ -125,10 +130,10 @@ async function podCauses(ctx: OperationContext, { object, ref }: Target): Promis
     const ready = findCondition(await ctx.api.get(nodeTarget.ref, ctx.signal), 'Ready')
     if (textAt(ready, 'status') === 'True') {
       const text = `The grace period expired ${formatAge(-remainingMs)} ago. Node ${node} is Ready, but its kubelet has not terminated the Pod. Check the kubelet log.`
-      return finalizersOf(object).length > 0 ? [] : [consequence('warning', text, [nodeTarget])]
+      return finalizersOf(object).length > 0 ? [] : [createConsequence('warning', text, [nodeTarget])]
     }
     return [
-      consequence(
+      createConsequence(
         'danger',
         `Node ${node} is not ready (${textAt(ready, 'reason') || 'reason unknown'}), so its kubelet cannot confirm that the Pod terminated. Recover the node. If the machine is permanently down, delete the Node or add the taint node.kubernetes.io/out-of-service.`,
         [nodeTarget],
@@ -138,7 +143,7 @@ async function podCauses(ctx: OperationContext, { object, ref }: Target): Promis
     if (!isAppError(error) || ctx.signal.aborted) throw error
     if (error.body.kind !== 'gone') return []
     return [
-      consequence(
+      createConsequence(
         'warning',
         `Node ${node} no longer exists. The Pod garbage collector will delete ${ref.name} within a minute.`,
       ),
@@ -146,8 +151,8 @@ async function podCauses(ctx: OperationContext, { object, ref }: Target): Promis
   }
 }
 
-async function claimCauses(ctx: OperationContext, claim: Target): Promise<readonly Consequence[]> {
-  const consumers = await listConsumers(ctx, [claim], usesClaim)
+async function findPvcBlockers(ctx: OperationContext, pvc: Target): Promise<readonly Consequence[]> {
+  const consumers = await listConsumers(ctx, [pvc], usesPvc)
   return consequenceIfAny(
     consumers,
     'warning',
@@ -155,13 +160,13 @@ async function claimCauses(ctx: OperationContext, claim: Target): Promise<readon
   )
 }
 
-async function volumeCauses({ object }: Target): Promise<readonly Consequence[]> {
+async function findVolumeBlockers({ object }: Target): Promise<readonly Consequence[]> {
   if (textAt(object, 'status', 'phase') !== 'Bound') return []
-  const claim = `${textAt(object, 'spec', 'claimRef', 'namespace')}/${textAt(object, 'spec', 'claimRef', 'name')}`
-  return [consequence('warning', `The volume will be deleted after its bound PVC ${claim} is deleted.`)]
+  const pvc = `${textAt(object, 'spec', 'claimRef', 'namespace')}/${textAt(object, 'spec', 'claimRef', 'name')}`
+  return [createConsequence('warning', `The volume will be deleted after its bound PVC ${pvc} is deleted.`)]
 }
 
-async function crdCauses(ctx: OperationContext, { object }: Target): Promise<readonly Consequence[]> {
+async function findCrdBlockers(ctx: OperationContext, { object }: Target): Promise<readonly Consequence[]> {
   const kind = textAt(object, 'spec', 'names', 'kind')
   const { found, total } = await listIfReadable(
     ctx,
@@ -172,7 +177,7 @@ async function crdCauses(ctx: OperationContext, { object }: Target): Promise<rea
   const withFinalizers = found.filter(item => finalizersOf(item.object).length > 0)
   const note = withFinalizers.length === 0 ? '' : ' The listed objects still have finalizers.'
   return [
-    consequence(
+    createConsequence(
       'warning',
       `The CRD still has ${pluralize(total, `${kind} object`)}.${note}`,
       withFinalizers.length === 0 ? found : withFinalizers,

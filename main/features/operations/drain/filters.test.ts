@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { targetFixture } from '#test/support/operations.ts'
 import { getSkipReason } from './filters.ts'
 
-const defaults = { deletesEmptyDir: false, deletesUnmanaged: false }
+const defaults = { deleteEmptyDir: false, deleteUnmanaged: false }
 const owner = (kind: string) => ({
   ownerReferences: [{ apiVersion: 'apps/v1', kind, name: 'o', uid: 'o', controller: true }],
 })
@@ -29,7 +29,7 @@ it.each([
   [
     'without a controller, if forced',
     targetFixture('Pod', running),
-    { ...defaults, deletesUnmanaged: true },
+    { ...defaults, deleteUnmanaged: true },
     null,
   ],
   [
@@ -42,7 +42,7 @@ it.each([
   [
     'with an emptyDir, if forced',
     targetFixture('Pod', withEmptyDir, owner('ReplicaSet')),
-    { ...defaults, deletesEmptyDir: true },
+    { ...defaults, deleteEmptyDir: true },
     null,
   ],
 ] as const)('returns the skip reason for a Pod %s', (_name, pod, options, reason) => {

@@ -5,8 +5,8 @@ import type { Target } from '../targets.ts'
 export type SkipReason = 'daemonSet' | 'mirror' | 'unmanaged' | 'emptyDir'
 
 export interface DrainFilterOptions {
-  readonly deletesEmptyDir: boolean
-  readonly deletesUnmanaged: boolean
+  readonly deleteEmptyDir: boolean
+  readonly deleteUnmanaged: boolean
 }
 
 /**
@@ -22,9 +22,9 @@ export function getSkipReason({ object }: Target, options: DrainFilterOptions): 
     return 'daemonSet'
   // Always evict finished and terminating Pods, so that the drain waits for their deletion.
   if (isFinished || object.metadata.deletionTimestamp !== undefined) return null
-  if (!isManaged && !options.deletesUnmanaged) return 'unmanaged'
+  if (!isManaged && !options.deleteUnmanaged) return 'unmanaged'
   const hasEmptyDir = listAt(object, 'spec', 'volumes').some(volume => at(volume, 'emptyDir') !== undefined)
-  return hasEmptyDir && !options.deletesEmptyDir ? 'emptyDir' : null
+  return hasEmptyDir && !options.deleteEmptyDir ? 'emptyDir' : null
 }
 
 /** DaemonSet and static Pods belong to the node. A drain that leaves only these is complete. */

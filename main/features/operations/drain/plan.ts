@@ -8,7 +8,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { listIfReadable } from '../listing.ts'
 import { cordonRequest, isCordoned } from '../nodes.ts'
 import { createEvictionRequest, unmanagedPodWarnings } from '../pods.ts'
-import { consequence, consequenceIfAny, formatTitle, type Planner, warningIf } from '../requests.ts'
+import { consequenceIfAny, createConsequence, formatTitle, type Planner, warningIf } from '../requests.ts'
 import { type OperationContext, operationError, refsOf, requireOperation, type Target } from '../targets.ts'
 import { createDrainExecutor } from './execute.ts'
 import { getSkipReason, isNodeBound, nodeOf, type SkipReason } from './filters.ts'
@@ -78,7 +78,7 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
       ...unmanagedPodWarnings(evictable.map(({ pod }) => pod)),
       ...describeDataLoss(evictable),
       ...targets.missing.map(({ ref, error }) =>
-        consequence('warning', `${formatObjectName('Node', ref)} is skipped: ${error.message}`),
+        createConsequence('warning', `${formatObjectName('Node', ref)} is skipped: ${error.message}`),
       ),
     ],
     execute: createDrainExecutor(ctx, {
@@ -154,7 +154,11 @@ function describeEvictions(
       ? ''
       : ` This includes ${pluralize(finished, 'terminated Pod')}. Evicting a terminated Pod also deletes its logs.`
   return [
-    consequence('warning', `${pluralize(pods.length, 'Pod')} will be evicted.${finishedNote}${cordon}`, pods),
+    createConsequence(
+      'warning',
+      `${pluralize(pods.length, 'Pod')} will be evicted.${finishedNote}${cordon}`,
+      pods,
+    ),
   ]
 }
 
@@ -175,7 +179,7 @@ function describeSkipped(evaluated: readonly ClassifiedPod[]): readonly Conseque
   return Object.entries(skipReasons).flatMap(([reason, [severity, explanation]]) => {
     const pods = evaluated.filter(({ skipReason }) => skipReason === reason).map(({ pod }) => pod)
     const text = `${pluralize(pods.length, 'Pod')} will not be evicted. ${explanation}`
-    return pods.length === 0 ? [] : [consequence(severity, text, pods)]
+    return pods.length === 0 ? [] : [createConsequence(severity, text, pods)]
   })
 }
 
@@ -193,7 +197,7 @@ function describePdbBlocks(
       const pods = group.map(({ pod }) => pod)
       const isBlocked = group[0]?.type === 'blocked'
       const head = `${pluralize(pods.length, 'Pod')} ${isBlocked ? 'cannot be evicted' : 'must wait for eviction'}.`
-      return consequence(isBlocked ? 'danger' : 'warning', `${head} ${text}`, pods)
+      return createConsequence(isBlocked ? 'danger' : 'warning', `${head} ${text}`, pods)
     }),
     ...describePdbLimits(candidates),
     ...warningIf(
@@ -212,7 +216,7 @@ function describePdbLimits(candidates: readonly ClassifiedPod[]): readonly Conse
   return [...pods]
     .filter(([pdb, coveredPods]) => coveredPods.length > getDisruptionsAllowed(pdb))
     .map(([pdb, coveredPods]) =>
-      consequence(
+      createConsequence(
         'info',
         `PodDisruptionBudget ${pdb.ref.name} (${formatPdbRule(pdb)}) allows evicting ${getDisruptionsAllowed(pdb)} of ${coveredPods.length} Pods at a time. The rest wait until replacements are ready.`,
         coveredPods,

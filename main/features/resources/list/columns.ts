@@ -16,9 +16,9 @@ const healthColumn = textColumn('Health', 'Health, computed from the status of t
  */
 export class ViewColumns {
   readonly columns: readonly Column[]
-  readonly #showsContext: boolean
-  readonly #showsNamespace: boolean
-  readonly #showsHealth: boolean
+  readonly #showContext: boolean
+  readonly #showNamespace: boolean
+  readonly #showHealth: boolean
   readonly #contextName: (context: string) => string
   /** For each store, the cell index of each column, or -1 if the store does not have it. */
   readonly #cellIndexes = new Map<RowStore, readonly number[]>()
@@ -26,13 +26,13 @@ export class ViewColumns {
   constructor(
     stores: readonly RowStore[],
     options: {
-      readonly showsContext: boolean
-      readonly showsNamespace: boolean
+      readonly showContext: boolean
+      readonly showNamespace: boolean
       readonly contextName: (context: string) => string
     },
   ) {
-    this.#showsContext = options.showsContext
-    this.#showsNamespace = options.showsNamespace
+    this.#showContext = options.showContext
+    this.#showNamespace = options.showNamespace
     this.#contextName = options.contextName
     const byName = new Map<string, Column>()
     for (const store of stores)
@@ -44,12 +44,12 @@ export class ViewColumns {
         storeColumns.map(({ name }) => store.columns.findIndex(column => column.name === name)),
       )
     const hasColumns = storeColumns.length > 0
-    this.#showsHealth = !byName.has(healthColumn.name) && stores.some(store => store.needsHealthColumn)
+    this.#showHealth = !byName.has(healthColumn.name) && stores.some(store => store.needsHealthColumn)
     this.columns = [
-      ...(hasColumns && this.#showsContext ? [contextColumn] : []),
-      ...(hasColumns && this.#showsNamespace ? [namespaceColumn] : []),
+      ...(hasColumns && this.#showContext ? [contextColumn] : []),
+      ...(hasColumns && this.#showNamespace ? [namespaceColumn] : []),
       ...storeColumns,
-      ...(this.#showsHealth ? [healthColumn] : []),
+      ...(this.#showHealth ? [healthColumn] : []),
     ]
   }
 
@@ -57,11 +57,11 @@ export class ViewColumns {
     const { store, namespace, name, uid, created, deleting, changed } = row
     const indexes = this.#cellIndexes.get(store) ?? []
     const cells: Cell[] = []
-    if (this.#showsContext) cells.push(this.#contextName(store.context))
-    if (this.#showsNamespace) cells.push(namespace)
+    if (this.#showContext) cells.push(this.#contextName(store.context))
+    if (this.#showNamespace) cells.push(namespace)
     for (const index of indexes) cells.push(row.cells[index] ?? null)
     const health = store.healthOf(row)
-    if (this.#showsHealth) cells.push(healthText(health))
+    if (this.#showHealth) cells.push(healthText(health))
     return {
       key: rowKey(row),
       context: store.context,

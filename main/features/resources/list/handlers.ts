@@ -6,12 +6,12 @@ import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { copyRows } from './copy.ts'
 import { ViewFrames } from './frames.ts'
 import { fetchLabelTerms } from './labels.ts'
-import { rowStores } from './rowStore.ts'
+import { createRowStoreFactory } from './rowStore.ts'
 import type { WatchMetric } from './viewMetrics.ts'
 import { YamlCopyStream } from './yaml.ts'
 
 /** Handlers for the `tables.*` methods. */
-export function createTables(options: {
+export function createTableHandlers(options: {
   readonly contexts: OpenContexts
   readonly watches: Watches
   readonly clock: Clock
@@ -25,7 +25,7 @@ export function createTables(options: {
   readonly watchMetric?: WatchMetric
 }): HandlersOf<'tables'> {
   const { contexts, watches, clock } = options
-  const environment = { contexts, watches, clock, stores: rowStores(clock) }
+  const environment = { contexts, watches, clock, stores: createRowStoreFactory(clock) }
   const { contextName = (context: ContextId) => context } = options
   const viewOptions = { ...options, environment, contextName, slicer: new Slicer() }
   return {

@@ -5,7 +5,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, TableFrame } from '#shared/ipc/index.ts'
 import { reportBudget } from '#test/support/budget.ts'
 import { pods, ScriptedServer, TestApi, TestSession } from '#test/support/watch/index.ts'
-import { createTables } from './handlers.ts'
+import { createTableHandlers } from './handlers.ts'
 import { RowStore } from './rowStore.ts'
 import { createRowComparator } from './sorting.ts'
 
@@ -18,7 +18,7 @@ beforeEach(async () => {
   apis = new Map()
   for (const [index, context] of ['blue', 'green'].entries())
     apis.set(context, new TestApi(new TestSession(await servers[index]!.start(), context)))
-  tables = createTables({
+  tables = createTableHandlers({
     contexts: {
       get: context => {
         const api = apis.get(context)

@@ -39,7 +39,7 @@ export interface RowListener {
   onColumnsChange(): void
 }
 
-const maxSharedHealths = 1000
+const maxHealthPoolSize = 1000
 
 /** Stores the table rows of one collection, without the full objects. */
 export class RowStore implements WatchStore {
@@ -49,10 +49,10 @@ export class RowStore implements WatchStore {
   isNamespaced: boolean
   readonly #clock: Clock
   readonly #info: KindInfo
-  readonly #healths = new Map<string, Health>()
+  readonly #healthPool = new Map<string, Health>()
   readonly #rows = new Map<string, StoredRow>()
   readonly #listeners = new Set<RowListener>()
-  #cells: CellReader
+  #cellReader: CellReader
   /** Keys seen during a relist, used to delete stale rows. */
   #relistedKeys: Set<string> | null = null
   #isComplete = false
@@ -64,11 +64,11 @@ export class RowStore implements WatchStore {
     this.resource = resource
     this.#clock = clock
     this.#info = infoOf(resource)
-    this.#cells = new CellReader(resource, [])
+    this.#cellReader = new CellReader(resource, [])
   }
 
   get columns(): readonly Column[] {
-    return this.#cells.columns
+    return this.#cellReader.columns
   }
 
   /** Whether views should add a Health column because no server column shows it. */
@@ -87,7 +87,7 @@ export class RowStore implements WatchStore {
 
   /** Derives health from the cells on demand if possible, to save memory in large lists. */
   healthOf(row: StoredRow): Health | undefined {
-    const cell: CellText = column => getCellText(row.cells[this.#cells.names.indexOf(column)] ?? null)
+    const cell: CellText = column => getCellText(row.cells[this.#cellReader.names.indexOf(column)] ?? null)
     return row.health ?? rowHealthOf(this.#info, row, cell)
   }
 
@@ -97,8 +97,8 @@ export class RowStore implements WatchStore {
   }
 
   setColumns(columns: readonly ReceivedColumn[]): void {
-    if (isEqual(columns, this.#cells.columns)) return
-    this.#cells = new CellReader(this.resource, columns)
+    if (hasSameColumns(columns, this.#cellReader.columns)) return
+    this.#cellReader = new CellReader(this.resource, columns)
     for (const listener of this.#listeners) listener.onColumnsChange()
   }
 
@@ -147,14 +147,16 @@ export class RowStore implements WatchStore {
   }
 
   /** Rows share equal values and drop the message, so that health adds almost no memory. */
-  #storedHealth(item: ReceivedItem): Health | undefined {
+  #internHealth(item: ReceivedItem): Health | undefined {
     if (!item.finalPhase && !needsObjectForHealth(this.#info)) return undefined
-    const full = rowHealthOf(this.#info, item, name => String(item.cells[this.#cells.names.indexOf(name)]))
+    const full = rowHealthOf(this.#info, item, name =>
+      String(item.cells[this.#cellReader.names.indexOf(name)]),
+    )
     if (full === undefined) return undefined
     const { state, reason, ready } = full
     const key = `${state} ${ready} ${reason}`
-    const health = this.#healths.get(key) ?? { state, reason, ready }
-    if (this.#healths.size < maxSharedHealths) this.#healths.set(key, health)
+    const health = this.#healthPool.get(key) ?? { state, reason, ready }
+    if (this.#healthPool.size < maxHealthPoolSize) this.#healthPool.set(key, health)
     return health
   }
 
@@ -168,8 +170,8 @@ export class RowStore implements WatchStore {
   #toRow(item: ReceivedItem, previous: StoredRow | undefined): StoredRow {
     const now = this.#clock.now()
     const isSameObject = previous !== undefined && previous.uid === item.uid
-    const cells = this.#cells.read(item, now, isSameObject ? previous.cells : undefined)
-    const health = this.#storedHealth(item)
+    const cells = this.#cellReader.read(item, now, isSameObject ? previous.cells : undefined)
+    const health = this.#internHealth(item)
     if (
       isSameObject &&
       health?.state === previous.health?.state &&
@@ -185,7 +187,7 @@ export class RowStore implements WatchStore {
       this.#relistedKeys !== null && item.version !== '' && item.version === previous?.version
     return {
       store: this,
-      namespace: this.#cells.intern(item.namespace),
+      namespace: this.#cellReader.intern(item.namespace),
       name: item.name,
       uid: item.uid,
       version: item.version,
@@ -199,7 +201,7 @@ export class RowStore implements WatchStore {
 }
 
 /** The row store factory shared by all views. */
-export function rowStores(clock: Clock): StoreFactory<RowStore> {
+export function createRowStoreFactory(clock: Clock): StoreFactory<RowStore> {
   return {
     format: 'table',
     needsRowObjects: resource => needsObjectForHealth(infoOf(resource)),
@@ -224,7 +226,7 @@ function keyOf(namespace: string, name: string): string {
   return `${namespace}/${name}`
 }
 
-function isEqual(received: readonly ReceivedColumn[], stored: readonly Column[]): boolean {
+function hasSameColumns(received: readonly ReceivedColumn[], stored: readonly Column[]): boolean {
   return (
     received.length === stored.length &&
     received.every(

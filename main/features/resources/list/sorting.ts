@@ -22,7 +22,9 @@ export function createRowComparator(
 ): Compare {
   const sign = sort.descending ? -1 : 1
   const primary: Compare =
-    getMetric === null ? primaryOrder(sort) : (a, b) => compareValues(getMetric(a), getMetric(b), sign)
+    getMetric === null
+      ? createPrimaryComparator(sort)
+      : (a, b) => compareValues(getMetric(a), getMetric(b), sign)
   return (a, b) => primary(a, b) || compareKeys(a, b)
 }
 
@@ -36,7 +38,7 @@ function compareKeys(a: StoredRow, b: StoredRow): number {
   )
 }
 
-function primaryOrder({ column, descending }: Sort): Compare {
+function createPrimaryComparator({ column, descending }: Sort): Compare {
   const sign = descending ? -1 : 1
   const key = column.toLowerCase()
   switch (key) {
@@ -49,18 +51,18 @@ function primaryOrder({ column, descending }: Sort): Compare {
     case 'age':
       return (a, b) => compareValues(ageOf(a.created), ageOf(b.created), sign)
     case 'health': {
-      const byCell = columnOrder(key, sign)
+      const byCell = createColumnComparator(key, sign)
       return (a, b) => compareValues(severityOf(a), severityOf(b), sign) || byCell(a, b)
     }
     default:
-      return columnOrder(key, sign)
+      return createColumnComparator(key, sign)
   }
 }
 
 const worstFirst = { degraded: 0, unknown: 1, progressing: 2, suspended: 3, healthy: 4 } as const
 const severityOf = ({ health }: StoredRow): number | null => (health?.state ? worstFirst[health.state] : null)
 
-function columnOrder(key: string, sign: number): Compare {
+function createColumnComparator(key: string, sign: number): Compare {
   // Cache the column index for each store.
   const indexCache = new Map<RowStore, { readonly columns: unknown; readonly index: number }>()
   const indexOf = (store: RowStore): number => {

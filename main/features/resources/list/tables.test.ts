@@ -5,7 +5,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, OpenState, TableFrame } from '#shared/ipc/index.ts'
 import { pods, ScriptedServer, TestApi, TestSession } from '#test/support/watch/index.ts'
 import type { ViewParams, ViewUpdate } from './frames.ts'
-import { createTables } from './handlers.ts'
+import { createTableHandlers } from './handlers.ts'
 
 let server: ScriptedServer
 let base: string
@@ -24,7 +24,7 @@ beforeEach(async () => {
     if (api === undefined) throw new AppError({ kind: 'notOpen', message: `${context} is not open` })
     return api
   }
-  tables = createTables({
+  tables = createTableHandlers({
     contexts: { get },
     watches,
     clock: systemClock,

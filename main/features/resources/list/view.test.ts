@@ -8,7 +8,7 @@ import { pods, TestApi, TestSession } from '#test/support/watch/index.ts'
 import { getCellText } from './cells.ts'
 import { parseFilter } from './filter.ts'
 import { ViewFrames, type ViewParams } from './frames.ts'
-import { RowStore, rowKey, rowStores, type StoredRow } from './rowStore.ts'
+import { createRowStoreFactory, RowStore, rowKey, type StoredRow } from './rowStore.ts'
 import { SortedList } from './sortedList.ts'
 import { createRowComparator } from './sorting.ts'
 
@@ -67,7 +67,7 @@ function setUp(contexts: readonly string[]) {
     contexts: { get: (context: string) => apis.get(context)! },
     watches,
     clock,
-    stores: rowStores(clock),
+    stores: createRowStoreFactory(clock),
   }
   const params = (overrides: Partial<ViewParams> = {}): ViewParams => ({
     sources: contexts.map(context => ({ context, resource: pods, namespaces: [] })),

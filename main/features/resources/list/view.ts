@@ -179,8 +179,8 @@ export class View implements SourceListener {
   get #viewColumns(): ViewColumns {
     const contexts = new Set(this.#spec.sources.map(({ context }) => context))
     this.#columns ??= new ViewColumns([...this.#stores], {
-      showsContext: contexts.size > 1,
-      showsNamespace: this.#isNamespaced(),
+      showContext: contexts.size > 1,
+      showNamespace: this.#isNamespaced(),
       contextName: this.#options.contextName,
     })
     return this.#columns

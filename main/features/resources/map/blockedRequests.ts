@@ -3,14 +3,14 @@ import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace
 import { type KindName, kinds, type LinkedObject, webhookKinds } from '#shared/kinds/index.ts'
 import { listAt, textAt } from '#shared/kube/index.ts'
 import {
+  createExplanation,
   type Explanation,
-  explanation,
   idOfObject,
   type RuleContext,
   toLink,
   toUnlinkedObject,
 } from './causes.ts'
-import { type Fact, kindFor, linkByName, linkedObject } from './facts.ts'
+import { type GraphResource, internKind, linkByName, toLinkedObject } from './facts.ts'
 
 interface FailedRequest {
   /** The object that reports the error. */
@@ -42,15 +42,15 @@ export function explainBlockedRequest(request: FailedRequest, context: RuleConte
   const { code, kind, name, title } = blockers[0]
   const responsible = findObject(kind, object.namespace, name, context)
   if (object.ref !== null && context.reader.isMissing(toLink(context.reader, responsible)))
-    return explanation('retry', object, {
+    return createExplanation('retry', object, {
       title: `${object.kind} ${object.name} is waiting for its controller to retry`,
       detail: `${kind.kind} ${name} rejected the last request, and has since been deleted.`,
       since,
     })
   return {
-    ...explanation(code, responsible, {
+    ...createExplanation(code, responsible, {
       title,
-      detail: withoutPrefix(message),
+      detail: stripErrorPrefix(message),
       since,
       key: `${responsible.namespace}|${title}`,
     }),
@@ -60,7 +60,7 @@ export function explainBlockedRequest(request: FailedRequest, context: RuleConte
 }
 
 /** Removes the part of an error that the title already states. */
-export function withoutPrefix(message: string): string {
+export function stripErrorPrefix(message: string): string {
   return message.replace(
     /^(Error creating: |create Pod \S+ in StatefulSet \S+ failed error: )?(pods "[^"]*" is forbidden: )?(\w*[Pp]olicy '[^']+' with binding '[^']+' denied request: |admission webhook "[^"]+" denied the request: (?=\S))?/i,
     '',
@@ -74,8 +74,8 @@ export function findObject(
   { reader }: RuleContext,
 ): LinkedObject {
   const link = linkByName(reader.api, kind, namespace, name)
-  const [fact] = reader.find(link).facts
-  return fact === undefined ? toUnlinkedObject(link) : linkedObject(fact)
+  const [resource] = reader.find(link).facts
+  return resource === undefined ? toUnlinkedObject(link) : toLinkedObject(resource)
 }
 
 function findBlocker(
@@ -87,8 +87,8 @@ function findBlocker(
   const isFailing = isMalfunction(denial)
   const { namespace } = object
   if (webhook !== undefined) {
-    const configuration = listObjects(webhookKinds, '', context).find(fact =>
-      listAt(fact.object, 'webhooks').some(entry => textAt(entry, 'name') === webhook),
+    const configuration = listObjects(webhookKinds, '', context).find(resource =>
+      listAt(resource.object, 'webhooks').some(entry => textAt(entry, 'name') === webhook),
     )
     return {
       code: 'webhook',
@@ -102,7 +102,7 @@ function findBlocker(
     const info = context.reader.api.findKind(failure.group, failure.kind)
     return (
       info &&
-      backendBlocker(
+      createBackendBlocker(
         'conversion',
         { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' },
         `${info.resource}.${info.group}`,
@@ -116,12 +116,12 @@ function findBlocker(
       '',
       context,
     ).find(
-      fact =>
-        (failure.version === '' ? fact.name.replace(/^\w+/, '') : fact.name) ===
+      resource =>
+        (failure.version === '' ? resource.name.replace(/^\w+/, '') : resource.name) ===
         `${failure.version}.${failure.group}`,
     )
     return apiService
-      ? backendBlocker(
+      ? createBackendBlocker(
           'apiService',
           apiService.kind,
           apiService.name,
@@ -145,19 +145,19 @@ function findBlocker(
       title: `The Pod Security level of namespace ${namespace} denies ${action}`,
     }
   // The message omits the LimitRange's name, so blame one only if the namespace has no other.
-  const [range, other] =
+  const [limitRange, other] =
     kind === 'LimitRanger' ? listObjects([{ group: '', kind: 'LimitRange' }], namespace, context) : []
-  return range && !other
+  return limitRange && !other
     ? {
         code: 'limitRange',
-        kind: range.kind,
-        name: range.name,
-        title: `LimitRange ${range.name} denies ${action}`,
+        kind: limitRange.kind,
+        name: limitRange.name,
+        title: `LimitRange ${limitRange.name} denies ${action}`,
       }
     : null
 }
 
-function backendBlocker(code: string, kind: KindName, name: string, title: string): Blocker {
+function createBackendBlocker(code: string, kind: KindName, name: string, title: string): Blocker {
   return { code, kind, name, title, errorKey: `${kind.kind}|${name}` }
 }
 
@@ -165,9 +165,9 @@ function listObjects(
   kindNames: readonly KindName[],
   namespace: string,
   { reader }: RuleContext,
-): readonly Fact[] {
-  return kindNames.map(kindFor).flatMap(kind => {
+): readonly GraphResource[] {
+  return kindNames.map(internKind).flatMap(kind => {
     reader.loader.require(kind, namespace)
-    return [...reader.graph.ofKind(kind)].filter(fact => fact.namespace === namespace)
+    return [...reader.graph.ofKind(kind)].filter(resource => resource.namespace === namespace)
   })
 }

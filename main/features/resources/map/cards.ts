@@ -32,7 +32,7 @@ export function foldIntoCards(graph: MapGraph, options: FoldOptions): MapGraph {
   for (const [card, members] of parts)
     for (const { id } of members) cardsByPart.set(id, [...(cardsByPart.get(id) ?? []), card])
   const responsible = new Set(graph.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
-  const usedElsewhere = partsUsedElsewhere(graph.edges, cardsByPart, options.workloads)
+  const usedElsewhere = findExternallyUsedParts(graph.edges, cardsByPart, options.workloads)
   const isFolded = (node: MapNode): boolean =>
     (!responsible.has(node.id) || byId.has(blockerId(node.id))) &&
     !usedElsewhere.has(node.id) &&
@@ -83,7 +83,7 @@ function findParts(
 }
 
 /** Finds parts that an object outside the card also uses, such as an Ingress's TLS Secret. */
-function partsUsedElsewhere(
+function findExternallyUsedParts(
   edges: readonly MapEdge[],
   cardsByPart: ReadonlyMap<string, readonly string[]>,
   workloads: ReadonlySet<string>,

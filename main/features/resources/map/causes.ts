@@ -1,7 +1,7 @@
 /** The result of a diagnosis rule: why an object is unhealthy. */
 import type { Cause, Effect, HealthState, LinkedObject } from '#shared/kinds/index.ts'
 import { printLabelSelector } from '#shared/kube/index.ts'
-import { type Fact, type Link, linkByName, linkedObject } from './facts.ts'
+import { type GraphResource, type Link, linkByName, toLinkedObject } from './facts.ts'
 import type { ClusterReader } from './reader.ts'
 
 export interface Explanation {
@@ -19,7 +19,7 @@ export interface Explanation {
 export interface RuleContext {
   readonly reader: ClusterReader
   readonly now: number
-  explain(fact: Fact): Explanation | null
+  explain(resource: GraphResource): Explanation | null
 }
 
 export const minuteMs = 60_000
@@ -49,13 +49,13 @@ interface CauseFields {
   readonly key?: string
 }
 
-export function explanation(
+export function createExplanation(
   code: string,
-  responsible: Fact | LinkedObject,
+  responsible: GraphResource | LinkedObject,
   fields: CauseFields,
 ): Explanation {
   const { title, detail = '', since = 0, state = 'degraded' } = fields
-  const object = 'info' in responsible ? linkedObject(responsible) : responsible
+  const object = 'info' in responsible ? toLinkedObject(responsible) : responsible
   const id = `${code}|${fields.key ?? `${object.kind}|${object.namespace}/${object.name}`}`
   return { cause: { id, code, state, title, detail, responsible: object, since } }
 }
@@ -76,14 +76,14 @@ export function toLink(
   return linkByName(api, { group: ref?.resource.group ?? group, kind }, namespace, name)
 }
 
-export function explainMissing(from: Fact | null, link: Link, since = 0): Explanation {
+export function explainMissing(from: GraphResource | null, link: Link, since = 0): Explanation {
   if (from !== null && link.selector !== null)
-    return explanation('selector', from, {
+    return createExplanation('selector', from, {
       title: `${from.kind.kind} ${from.name} selects no Pods`,
       detail: `No Pod or workload in namespace ${from.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels.`,
     })
   const scope = link.namespace === '' ? '' : ` in namespace ${link.namespace}`
-  return explanation('missing', toUnlinkedObject(link), {
+  return createExplanation('missing', toUnlinkedObject(link), {
     title: `${link.kind.kind} ${link.name} not found`,
     detail: `Create ${link.kind.kind} ${link.name}${scope}, or correct the reference to it.`,
     since,

@@ -3,9 +3,9 @@
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import { type KindName, kinds } from '#shared/kinds/index.ts'
-import { admissionGroup, explainBlockedRequest, findObject, withoutPrefix } from './blockedRequests.ts'
-import { type Explanation, explainMissing, explanation, type RuleContext } from './causes.ts'
-import { type Fact, linkByName, linkedObject, refOf } from './facts.ts'
+import { admissionGroup, explainBlockedRequest, findObject, stripErrorPrefix } from './blockedRequests.ts'
+import { createExplanation, type Explanation, explainMissing, type RuleContext } from './causes.ts'
+import { type GraphResource, linkByName, refOf, toLinkedObject } from './facts.ts'
 import { workloadOf } from './podCauses.ts'
 import type { Symptom } from './symptoms.ts'
 
@@ -16,10 +16,14 @@ const notFoundPatterns: readonly (readonly [RegExp, KindName])[] = [
   [/RuntimeClass "([^"]+)" not found/, { group: 'node.k8s.io', kind: 'RuntimeClass' }],
 ]
 
-export function creationCause(owner: Fact, symptom: Symptom, context: RuleContext): Explanation {
+export function explainCreateFailure(
+  owner: GraphResource,
+  symptom: Symptom,
+  context: RuleContext,
+): Explanation {
   const { message, since } = symptom
   const blocker = explainBlockedRequest(
-    { object: linkedObject(owner), action: 'new Pods', message, since },
+    { object: toLinkedObject(owner), action: 'new Pods', message, since },
     context,
   )
   if (blocker !== null) return blocker
@@ -31,8 +35,8 @@ export function creationCause(owner: Fact, symptom: Symptom, context: RuleContex
   const workload = workloadOf(owner, context)
   const title = `${workload.kind.kind} ${workload.name} cannot create Pods`
   return (
-    tracedCause(owner, symptom, context) ??
-    explanation('create', workload, { title, detail: withoutPrefix(message), since })
+    explainByTrace(owner, symptom, context) ??
+    createExplanation('create', workload, { title, detail: stripErrorPrefix(message), since })
   )
 }
 
@@ -40,7 +44,11 @@ export function creationCause(owner: Fact, symptom: Symptom, context: RuleContex
  * Timeout and validation errors do not name the responsible webhook or policy, so simulate admission to find
  * it.
  */
-function tracedCause(owner: Fact, { message, since }: Symptom, context: RuleContext): Explanation | null {
+function explainByTrace(
+  owner: GraphResource,
+  { message, since }: Symptom,
+  context: RuleContext,
+): Explanation | null {
   const isTimeout = findDenials(message).some(({ attribution }) => attribution.failure?.type === 'timeout')
   if (!isTimeout && !message.includes(' is invalid: ')) return null
   const trace = context.reader.evidence.trace(`${owner.id}|${owner.uid}|${since}`, {
@@ -64,7 +72,7 @@ function tracedCause(owner: Fact, { message, since }: Symptom, context: RuleCont
     ? `New Pods time out in admission by ${names}`
     : `New Pods are invalid after mutation by ${names}`
   return {
-    ...explanation('create', chain[0], { title, detail: withoutPrefix(message), since, key: title }),
+    ...createExplanation('create', chain[0], { title, detail: stripErrorPrefix(message), since, key: title }),
     effect: 'blocked',
     chain,
     blockedId: owner.id,

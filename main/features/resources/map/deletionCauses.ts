@@ -1,45 +1,55 @@
 /** Explains why an object is still terminating. */
 import { explainBlockedRequest } from './blockedRequests.ts'
-import { type Explanation, explanation, minuteMs, type RuleContext } from './causes.ts'
-import { byId, type Fact, kindFor, linkedObject, podKind, refOf } from './facts.ts'
-import { nodeCause } from './podCauses.ts'
+import { createExplanation, type Explanation, minuteMs, type RuleContext } from './causes.ts'
+import { byId, type GraphResource, internKind, podKind, refOf, toLinkedObject } from './facts.ts'
+import { explainNodeFailure } from './podCauses.ts'
 import type { Symptom } from './symptoms.ts'
 
 /** A deletion is reported after `slowDeletionMs`, and counts as stuck after `stuckDeletionMs`. */
 const slowDeletionMs = 15_000
 const stuckDeletionMs = 5 * minuteMs
 
-export function deletionCause(fact: Fact, symptom: Symptom, context: RuleContext): Explanation | null {
+export function explainStuckDeletion(
+  resource: GraphResource,
+  symptom: Symptom,
+  context: RuleContext,
+): Explanation | null {
   const { subject: finalizers, message, since } = symptom
-  const name = `${fact.kind.kind} ${fact.name}`
+  const name = `${resource.kind.kind} ${resource.name}`
   const waitedMs = context.now - since
-  const isNamespace = fact.kind.key === '/Namespace'
-  const request = { object: linkedObject(fact), action: `the deletion of ${name}`, message, since }
+  const isNamespace = resource.kind.key === '/Namespace'
+  const request = { object: toLinkedObject(resource), action: `the deletion of ${name}`, message, since }
   const reported = explainBlockedRequest(request, context)
   if (reported !== null || waitedMs < slowDeletionMs) return reported
   const inherited =
-    fact.kind === podKind
-      ? nodeCause(fact, context)
+    resource.kind === podKind
+      ? explainNodeFailure(resource, context)
       : isNamespace
-        ? contentCause(fact, symptom, context)
+        ? explainRemainingContent(resource, symptom, context)
         : null
   if (inherited !== null) return inherited
   // A namespace always has a finalizer, and deleting its content takes a while.
   if ((isNamespace ? message : finalizers) === '' && waitedMs < stuckDeletionMs) return null
-  const isWaiting = finalizers !== '' && !isNamespace
+  const waitsForFinalizer = finalizers !== '' && !isNamespace
   // Key the cache by owner, so that replicas share one admission trace.
-  const key = JSON.stringify([fact.kind.key, fact.owners[0]?.uid || fact.id, fact.labels, finalizers])
-  const trace = isWaiting
-    ? context.reader.evidence.trace(key, { type: 'finalizer', ref: refOf(fact) })
+  const key = JSON.stringify([
+    resource.kind.key,
+    resource.owners[0]?.uid || resource.id,
+    resource.labels,
+    finalizers,
+  ])
+  const trace = waitsForFinalizer
+    ? context.reader.evidence.trace(key, { type: 'finalizer', ref: refOf(resource) })
     : undefined
   const action = `the removal of finalizer ${finalizers}`
   return (
     explainBlockedRequest({ ...request, action, message: trace?.denial ?? '' }, context) ?? {
-      ...explanation('finalizer', fact, {
-        title: isWaiting
+      ...createExplanation('finalizer', resource, {
+        title: waitsForFinalizer
           ? `Deletion of ${name} waits for finalizer ${finalizers}`
           : `${name} is stuck terminating`,
-        detail: message || (isWaiting ? 'Check the controller that is responsible for the finalizer.' : ''),
+        detail:
+          message || (waitsForFinalizer ? 'Check the controller that is responsible for the finalizer.' : ''),
         state: waitedMs < stuckDeletionMs ? 'progressing' : 'degraded',
         since,
       }),
@@ -50,20 +60,22 @@ export function deletionCause(fact: Fact, symptom: Symptom, context: RuleContext
 }
 
 /** Explains why the first remaining object in the namespace is still terminating. */
-function contentCause(
-  namespace: Fact,
+function explainRemainingContent(
+  namespace: GraphResource,
   { remaining }: Symptom,
   { reader, explain }: RuleContext,
 ): Explanation | null {
   const { resources } = reader.api.discovery.get()
   const kinds = resources
     .filter(({ resource, group }) => remaining?.includes(` ${resource}.${group} has `))
-    .map(kindFor)
+    .map(internKind)
   for (const kind of kinds) reader.loader.require(kind, namespace.name)
   const [first] = [...reader.graph.suspects]
     .filter(
-      fact =>
-        fact.namespace === namespace.name && fact.symptom?.type === 'deleting' && kinds.includes(fact.kind),
+      resource =>
+        resource.namespace === namespace.name &&
+        resource.symptom?.type === 'deleting' &&
+        kinds.includes(resource.kind),
     )
     .sort(byId)
   return first === undefined ? null : explain(first)

@@ -10,7 +10,15 @@ import { Canvas } from './canvas.ts'
 import { blockerId } from './cards.ts'
 import { explainMissing, idOfObject, toUnlinkedObject } from './causes.ts'
 import type { Diagnosis } from './diagnosis.ts'
-import { claimKind, type Fact, isUnhealthy, type Link, linkedObject, podKind, sliceKind } from './facts.ts'
+import {
+  endpointSliceKind,
+  type GraphResource,
+  isUnhealthy,
+  type Link,
+  podKind,
+  pvcKind,
+  toLinkedObject,
+} from './facts.ts'
 import type { Availability } from './loader.ts'
 import { workloadOf } from './podCauses.ts'
 import { getStackFields, groupIntoStacks, shouldUseCards, sortForDisplay } from './stacks.ts'
@@ -22,25 +30,25 @@ export interface DrawingOptions {
   readonly maxNodes: number
   /** Draws every object individually, without stacks. */
   readonly isFlat?: boolean
-  readonly isBrief?: boolean
+  readonly skipKindScan?: boolean
   /** The focused object of a single-object map, or null. Its related objects load on demand. */
-  readonly subject: Fact | null
+  readonly subject: GraphResource | null
   /** Whether to draw an object's descendants. False for objects in other groups. */
-  readonly isInside: (fact: Fact) => boolean
+  readonly isInGroup: (resource: GraphResource) => boolean
   /** Objects with a problem or a search match below them. They are not stacked with healthy ones. */
-  readonly prominent: ReadonlySet<Fact>
+  readonly prominent: ReadonlySet<GraphResource>
 }
 
 interface Visit {
   readonly id: string
-  readonly facts: readonly Fact[]
+  readonly facts: readonly GraphResource[]
   /** IDs of the objects that an ancestor already references. */
   readonly inherited: ReadonlySet<string>
 }
 
 /** Larger stacks of healthy objects are drawn without their descendants. */
-const maxFollowedStack = 50
-const maxExpandedStack = 100
+const maxTraversedStackSize = 50
+const maxExpandedStackSize = 100
 const noIds: ReadonlySet<string> = new Set()
 
 const effectLabels: Readonly<Record<Effect, string>> = {
@@ -56,49 +64,49 @@ function healthOfFailure({ state, effect }: Failure): Health {
 
 export class Drawing {
   readonly canvas: Canvas
-  readonly #setup: DrawingOptions
+  readonly #options: DrawingOptions
   readonly #searchText: string
   readonly #expanded: ReadonlySet<string>
   /** Maps each drawn object to its node ID. */
-  readonly #nodeIds = new Map<Fact, string>()
+  readonly #nodeIds = new Map<GraphResource, string>()
   readonly #queue: Visit[] = []
 
-  constructor(setup: DrawingOptions) {
-    this.#setup = setup
-    this.#searchText = setup.options.find.trim().toLowerCase()
-    this.#expanded = new Set(setup.options.expanded)
-    this.canvas = new Canvas(setup.maxNodes)
+  constructor(options: DrawingOptions) {
+    this.#options = options
+    this.#searchText = options.options.find.trim().toLowerCase()
+    this.#expanded = new Set(options.options.expanded)
+    this.canvas = new Canvas(options.maxNodes)
   }
 
-  nodeOf(fact: Fact): string | undefined {
-    return this.#nodeIds.get(fact)
+  nodeOf(resource: GraphResource): string | undefined {
+    return this.#nodeIds.get(resource)
   }
 
   /** Draws objects without a parent, and everything below them. */
-  addRoots(facts: readonly Fact[]): void {
-    this.#addObjects(undefined, facts, 'owns', noIds)
+  addRoots(resources: readonly GraphResource[]): void {
+    this.#addObjects(undefined, resources, 'owns', noIds)
     for (let visit = this.#queue.shift(); visit !== undefined; visit = this.#queue.shift()) this.#visit(visit)
   }
 
   /** Draws the objects that reference a node, without their other descendants. */
-  addReferrers(facts: readonly Fact[], target: string | undefined, relation: Relation): void {
-    this.#addObjects(target, facts, relation, null, 'to parent')
+  addReferrers(resources: readonly GraphResource[], target: string | undefined, relation: Relation): void {
+    this.#addObjects(target, resources, relation, null, 'to parent')
   }
 
   /** Draws the targets of a drawn object's links. */
-  addLinks(fact: Fact): void {
-    this.#drawLinks({ id: this.#nodeIds.get(fact) ?? '', facts: [fact], inherited: noIds })
+  addLinks(resource: GraphResource): void {
+    this.#drawLinks({ id: this.#nodeIds.get(resource) ?? '', facts: [resource], inherited: noIds })
     this.addRoots([])
   }
 
   /** Draws a failed Helm release, which has no Kubernetes object of its own. */
   addRelease(failure: Failure): void {
-    const cause = this.#setup.diagnosis.roots.causeOf(idOfObject(failure.responsible), null)
+    const cause = this.#options.diagnosis.rootCauses.causeOf(idOfObject(failure.responsible), null)
     this.#addFailing(failure.responsible, healthOfFailure(failure), cause)
   }
 
   /** Draws an object that is referenced but not in the graph. Returns its node ID. */
-  addAbsent(link: Link, availability: Availability, from: Fact | null): string {
+  addPlaceholder(link: Link, availability: Availability, from: GraphResource | null): string {
     const isMissing = availability === 'known'
     const isFailure = isMissing && !link.isOptional
     const reason = {
@@ -126,7 +134,7 @@ export class Drawing {
       },
       cause:
         isFailure && from !== null && link.relation !== 'owns'
-          ? this.#setup.diagnosis.roots.causeOf(link.id, explainMissing(from, link))
+          ? this.#options.diagnosis.rootCauses.causeOf(link.id, explainMissing(from, link))
           : null,
       isSubject: from === null,
       isMatch: this.#isMatch(title),
@@ -137,39 +145,42 @@ export class Drawing {
   /** @param inherited null to skip the objects' descendants */
   #addObjects(
     parent: string | undefined,
-    facts: readonly Fact[],
+    resources: readonly GraphResource[],
     relation: Relation,
     inherited: ReadonlySet<string> | null,
     direction: 'from parent' | 'to parent' = 'from parent',
   ): void {
-    const { subject, prominent, diagnosis, isFlat } = this.#setup
+    const { subject, prominent, diagnosis, isFlat } = this.#options
     const targets = new Set<string | undefined>()
-    const undrawn = facts.filter(fact => {
-      const id = this.#nodeIds.get(fact)
+    const undrawn = resources.filter(resource => {
+      const id = this.#nodeIds.get(resource)
       if (id !== undefined) targets.add(id)
       return id === undefined
     })
     const position = parent === undefined ? 'root' : parent === subject?.id ? 'beside subject' : 'below'
-    const isProminent = (fact: Fact): boolean => prominent.has(fact)
+    const isProminent = (resource: GraphResource): boolean => prominent.has(resource)
     for (const { key, members, isLarge } of groupIntoStacks(
       undrawn,
       position,
       diagnosis.reader.graph,
       isProminent,
     )) {
-      const id = `${parent ?? this.#setup.id}${direction === 'to parent' ? '<' : '>'}${key}`
+      const id = `${parent ?? this.#options.id}${direction === 'to parent' ? '<' : '>'}${key}`
       const isStack = isLarge && (subject !== null || !shouldUseCards(members))
       if (isStack && !isFlat && !this.#expanded.has(id))
         targets.add(this.#addNode(id, members, null, inherited))
       else {
         const visible = sortForDisplay(
           members,
-          Math.max(0, Math.min(this.canvas.remainingCapacity, isFlat ? members.length : maxExpandedStack)),
+          Math.max(
+            0,
+            Math.min(this.canvas.remainingCapacity, isFlat ? members.length : maxExpandedStackSize),
+          ),
         )
-        for (const fact of visible)
-          targets.add(this.#addNode(fact.id, [fact], isStack ? id : null, inherited))
+        for (const resource of visible)
+          targets.add(this.#addNode(resource.id, [resource], isStack ? id : null, inherited))
         this.canvas.omitted += members.length - visible.length
-        for (const fact of members) if (!this.#nodeIds.has(fact)) this.#nodeIds.set(fact, '')
+        for (const resource of members) if (!this.#nodeIds.has(resource)) this.#nodeIds.set(resource, '')
       }
     }
     for (const id of targets)
@@ -179,47 +190,52 @@ export class Drawing {
 
   #addNode(
     id: string,
-    facts: readonly Fact[],
+    resources: readonly GraphResource[],
     stack: string | null,
     inherited: ReadonlySet<string> | null,
   ): string {
-    const { diagnosis, subject, isInside, prominent } = this.#setup
-    const [first] = facts
-    for (const fact of facts) this.#nodeIds.set(fact, id)
+    const { diagnosis, subject, isInGroup, prominent } = this.#options
+    const [first] = resources
+    for (const resource of resources) this.#nodeIds.set(resource, id)
     if (first === undefined) return id
     const isDrawn = this.canvas.add({
       id,
-      ...(id === first.id ? this.#objectFields(first) : getStackFields(facts)),
+      ...(id === first.id ? this.#getNodeFields(first) : getStackFields(resources)),
       cause: diagnosis.causeOf(first),
       stack,
       isSubject: first === subject,
-      isMatch: this.#searchText !== '' && facts.some(({ name }) => this.#isMatch(name)),
+      isMatch: this.#searchText !== '' && resources.some(({ name }) => this.#isMatch(name)),
     })
-    if (isUnhealthy(first) && facts.every(fact => diagnosis.isSuperseded(fact)))
+    if (isUnhealthy(first) && resources.every(resource => diagnosis.isSuperseded(resource)))
       this.canvas.superseded.add(id)
     const isWorkload =
       first.podLabels !== null && first.kind !== podKind && !diagnosis.reader.graph.ownerOf(first)?.podLabels
-    if (isDrawn && subject === null && id === first.id && isWorkload && isInside(first))
+    if (isDrawn && subject === null && id === first.id && isWorkload && isInGroup(first))
       this.canvas.workloads.add(id)
-    const isFollowed =
-      facts.length <= maxFollowedStack || first.kind === podKind || isUnhealthy(first) || prominent.has(first)
-    if (isDrawn && isFollowed && inherited !== null && isInside(first))
-      this.#queue.push({ id, facts, inherited })
+    const shouldTraverse =
+      resources.length <= maxTraversedStackSize ||
+      first.kind === podKind ||
+      isUnhealthy(first) ||
+      prominent.has(first)
+    if (isDrawn && shouldTraverse && inherited !== null && isInGroup(first))
+      this.#queue.push({ id, facts: resources, inherited })
     return id
   }
 
-  #objectFields(fact: Fact): Pick<MapNode, 'type' | 'kind' | 'title' | 'detail' | 'object' | 'health'> {
-    const { kind, name } = fact
-    const failure = this.#setup.diagnosis.roots.failureOf(fact.id)
-    const health = failure === undefined || isUnhealthy(fact) ? fact.health : healthOfFailure(failure)
-    const detail = kind.key === '/Service' ? this.#formatEndpoints(fact) : fact.detail
-    return { type: 'object', kind: kind.kind, title: name, detail, object: linkedObject(fact), health }
+  #getNodeFields(
+    resource: GraphResource,
+  ): Pick<MapNode, 'type' | 'kind' | 'title' | 'detail' | 'object' | 'health'> {
+    const { kind, name } = resource
+    const failure = this.#options.diagnosis.rootCauses.failureOf(resource.id)
+    const health = failure === undefined || isUnhealthy(resource) ? resource.health : healthOfFailure(failure)
+    const detail = kind.key === '/Service' ? this.#formatEndpoints(resource) : resource.detail
+    return { type: 'object', kind: kind.kind, title: name, detail, object: toLinkedObject(resource), health }
   }
 
-  #formatEndpoints(service: Fact): string {
-    const slices = this.#setup.diagnosis.reader.graph
+  #formatEndpoints(service: GraphResource): string {
+    const slices = this.#options.diagnosis.reader.graph
       .childrenOf(service)
-      .filter(({ kind }) => kind === sliceKind)
+      .filter(({ kind }) => kind === endpointSliceKind)
     return slices.length === 0
       ? ''
       : pluralize(new Set(slices.flatMap(slice => slice.endpoints)).size, 'endpoint')
@@ -230,49 +246,52 @@ export class Drawing {
   }
 
   #visit(visit: Visit): void {
-    const { diagnosis, subject } = this.#setup
+    const { diagnosis, subject } = this.#options
     const { reader } = diagnosis
-    const { id, facts } = visit
+    const { id, facts: resources } = visit
     const inherited = this.#drawLinks(visit)
     // Skip the children of Pods. A Pod can own only PVCs, which are already drawn as links.
-    const owners = facts[0]?.kind === podKind && facts[0] !== subject ? [] : facts
+    const owners = resources[0]?.kind === podKind && resources[0] !== subject ? [] : resources
     if (subject !== null)
-      for (const fact of owners)
-        reader.requireChildren(fact, !this.#setup.isBrief && fact.namespace === subject.namespace)
-    const children = owners.flatMap(fact => {
-      const all = reader.graph.childrenOf(fact)
-      return fact === subject
+      for (const resource of owners)
+        reader.requireChildren(
+          resource,
+          !this.#options.skipKindScan && resource.namespace === subject.namespace,
+        )
+    const children = owners.flatMap(resource => {
+      const all = reader.graph.childrenOf(resource)
+      return resource === subject
         ? all
-        : all.filter(({ kind }) => kind !== sliceKind && kind.key !== 'apps/ControllerRevision')
+        : all.filter(({ kind }) => kind !== endpointSliceKind && kind.key !== 'apps/ControllerRevision')
     })
     this.#addObjects(id, children, 'owns', inherited)
-    for (const fact of owners.slice(0, maxFollowedStack)) this.#addBlocker(id, fact)
+    for (const resource of owners.slice(0, maxTraversedStackSize)) this.#addBlocker(id, resource)
   }
 
   /** Returns the IDs that this node and its owners reference. */
-  #drawLinks({ id, facts, inherited }: Visit): ReadonlySet<string> {
-    const { reader } = this.#setup.diagnosis
+  #drawLinks({ id, facts: resources, inherited }: Visit): ReadonlySet<string> {
+    const { reader } = this.#options.diagnosis
     const seen = new Set(inherited)
-    const targetsByRelation = new Map<Relation, Set<Fact>>()
-    for (const fact of facts)
-      for (const link of fact.object === null ? fact.links : reader.linksOf(fact)) {
-        if (!this.#shouldDraw(fact, link) || (link.selector === null && seen.has(link.id))) continue
+    const targetsByRelation = new Map<Relation, Set<GraphResource>>()
+    for (const resource of resources)
+      for (const link of resource.object === null ? resource.links : reader.linksOf(resource)) {
+        if (!this.#shouldDraw(resource, link) || (link.selector === null && seen.has(link.id))) continue
         seen.add(link.id)
         const { facts: targets, availability } = reader.find(link)
         if (targets.length === 0)
-          this.canvas.connect(id, this.addAbsent(link, availability, fact), link.relation)
+          this.canvas.connect(id, this.addPlaceholder(link, availability, resource), link.relation)
         const set = targetsByRelation.get(link.relation) ?? new Set()
         targetsByRelation.set(link.relation, set)
         for (const target of link.relation === 'selects' ? this.#workloadsOf(targets) : targets)
           set.add(target)
       }
     // ConfigMaps, Secrets and ServiceAccounts share one stack, regardless of how they are referenced.
-    const isConfiguration = (relation: Relation, fact: Fact): boolean =>
-      facts[0] !== this.#setup.subject &&
-      fact.kind !== claimKind &&
+    const isConfiguration = (relation: Relation, resource: GraphResource): boolean =>
+      resources[0] !== this.#options.subject &&
+      resource.kind !== pvcKind &&
       /^(mounts|reads|runs as|pulls images with)$/.test(relation)
     const configuration = [...targetsByRelation].flatMap(([relation, set]) =>
-      [...set].filter(fact => isConfiguration(relation, fact)),
+      [...set].filter(resource => isConfiguration(relation, resource)),
     )
     if (configuration.length > 1) this.#addObjects(id, configuration, 'reads', noIds)
     for (const [relation, set] of targetsByRelation)
@@ -280,47 +299,49 @@ export class Drawing {
         id,
         [...set],
         relation,
-        relation === 'runs on' || (relation === 'attached to' && this.#setup.subject !== null) ? null : noIds,
+        relation === 'runs on' || (relation === 'attached to' && this.#options.subject !== null)
+          ? null
+          : noIds,
       )
     return seen
   }
 
-  #shouldDraw(fact: Fact, link: Link): boolean {
-    if (fact === this.#setup.subject) return true
+  #shouldDraw(resource: GraphResource, link: Link): boolean {
+    if (resource === this.#options.subject) return true
     const { relation, name, selector } = link
     if (relation === 'runs on' || relation === 'manages' || selector?.length === 0) return false
     // An old ReplicaSet or a finished Job can reference objects that were deleted on purpose.
     if (
-      fact.health.reason === 'Completed' ||
-      fact.health.reason === 'Complete' ||
-      (fact.kind.kind === 'ReplicaSet' && fact.health.state === null)
+      resource.health.reason === 'Completed' ||
+      resource.health.reason === 'Complete' ||
+      (resource.kind.kind === 'ReplicaSet' && resource.health.state === null)
     )
       return false
     return relation !== 'runs as' || name !== 'default'
   }
 
   /** Replaces each selected Pod with its workload. */
-  #workloadsOf(selected: readonly Fact[]): ReadonlySet<Fact> {
+  #workloadsOf(selected: readonly GraphResource[]): ReadonlySet<GraphResource> {
     const workloads = new Set(selected.filter(({ kind }) => kind !== podKind))
-    const roots = new Map<string, Fact>()
+    const roots = new Map<string, GraphResource>()
     for (const pod of selected) {
       if (pod.kind !== podKind) continue
       const ownerId = pod.owners[0]?.id ?? pod.id
-      if (!roots.has(ownerId)) roots.set(ownerId, workloadOf(pod, this.#setup.diagnosis))
+      if (!roots.has(ownerId)) roots.set(ownerId, workloadOf(pod, this.#options.diagnosis))
     }
     return new Set([...workloads, ...roots.values()])
   }
 
   /** Links an object to the policy, webhook or quota that rejects its controller's request. */
-  #addBlocker(id: string, fact: Fact): void {
-    const { diagnosis } = this.#setup
-    const explanation = diagnosis.explain(fact)
-    if (explanation?.blockedId !== fact.id) return
-    const reason = fact.selector === '' ? effectLabels.blocked : 'Blocks new Pods'
+  #addBlocker(id: string, resource: GraphResource): void {
+    const { diagnosis } = this.#options
+    const explanation = diagnosis.explain(resource)
+    if (explanation?.blockedId !== resource.id) return
+    const reason = resource.selector === '' ? effectLabels.blocked : 'Blocks new Pods'
     const health: Health = { state: 'degraded', reason, ready: '' }
     this.canvas.connect(
       id,
-      this.#addFailing(explanation.cause.responsible, health, diagnosis.causeOf(fact)),
+      this.#addFailing(explanation.cause.responsible, health, diagnosis.causeOf(resource)),
       'blocked by',
     )
   }

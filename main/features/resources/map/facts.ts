@@ -51,7 +51,7 @@ export interface Link extends Reference {
   readonly uid: string
 }
 
-export interface Fact {
+export interface GraphResource {
   /** `group/Kind|namespace/name`. */
   readonly id: string
   readonly kind: Kind
@@ -87,7 +87,7 @@ const emptyList: readonly never[] = []
 const noLabels: Labels = {}
 const fullObjectKinds = /^(admissionregistration\.k8s\.io\/|storage\.k8s\.io\/StorageClass$)/
 
-export function kindFor({ group, kind }: KindName): Kind {
+export function internKind({ group, kind }: KindName): Kind {
   const key = `${group}/${kind}`
   const interned = knownKinds.get(key) ?? { group, kind, key }
   // Owner references can name any kind, so the cache needs a limit.
@@ -95,41 +95,46 @@ export function kindFor({ group, kind }: KindName): Kind {
   return interned
 }
 
-export const podKind = kindFor(kinds.pod)
-export const eventKind = kindFor(kinds.event)
-export const sliceKind = kindFor(kinds.endpointSlice)
-export const secretKind = kindFor(kinds.secret)
-export const claimKind = kindFor(kinds.volumeClaim)
+export const podKind = internKind(kinds.pod)
+export const eventKind = internKind(kinds.event)
+export const endpointSliceKind = internKind(kinds.endpointSlice)
+export const secretKind = internKind(kinds.secret)
+export const pvcKind = internKind(kinds.volumeClaim)
 
 export function idOf(kind: Kind, namespace: string, name: string): string {
   return `${kind.key}|${namespace}/${name}`
 }
 
-export function linkTo(api: ApiClient, reference: Reference, uid = ''): Link {
+export function createLink(api: ApiClient, reference: Reference, uid = ''): Link {
   const { relation, name, selector, isOptional } = reference
-  const kind = kindFor(reference.kind)
+  const kind = internKind(reference.kind)
   const namespace = api.findKind(kind.group, kind.kind)?.namespaced === false ? '' : reference.namespace
   return { id: idOf(kind, namespace, name), relation, kind, namespace, name, selector, isOptional, uid }
 }
 
 /** A link to an object that is known by name only. */
 export function linkByName(api: ApiClient, kind: KindName, namespace: string, name: string, uid = ''): Link {
-  return linkTo(api, { relation: 'owns', kind, namespace, name, selector: null, isOptional: false }, uid)
+  return createLink(api, { relation: 'owns', kind, namespace, name, selector: null, isOptional: false }, uid)
 }
 
-export function refOf({ info: { group, version, resource }, namespace, name }: Fact): ObjectRef {
+export function refOf({ info: { group, version, resource }, namespace, name }: GraphResource): ObjectRef {
   return { resource: { group, version, resource }, namespace, name }
 }
 
-export function linkedObject(fact: Fact): LinkedObject {
-  return { kind: fact.kind.kind, namespace: fact.namespace, name: fact.name, ref: refOf(fact) }
+export function toLinkedObject(resource: GraphResource): LinkedObject {
+  return {
+    kind: resource.kind.kind,
+    namespace: resource.namespace,
+    name: resource.name,
+    ref: refOf(resource),
+  }
 }
 
 export function isProblem(state: HealthState | null): boolean {
   return state === 'degraded' || state === 'progressing' || state === 'unknown'
 }
 
-export function isUnhealthy({ health, symptom }: Fact): boolean {
+export function isUnhealthy({ health, symptom }: GraphResource): boolean {
   return symptom !== null || isProblem(health.state)
 }
 
@@ -138,22 +143,22 @@ export function isUnhealthy({ health, symptom }: Fact): boolean {
  * @param previous the preceding result. Replicas arrive consecutively, so equal fields are shared to save
  * memory.
  */
-export function toFact(
+export function toGraphResource(
   api: ApiClient,
   info: ResourceInfo,
   item: ReceivedItem,
-  previous: Fact | null = null,
-): Fact | null {
+  previous: GraphResource | null = null,
+): GraphResource | null {
   if (item.object === null) return null
   // PartialObjectMetadata and list items lack the real kind.
   const object = { ...item.object, apiVersion: apiVersionOf(info), kind: info.kind }
   const { namespace, name, uid, created } = item
-  const kind = kindFor(info)
+  const kind = internKind(info)
   const health = reuse(healthOf(object), previous?.health)
   const symptom = detectSymptom(kind, object, health)
   if (kind === eventKind && symptom === null) return null
   const labels = reuse(textsAt(object, 'metadata', 'labels') ?? noLabels, previous?.labels)
-  const podLabels = kind === podKind ? labels : templateLabels(kind, object)
+  const podLabels = kind === podKind ? labels : getTemplateLabels(kind, object)
   return {
     id: idOf(kind, namespace, name),
     kind,
@@ -168,8 +173,8 @@ export function toFact(
       podLabels === null || kind === podKind || !isBuiltInGroup(kind.group)
         ? ''
         : printLabelSelector(selectorAt(object, 'spec', 'selector') ?? []),
-    owners: reuse(ownerLinks(api, kind, object), previous?.owners),
-    links: referenceLinks(api, object, previous?.links ?? emptyList),
+    owners: reuse(getOwnerLinks(api, kind, object), previous?.owners),
+    links: getReferenceLinks(api, object, previous?.links ?? emptyList),
     application: reuse(
       detectApplication(object) ??
         (podLabels && detectApplication({ ...object, metadata: { name, namespace, labels: podLabels } })),
@@ -182,7 +187,7 @@ export function toFact(
       (kind.key === 'batch/Job' && /^(healthy|degraded)$/.test(health.state ?? '')),
     detail: truncate(detailOf(kind, object), 100),
     endpoints:
-      kind === sliceKind
+      kind === endpointSliceKind
         ? getSliceEndpoints(object)
             .filter(({ isReady }) => isReady)
             .map(({ pod, addresses }) => pod?.name ?? addresses.join())
@@ -192,12 +197,12 @@ export function toFact(
   }
 }
 
-function templateLabels(kind: Kind, object: KubeObject): Labels | null {
+function getTemplateLabels(kind: Kind, object: KubeObject): Labels | null {
   if (at(podSpecOf(object), 'containers') === undefined) return null
   return textsAt(object, ...podTemplatePath(kind), 'metadata', 'labels')
 }
 
-function ownerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Link[] {
+function getOwnerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Link[] {
   const namespace = object.metadata.namespace ?? ''
   if (kind === eventKind) {
     const involved = at(object, 'involvedObject')
@@ -207,7 +212,8 @@ function ownerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Li
     }
     return [linkByName(api, target, namespace, textAt(involved, 'name'), textAt(involved, 'uid'))]
   }
-  const service = kind === sliceKind ? textAt(object.metadata.labels, 'kubernetes.io/service-name') : ''
+  const service =
+    kind === endpointSliceKind ? textAt(object.metadata.labels, 'kubernetes.io/service-name') : ''
   if (service !== '') return [linkByName(api, kinds.service, namespace, service)]
   // Ignore the Node owner of static Pods, so that they are not grouped under the Node.
   const owners = ownersOf(object).filter(owner => kind !== podKind || owner.kind.kind !== 'Node')
@@ -217,10 +223,10 @@ function ownerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Li
     .map(owner => linkByName(api, owner.kind, namespace, owner.name, owner.uid))
 }
 
-function referenceLinks(api: ApiClient, object: KubeObject, reusable: readonly Link[]): readonly Link[] {
+function getReferenceLinks(api: ApiClient, object: KubeObject, reusable: readonly Link[]): readonly Link[] {
   const links = new Map<string, Link>()
   for (const reference of referencesOf(object)) {
-    const link = reuse(linkTo(api, reference), reusable[links.size])
+    const link = reuse(createLink(api, reference), reusable[links.size])
     if (links.get(link.id)?.isOptional !== false) links.set(link.id, link)
   }
   return links.size === 0 ? emptyList : [...links.values()]
@@ -233,37 +239,37 @@ function reuse<Value>(value: Value, existing: Value | undefined): Value {
 function detailOf(kind: Kind, object: KubeObject): string {
   const revision = textAt(object, 'metadata', 'annotations', 'deployment.kubernetes.io/revision')
   if (kind.kind === 'ReplicaSet' && revision !== '') return `revision ${revision}`
-  if (kind === claimKind) return textAt(object, 'spec', 'resources', 'requests', 'storage')
+  if (kind === pvcKind) return textAt(object, 'spec', 'resources', 'requests', 'storage')
   if (kind.kind === 'CronJob') return textAt(object, 'spec', 'schedule')
   if (kind.kind === 'Ingress') return textAt(listAt(object, 'spec', 'rules')[0], 'host')
   return kind.kind.endsWith('Route') ? textAt({ host: listAt(object, 'spec', 'hostnames')[0] }, 'host') : ''
 }
 
-function createStoreFactory(format: 'objects' | 'metadata'): StoreFactory<FactStore<Fact>> {
+function createStoreFactory(format: 'objects' | 'metadata'): StoreFactory<FactStore<GraphResource>> {
   return {
     format,
     create: (api, { resource }) => {
       const info = api.find(resource)
-      let previous: Fact | null = null
+      let previous: GraphResource | null = null
       return new FactStore(item => {
-        previous = info && toFact(api, info, item, previous)
+        previous = info && toGraphResource(api, info, item, previous)
         return previous
       })
     },
   }
 }
 
-const objectStores = createStoreFactory('objects')
-const metadataStores = createStoreFactory('metadata')
+const objectStoreFactory = createStoreFactory('objects')
+const metadataStoreFactory = createStoreFactory('metadata')
 
 /** Kinds watched as metadata only, because their content is large or sensitive and not needed. */
 const metadataOnly =
   /^(\/(ConfigMap|Secret|ServiceAccount)|apps\/ControllerRevision|rbac\.[^/]+\/(Cluster)?Role|coordination\.k8s\.io\/Lease)$/
 
-export function storesFor(kind: Kind): StoreFactory<FactStore<Fact>> {
-  return metadataOnly.test(kind.key) ? metadataStores : objectStores
+export function getStoreFactory(kind: Kind): StoreFactory<FactStore<GraphResource>> {
+  return metadataOnly.test(kind.key) ? metadataStoreFactory : objectStoreFactory
 }
 
-export function byId(a: Fact, b: Fact): number {
+export function byId(a: GraphResource, b: GraphResource): number {
   return a.id < b.id ? -1 : 1
 }

@@ -1,5 +1,5 @@
 import { type Application, applicationGroupId } from '#shared/kinds/index.ts'
-import type { Fact } from './facts.ts'
+import type { GraphResource } from './facts.ts'
 
 export interface GroupName {
   readonly id: string
@@ -9,11 +9,11 @@ export interface GroupName {
 }
 
 export interface Group extends GroupName {
-  readonly members: Map<string, Fact>
+  readonly members: Map<string, GraphResource>
 }
 
 /** The group of an application, or of the objects in a namespace that have none. */
-export function nameOfGroup(application: Application | null, namespace: string): GroupName {
+export function createGroupName(application: Application | null, namespace: string): GroupName {
   return application === null
     ? { id: `ungrouped|${namespace}`, title: namespace || 'Cluster resources', application, namespace }
     : {

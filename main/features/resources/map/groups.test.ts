@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { toFact } from './facts.ts'
+import { toGraphResource } from './facts.ts'
 import { ResourceGraph } from './graph.ts'
-import { byApplication, Grouping } from './groups.ts'
+import { Grouping, getApplicationGroup } from './groups.ts'
 
 const groups: Record<string, string> = {
   Deployment: 'apps',
@@ -17,7 +17,7 @@ function createFact(id: string, owner: string | null, metadata: object, spec: ob
     : []
   const object = { metadata: { name, namespace: 'a', ownerReferences, ...metadata }, spec }
   const info = { group: groups[kind] ?? '', version: 'v1', kind }
-  return toFact(
+  return toGraphResource(
     { findKind: () => null } as never,
     info as never,
     { namespace: 'a', name, uid: id, object } as never,
@@ -45,7 +45,7 @@ const facts = ['web', 'db'].flatMap(name => {
 
 it('keeps the groups correct through any order of additions and deletions', () => {
   const graph = new ResourceGraph()
-  const grouping = new Grouping(graph, byApplication, () => true)
+  const grouping = new Grouping(graph, getApplicationGroup, () => true)
   graph.onChange = id => grouping.update(id)
   let seed = 7
   for (let step = 0; step < 2000; step++) {
@@ -54,7 +54,7 @@ it('keeps the groups correct through any order of additions and deletions', () =
     graph.set(changed.id, graph.get(changed.id) ? undefined : changed)
     const present = facts.filter(({ id }) => graph.get(id))
     expect(present.map(item => grouping.groupOf(item)?.id)).toEqual(
-      present.map(item => byApplication(item, graph).id),
+      present.map(item => getApplicationGroup(item, graph).id),
     )
     expect([...grouping.sorted.keys()].reduce((sum, { members }) => sum + members.size, 0)).toBe(
       present.length,

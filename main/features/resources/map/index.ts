@@ -4,14 +4,14 @@
  * edges to display.
  */
 
-import { sharedState, type ViewDependencies } from '#main/cluster/live/index.ts'
+import { shareStream, type ViewDependencies } from '#main/cluster/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { HandlersOf, ResourceMap } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { EvidenceSources } from './evidence.ts'
-import { type Compute, LiveGraph, type LiveGraphSetup } from './liveGraph.ts'
-import { objectMap } from './objectMap.ts'
-import { findProblems } from './problems.ts'
+import { type GraphQuery, LiveGraph, type LiveGraphOptions } from './liveGraph.ts'
+import { createObjectMapQuery } from './objectMap.ts'
+import { createProblemsQuery } from './problems.ts'
 import { type MapContent, ScopeMap } from './scopeMap.ts'
 
 interface GraphDependencies extends ViewDependencies {
@@ -23,40 +23,44 @@ interface GraphDependencies extends ViewDependencies {
 const mapIntervalMs = 100
 const problemsIntervalMs = 500
 
-export function createGraph(deps: GraphDependencies): HandlersOf<'graph'> {
+export function createGraphHandlers(deps: GraphDependencies): HandlersOf<'graph'> {
   const { contexts, clock, takenAt } = deps
-  const createSetup = (context: ContextId, notify: () => void): LiveGraphSetup => ({
+  const createOptions = (context: ContextId, notify: () => void): LiveGraphOptions => ({
     ...deps,
     api: contexts.get(context),
     notify,
     now: () => takenAt(context) ?? clock.now(),
   })
-  const background = sharedState(
+  const watchBackgroundProblems = shareStream(
     ({ context }, notify) =>
-      new LiveGraph(createSetup(context, notify), problemsIntervalMs, findProblems({ isBackground: true })),
+      new LiveGraph(
+        createOptions(context, notify),
+        problemsIntervalMs,
+        createProblemsQuery({ isBackground: true }),
+      ),
   )
   return {
-    'graph.map': ({ context, scope, options: initial }, notify) => {
-      let options = initial
-      const groups = new ScopeMap(scope.type === 'namespace' ? scope.namespace : '')
-      const compute: Compute<MapContent> =
+    'graph.map': ({ context, scope, options: initialOptions }, notify) => {
+      let options = initialOptions
+      const scopeMap = new ScopeMap(scope.type === 'namespace' ? scope.namespace : '')
+      const compute: GraphQuery<MapContent> =
         scope.type === 'object'
-          ? objectMap(scope, () => options)
-          : (...args) => groups.compute(...args, options)
-      const live = new LiveGraph(createSetup(context, notify), mapIntervalMs, compute)
+          ? createObjectMapQuery(scope, () => options)
+          : (...args) => scopeMap.compute(...args, options)
+      const liveGraph = new LiveGraph(createOptions(context, notify), mapIntervalMs, compute)
       return {
-        take: () => withoutAbsentKinds(live.take()),
+        take: () => withoutAbsentKinds(liveGraph.take()),
         update: next => {
           options = next
-          live.update()
+          liveGraph.update()
         },
-        close: () => live.close(),
+        close: () => liveGraph.close(),
       }
     },
     'graph.problems': ({ context, ...options }, notify) =>
       options.isBackground
-        ? background(contexts.get(context), notify)
-        : new LiveGraph(createSetup(context, notify), problemsIntervalMs, findProblems(options)),
+        ? watchBackgroundProblems(contexts.get(context), notify)
+        : new LiveGraph(createOptions(context, notify), problemsIntervalMs, createProblemsQuery(options)),
   }
 }
 

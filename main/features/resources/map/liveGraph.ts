@@ -5,14 +5,14 @@ import type { Coverage } from '#shared/ipc/index.ts'
 import type { EvidenceSources } from './evidence.ts'
 import { ClusterReader } from './reader.ts'
 
-export interface LiveGraphSetup extends LiveViewOptions {
+export interface LiveGraphOptions extends LiveViewOptions {
   readonly evidence: EvidenceSources
   /** The current time, or the time of a snapshot. */
   readonly now: () => number
 }
 
 /** Computes a value from the graph. Must yield whenever the slicer's time slice runs out. */
-export type Compute<Value> = (reader: ClusterReader, now: number, slicer: Slicer) => Promise<Value>
+export type GraphQuery<Value> = (reader: ClusterReader, now: number, slicer: Slicer) => Promise<Value>
 
 const loadingIntervalMs = 20
 /** Recompute periodically, because a grace period can expire without a watch event. */
@@ -20,9 +20,9 @@ const refreshMs = 10_000
 
 /** A stream that recomputes its value after changes, at most once per interval, and sends it if it differs. */
 export class LiveGraph<Value extends Partial<Coverage>> {
-  readonly #setup: LiveGraphSetup
+  readonly #options: LiveGraphOptions
   readonly #intervalMs: number
-  readonly #compute: Compute<Value>
+  readonly #compute: GraphQuery<Value>
   readonly #reader: ClusterReader
   readonly #unsubscribe: Unsubscribe
   #timer: Timer | null = null
@@ -34,15 +34,15 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   #next: (Value & Coverage) | undefined
   #failure: unknown
 
-  constructor(setup: LiveGraphSetup, intervalMs: number, compute: Compute<Value>) {
-    const { api, watches, clock } = setup
-    this.#setup = setup
+  constructor(options: LiveGraphOptions, intervalMs: number, compute: GraphQuery<Value>) {
+    const { api, watches, clock } = options
+    this.#options = options
     this.#intervalMs = intervalMs
     this.#compute = compute
     this.#reader = new ClusterReader(
       { api, watches, onChange: () => this.invalidate() },
       clock,
-      setup.evidence,
+      options.evidence,
     )
     this.#unsubscribe = api.discovery.subscribe(() => this.invalidate())
     this.invalidate()
@@ -79,7 +79,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   }
 
   async #run(): Promise<void> {
-    const { clock, notify } = this.#setup
+    const { clock, notify } = this.#options
     try {
       const pauseMs = this.#isClosed ? 0 : await this.#recompute()
       // A running computation may have started watches after `close`.
@@ -100,7 +100,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
 
   /** Returns how long to wait before the next computation. Slow computations run less often. */
   async #recompute(): Promise<number> {
-    const { clock, now } = this.#setup
+    const { clock, now } = this.#options
     while (this.#reader.evidence.openNext()) await slicer.pause()
     await this.#reader.loader.update(slicer)
     this.#isChanged = false

@@ -3,7 +3,7 @@ import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Coverage, OverviewSource } from '#shared/ipc/index.ts'
-import { eventKind, type Fact, type Kind, storesFor } from './facts.ts'
+import { eventKind, type GraphResource, getStoreFactory, type Kind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
 
 /** Only `known` proves that an object which is not in the graph does not exist. */
@@ -17,7 +17,7 @@ export interface Filter {
 
 interface Watch {
   readonly kind: Kind
-  readonly watcher: KindWatch<Fact>
+  readonly watcher: KindWatch<GraphResource>
   /** The state when the graph was last brought up to date. Null before that. */
   source: OverviewSource | null
   isUsed: boolean
@@ -41,17 +41,17 @@ const tooManyWatches: AppErrorBody = {
 
 /** Fills a graph from watches. Call `require` during a computation and `releaseUnused` after it. */
 export class GraphLoader {
-  readonly #setup: KindWatchOptions
+  readonly #options: KindWatchOptions
   readonly #graph: ResourceGraph
   /** By kind, namespace and filter. */
   readonly #scopes = new Map<string, Map<string, Map<string, Watch>>>()
   readonly #watches = new Map<Watch, () => void>()
-  readonly #attached = new Map<FactStore<Fact>, Attachment>()
-  readonly #pending = new Map<FactStore<Fact>, { readonly kind: Kind; readonly keys: Set<string> }>()
+  readonly #attached = new Map<FactStore<GraphResource>, Attachment>()
+  readonly #pending = new Map<FactStore<GraphResource>, { readonly kind: Kind; readonly keys: Set<string> }>()
   readonly #kindsOverLimit = new Set<string>()
 
-  constructor(setup: KindWatchOptions, graph: ResourceGraph) {
-    this.#setup = setup
+  constructor(options: KindWatchOptions, graph: ResourceGraph) {
+    this.#options = options
     this.#graph = graph
   }
 
@@ -86,7 +86,7 @@ export class GraphLoader {
       for (const [store, { kind, keys }] of this.#pending) {
         for (const key of keys) {
           keys.delete(key)
-          this.#graph.set(`${kind.key}|${key}`, this.#findFact(store, kind, key))
+          this.#graph.set(`${kind.key}|${key}`, this.#findResource(store, kind, key))
           if (slicer.shouldYield()) await slicer.pause()
         }
         this.#pending.delete(store)
@@ -138,11 +138,11 @@ export class GraphLoader {
       this.#kindsOverLimit.add(kind.kind)
       return null
     }
-    const watcher = new KindWatch(this.#setup, {
+    const watcher = new KindWatch(this.#options, {
       ...kind,
       ...(kind === eventKind ? { fieldSelector: 'type=Warning' } : filter),
       ...(namespace === '' ? {} : { namespace }),
-      stores: storesFor(kind),
+      stores: getStoreFactory(kind),
     })
     const watch: Watch = { kind, watcher, source: null, isUsed: true }
     this.#scopes.set(kind.key, namespaces.set(namespace, filters.set(key, watch)))
@@ -151,7 +151,7 @@ export class GraphLoader {
       this.#watches.delete(watch)
       if (filters.delete(key) && filters.size === 0) namespaces.delete(namespace)
     })
-    this.#setup.onChange()
+    this.#options.onChange()
     return watch
   }
 
@@ -175,7 +175,7 @@ export class GraphLoader {
     }
   }
 
-  #queue(store: FactStore<Fact>, kind: Kind, key: string | undefined): void {
+  #queue(store: FactStore<GraphResource>, kind: Kind, key: string | undefined): void {
     if (key === undefined) return
     const pending = this.#pending.get(store)
     if (pending === undefined) this.#pending.set(store, { kind, keys: new Set([key]) })
@@ -183,12 +183,12 @@ export class GraphLoader {
   }
 
   /** Watches can overlap, so an object is gone only when no store has it. */
-  #findFact(changedStore: FactStore<Fact>, kind: Kind, key: string): Fact | undefined {
-    let fact = this.#attached.has(changedStore) ? changedStore.facts.get(key) : undefined
-    if (fact === undefined)
+  #findResource(changedStore: FactStore<GraphResource>, kind: Kind, key: string): GraphResource | undefined {
+    let resource = this.#attached.has(changedStore) ? changedStore.facts.get(key) : undefined
+    if (resource === undefined)
       for (const [store, other] of this.#attached)
-        if (other.kind.key === kind.key) fact ??= store.facts.get(key)
-    return fact
+        if (other.kind.key === kind.key) resource ??= store.facts.get(key)
+    return resource
   }
 }
 

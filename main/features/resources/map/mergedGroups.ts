@@ -1,6 +1,6 @@
 /** Combines groups that are one application, and gives each result a unique title. */
 import { applicationGroupId } from '#shared/kinds/index.ts'
-import { type Group, nameOfGroup } from './groupNames.ts'
+import { createGroupName, type Group } from './groupNames.ts'
 
 /** If more groups than this would merge into a namespace's default group, they stay separate. */
 const maxComponents = 60
@@ -56,9 +56,9 @@ function findParent(group: Group): Group | undefined {
     new Set(roots.flatMap(({ labels, podLabels }) => labels[key] || podLabels?.[key] || []))
   const [name, other] = valuesOf('app.kubernetes.io/part-of')
   if (name !== undefined && other === undefined)
-    return { ...group, ...nameOfGroup({ ...application, name }, namespace) }
+    return { ...group, ...createGroupName({ ...application, name }, namespace) }
   const isComponent = name === undefined && valuesOf('app.kubernetes.io/instance').size === 0
-  return isComponent ? { ...group, ...nameOfGroup(null, namespace) } : undefined
+  return isComponent ? { ...group, ...createGroupName(null, namespace) } : undefined
 }
 
 function withUniqueTitles(groups: readonly Group[]): readonly Group[] {

@@ -1,4 +1,4 @@
-import { type KindName, routeBackends, routeKinds } from '#shared/kinds/index.ts'
+import { getRouteBackends, type KindName, routeKinds } from '#shared/kinds/index.ts'
 import { at, fieldsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { parseBlock, privateAddresses } from '#shared/network/addresses.ts'
 import { isNetworkPolicy } from '#shared/network/model.ts'
@@ -24,5 +24,5 @@ export function extractNetworkSpec(kind: KindName, object: KubeObject): unknown 
   if (kind.kind === 'Service') return { type, selector, ports }
   if (!isRoute(kind)) return kind.kind === 'IngressClass' || isNetworkPolicy(object) ? object.spec : null
   const className = ingressClassName ?? textAt(object.metadata.annotations, 'kubernetes.io/ingress.class')
-  return { className, backends: routeBackends(object).filter(item => at(item, 'weight') !== 0) }
+  return { className, backends: getRouteBackends(object).filter(item => at(item, 'weight') !== 0) }
 }

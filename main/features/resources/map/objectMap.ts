@@ -5,19 +5,19 @@ import { matchesLabels } from '#shared/kube/index.ts'
 import { worse } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { Drawing } from './drawing.ts'
-import { type Fact, kindFor, linkByName } from './facts.ts'
-import { apiExtensions } from './graph.ts'
-import { type Compute, combineCoverage } from './liveGraph.ts'
+import { type GraphResource, internKind, linkByName } from './facts.ts'
+import { extensionGroupPattern } from './graph.ts'
+import { combineCoverage, type GraphQuery } from './liveGraph.ts'
 import type { ClusterReader } from './reader.ts'
 import { formatCycleNotice, type MapContent, maxNodes } from './scopeMap.ts'
 
 const groupId = 'object'
 const maxFlatNodes = 20_000
 
-export function objectMap(
-  { ref, isFlat = false, isBrief = false }: Extract<MapScope, { type: 'object' }>,
-  currentOptions: () => MapOptions,
-): Compute<MapContent> {
+export function createObjectMapQuery(
+  { ref, isFlat = false, commonKindsOnly = false }: Extract<MapScope, { type: 'object' }>,
+  getOptions: () => MapOptions,
+): GraphQuery<MapContent> {
   return async (reader, now) => {
     const { api } = reader
     const info = api.find(ref.resource)
@@ -28,7 +28,7 @@ export function objectMap(
         'gone',
         `The API server does not serve ${ref.resource.resource} in version ${ref.resource.version}.`,
       )
-    const options = currentOptions()
+    const options = getOptions()
     const link = linkByName(api, info, ref.namespace, ref.name)
     const {
       facts: [subject = null],
@@ -41,16 +41,16 @@ export function objectMap(
       options,
       maxNodes: isFlat ? maxFlatNodes : maxNodes,
       isFlat,
-      isBrief,
+      skipKindScan: commonKindsOnly,
       subject,
-      isInside: () => true,
+      isInGroup: () => true,
       prominent: new Set(),
     })
-    if (subject === null) drawing.addAbsent(link, availability, null)
+    if (subject === null) drawing.addPlaceholder(link, availability, null)
     else {
       drawing.addRoots([subject])
       addOwners(drawing, reader, subject)
-      addUsers(drawing, reader, subject)
+      addConsumers(drawing, reader, subject)
     }
     const { nodes, edges } = drawing.canvas.finish(options)
     const { omitted } = drawing.canvas
@@ -61,7 +61,7 @@ export function objectMap(
     const subjectNode = nodes.find(node => node.isSubject)
     const state = worse(subjectNode?.health.state ?? null, subjectNode?.descendantHealth ?? null)
     // The health of webhooks, CRDs and APIServices comes from the admission reports.
-    const coverage = combineCoverage(apiExtensions.test(info.group) ? reader.evidence.reports : [])
+    const coverage = combineCoverage(extensionGroupPattern.test(info.group) ? reader.evidence.reports : [])
     return {
       ...coverage,
       unreadable: coverage.unreadable.filter(({ object = ref.name }) => object === ref.name),
@@ -86,20 +86,24 @@ export function objectMap(
   }
 }
 
-function addOwners(drawing: Drawing, reader: ClusterReader, subject: Fact): void {
+function addOwners(drawing: Drawing, reader: ClusterReader, subject: GraphResource): void {
   const visited = new Set([subject])
-  for (const fact of visited)
-    for (const link of fact.owners) {
-      const { facts, availability } = reader.find(link)
-      if (facts.length === 0)
-        drawing.canvas.connect(drawing.addAbsent(link, availability, fact), drawing.nodeOf(fact), 'owns')
-      drawing.addReferrers(facts, drawing.nodeOf(fact), 'owns')
-      if (facts[0] !== undefined && visited.size < maxNodes) visited.add(facts[0])
+  for (const resource of visited)
+    for (const link of resource.owners) {
+      const { facts: resources, availability } = reader.find(link)
+      if (resources.length === 0)
+        drawing.canvas.connect(
+          drawing.addPlaceholder(link, availability, resource),
+          drawing.nodeOf(resource),
+          'owns',
+        )
+      drawing.addReferrers(resources, drawing.nodeOf(resource), 'owns')
+      if (resources[0] !== undefined && visited.size < maxNodes) visited.add(resources[0])
     }
 }
 
 /** The constraint kind that a Gatekeeper template defines. */
-function constraintKinds({ api }: ClusterReader, { kind, name }: Fact): readonly KindName[] {
+function getConstraintKinds({ api }: ClusterReader, { kind, name }: GraphResource): readonly KindName[] {
   if (kind.key !== 'templates.gatekeeper.sh/ConstraintTemplate') return []
   const { resources } = api.discovery.get()
   return resources.filter(
@@ -107,11 +111,11 @@ function constraintKinds({ api }: ClusterReader, { kind, name }: Fact): readonly
   )
 }
 
-function addUsers(drawing: Drawing, reader: ClusterReader, subject: Fact): void {
+function addConsumers(drawing: Drawing, reader: ClusterReader, subject: GraphResource): void {
   const { api, graph, loader } = reader
-  const selectors = subject.podLabels === null ? [] : podSelectorKinds.map(kindFor)
-  const users = [...(kindInfo(subject.kind).usedBy ?? []), ...constraintKinds(reader, subject)]
-  for (const kind of new Set([...users.map(kindFor), ...selectors])) {
+  const selectorKinds = subject.podLabels === null ? [] : podSelectorKinds.map(internKind)
+  const consumerKinds = [...(kindInfo(subject.kind).usedBy ?? []), ...getConstraintKinds(reader, subject)]
+  for (const kind of new Set([...consumerKinds.map(internKind), ...selectorKinds])) {
     // Any namespace can grant a role to a ServiceAccount or attach a route to a Gateway.
     const isAnywhere =
       subject.kind.kind === 'Gateway' ||
@@ -122,7 +126,7 @@ function addUsers(drawing: Drawing, reader: ClusterReader, subject: Fact): void 
     )
   }
   addReferrers(drawing, reader, subject)
-  const selecting = selectors
+  const selecting = selectorKinds
     .flatMap(kind => [...graph.ofKind(kind)])
     .filter(
       ({ namespace, links }) =>
@@ -131,26 +135,27 @@ function addUsers(drawing: Drawing, reader: ClusterReader, subject: Fact): void 
     )
   drawing.addReferrers(selecting, subject.id, 'selects')
   for (const service of selecting.filter(({ kind }) => kind.key === '/Service')) {
-    for (const kind of routeKinds) loader.require(kindFor(kind), service.namespace)
+    for (const kind of routeKinds) loader.require(internKind(kind), service.namespace)
     addReferrers(drawing, reader, service)
   }
 }
 
-function addReferrers(drawing: Drawing, { graph }: ClusterReader, target: Fact): void {
+function addReferrers(drawing: Drawing, { graph }: ClusterReader, target: GraphResource): void {
   const referrers = graph.referrersOf(target)
   // Replicas are represented by their workload, and old ReplicaSets are omitted.
-  const isReplica = (fact: Fact): boolean => {
-    const owner = graph.ownerOf(fact)
+  const isReplica = (resource: GraphResource): boolean => {
+    const owner = graph.ownerOf(resource)
     return (
       (owner !== undefined && referrers.has(owner)) ||
-      (fact.kind.kind === 'ReplicaSet' && fact.health.state === null)
+      (resource.kind.kind === 'ReplicaSet' && resource.health.state === null)
     )
   }
-  const relationOf = ({ links }: Fact): Relation =>
+  const relationOf = ({ links }: GraphResource): Relation =>
     links.find(({ id }) => id === target.id)?.relation ?? 'reads'
-  const users = [...referrers].filter(fact => !isReplica(fact))
-  for (const [relation, facts] of Map.groupBy(users, relationOf))
-    drawing.addReferrers(facts, drawing.nodeOf(target), relation)
+  const consumers = [...referrers].filter(resource => !isReplica(resource))
+  for (const [relation, resources] of Map.groupBy(consumers, relationOf))
+    drawing.addReferrers(resources, drawing.nodeOf(target), relation)
   // Also draw each binding's role, subjects or parameters.
-  for (const user of users.slice(0, maxNodes)) if (user.kind.kind.endsWith('Binding')) drawing.addLinks(user)
+  for (const consumer of consumers.slice(0, maxNodes))
+    if (consumer.kind.kind.endsWith('Binding')) drawing.addLinks(consumer)
 }

@@ -1,86 +1,90 @@
 /** Explains why a Pod is not running or not ready. */
 import { kinds } from '#shared/kinds/index.ts'
-import { type Explanation, explainMissing, explanation, minuteMs, type RuleContext } from './causes.ts'
-import { claimKind, type Fact, linkByName } from './facts.ts'
+import { createExplanation, type Explanation, explainMissing, minuteMs, type RuleContext } from './causes.ts'
+import { type GraphResource, linkByName, pvcKind } from './facts.ts'
 import type { Symptom } from './symptoms.ts'
 
 /** How long a Pod can take to start or become ready before that is reported. */
 const startGraceMs = 2 * minuteMs
 
-export function podCause(pod: Fact, symptom: Symptom, context: RuleContext): Explanation | null {
+export function explainPod(pod: GraphResource, symptom: Symptom, context: RuleContext): Explanation | null {
   const { type, subject, message: detail, since } = symptom
   const workload = workloadOf(pod, context)
   const owner = `${workload.kind.kind} ${workload.name}`
   const explainAs = (code: 'start' | 'pod', title: string) =>
-    explanation(code, workload, { title, detail, since })
+    createExplanation(code, workload, { title, detail, since })
   switch (type) {
     case 'unscheduled':
-      return claimCause(pod, symptom, context) ?? schedulingCause(workload, symptom)
+      return explainPvcFailure(pod, symptom, context) ?? explainUnscheduled(workload, symptom)
     case 'image':
-      return explanation('image', workload, {
+      return createExplanation('image', workload, {
         title: `Cannot pull image ${subject}`,
         detail,
         since,
         key: subject,
       })
     case 'outOfMemory':
-      return explanation('memory', workload, {
+      return createExplanation('memory', workload, {
         title: `Container ${subject} of ${owner} runs out of memory`,
         detail:
           'The container was OOMKilled. Compare its memory use with its limit and with the free memory of its node.',
         since,
       })
     case 'crash':
-      return crashCause(pod, workload, symptom, context)
+      return explainCrash(pod, workload, symptom, context)
     case 'configuration':
     case 'cannotStart':
       return (
-        configurationCause(pod, symptom, context) ??
+        explainMissingConfig(pod, symptom, context) ??
         explainAs('start', `Container ${subject} of ${owner} cannot start`)
       )
     case 'rejected':
       return explainAs('pod', `Pods of ${owner} failed: ${subject}`)
     case 'starting':
-      return nodeCause(pod, context) ?? startCause(pod, workload, symptom, context)
+      return explainNodeFailure(pod, context) ?? explainSlowStart(pod, workload, symptom, context)
     default:
-      return nodeCause(pod, context) ?? readinessCause(pod, workload, symptom, context)
+      return explainNodeFailure(pod, context) ?? explainNotReady(pod, workload, symptom, context)
   }
 }
 
 /** The topmost owner that has a Pod template, which is where users fix a Pod. */
-export function workloadOf(fact: Fact, { reader }: RuleContext): Fact {
-  reader.rootOf(fact)
-  const isWorkload = (candidate: Fact): boolean =>
-    candidate !== fact &&
+export function workloadOf(resource: GraphResource, { reader }: RuleContext): GraphResource {
+  reader.rootOf(resource)
+  const isWorkload = (candidate: GraphResource): boolean =>
+    candidate !== resource &&
     (candidate.podLabels === null || reader.graph.ownerOf(candidate)?.podLabels === null)
-  return reader.graph.rootOf(fact, isWorkload) ?? fact
+  return reader.graph.rootOf(resource, isWorkload) ?? resource
 }
 
-export function nodeCause(pod: Fact, { reader, explain }: RuleContext): Explanation | null {
+export function explainNodeFailure(pod: GraphResource, { reader, explain }: RuleContext): Explanation | null {
   const link = pod.links.find(({ relation }) => relation === 'runs on')
   const node = link && reader.find(link).facts[0]
   return node?.health.reason.startsWith('NotReady') ? explain(node) : null
 }
 
-function claimCause(
-  pod: Fact,
+function explainPvcFailure(
+  pod: GraphResource,
   { message, since }: Symptom,
   { reader, explain }: RuleContext,
 ): Explanation | null {
   for (const link of pod.links) {
-    if (link.kind !== claimKind) continue
+    if (link.kind !== pvcKind) continue
     if (reader.isMissing(link)) return explainMissing(pod, link, since)
-    const [claim] = reader.find(link).facts
-    if (claim === undefined || claim.health.state === 'healthy') continue
-    const cause = explain(claim)
+    const [pvc] = reader.find(link).facts
+    if (pvc === undefined || pvc.health.state === 'healthy') continue
+    const cause = explain(pvc)
     if (cause !== null) return cause
     if (/unbound immediate|persistent volumes to bind/.test(message))
-      return explanation('volume', claim, { title: `PVC ${claim.name} is not bound`, detail: message, since })
+      return createExplanation('volume', pvc, {
+        title: `PVC ${pvc.name} is not bound`,
+        detail: message,
+        since,
+      })
   }
   return null
 }
 
-function schedulingCause(workload: Fact, { message, since }: Symptom): Explanation {
+function explainUnscheduled(workload: GraphResource, { message, since }: Symptom): Explanation {
   // The scheduler appends why preemption does not help, which repeats the reasons.
   const [detail = ''] = message.split(/\.? (?:no new claims to deallocate, )?preemption:/)
   const insufficient = [
@@ -89,7 +93,7 @@ function schedulingCause(workload: Fact, { message, since }: Symptom): Explanati
     .sort()
     .join(', ')
   if (insufficient !== '')
-    return explanation('scheduling', workload, {
+    return createExplanation('scheduling', workload, {
       title: `No node has enough ${insufficient}`,
       detail,
       since,
@@ -104,15 +108,20 @@ function schedulingCause(workload: Fact, { message, since }: Symptom): Explanati
   ]
   const title =
     titles.find(([pattern]) => pattern.test(detail))?.[1] ?? `Pods of ${owner} cannot be scheduled`
-  return explanation('scheduling', workload, { title, detail, since })
+  return createExplanation('scheduling', workload, { title, detail, since })
 }
 
-function crashCause(pod: Fact, workload: Fact, symptom: Symptom, { reader, now }: RuleContext): Explanation {
+function explainCrash(
+  pod: GraphResource,
+  workload: GraphResource,
+  symptom: Symptom,
+  { reader, now }: RuleContext,
+): Explanation {
   const { subject, message, since, exitCode, isFinished } = symptom
   const container = `Container ${subject} of ${workload.kind.kind} ${workload.name}`
-  const probe = reader.warningOf(pod, 'Unhealthy')
+  const probe = reader.findWarning(pod, 'Unhealthy')
   if (probe !== null && /^(Liveness|Startup) probe/.test(probe.message) && now - probe.since < 10 * minuteMs)
-    return explanation('probe', workload, {
+    return createExplanation('probe', workload, {
       title: `${container} is restarted by a failing probe`,
       detail: probe.message,
       since,
@@ -120,14 +129,14 @@ function crashCause(pod: Fact, workload: Fact, symptom: Symptom, { reader, now }
   const advice =
     exitCode === undefined ? 'Check its logs.' : `It exited with code ${exitCode}. Check its logs.`
   const title = isFinished ? `${container} failed` : `${container} keeps crashing`
-  return explanation('crash', workload, { title, detail: `${advice}\n${message}`.trim(), since })
+  return createExplanation('crash', workload, { title, detail: `${advice}\n${message}`.trim(), since })
 }
 
 /**
  * Finds a missing ConfigMap, Secret or key. Parses the kubelet's message, since Secrets may be unreadable.
  */
-function configurationCause(
-  pod: Fact,
+function explainMissingConfig(
+  pod: GraphResource,
   { message, since }: Symptom,
   { reader }: RuleContext,
 ): Explanation | null {
@@ -146,7 +155,7 @@ function configurationCause(
   if (keyKind !== undefined) {
     const link = linkFor(keyKind, keyName)
     const responsible = reader.find(link).facts[0] ?? explainMissing(pod, link).cause.responsible
-    return explanation('key', responsible, {
+    return createExplanation('key', responsible, {
       title: `${keyKind} ${keyName} has no key ${key}`,
       detail: message,
       since,
@@ -157,17 +166,27 @@ function configurationCause(
   return missing === undefined ? null : explainMissing(pod, missing, since)
 }
 
-function startCause(pod: Fact, workload: Fact, symptom: Symptom, context: RuleContext): Explanation | null {
+function explainSlowStart(
+  pod: GraphResource,
+  workload: GraphResource,
+  symptom: Symptom,
+  context: RuleContext,
+): Explanation | null {
   const { since } = symptom
-  const warning = context.reader.warningOf(pod, 'FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox')
+  const warning = context.reader.findWarning(
+    pod,
+    'FailedMount',
+    'FailedAttachVolume',
+    'FailedCreatePodSandBox',
+  )
   const waitedMs = context.now - since
   // Most Pods start within seconds, so their references are not looked up before that.
   if (warning === null && waitedMs < 10_000) return null
-  const cause = configurationCause(pod, { ...symptom, message: warning?.message ?? '' }, context)
+  const cause = explainMissingConfig(pod, { ...symptom, message: warning?.message ?? '' }, context)
   if (cause !== null || waitedMs < (warning === null ? 5 * minuteMs : startGraceMs)) return cause
   const owner = `${workload.kind.kind} ${workload.name}`
   if (warning === null)
-    return explanation('start', workload, {
+    return createExplanation('start', workload, {
       title: `Pods of ${owner} have not started`,
       detail: symptom.message,
       since,
@@ -177,12 +196,12 @@ function startCause(pod: Fact, workload: Fact, symptom: Symptom, context: RuleCo
     warning.subject === 'FailedCreatePodSandBox'
       ? `Cannot create the Pod sandbox for ${owner}`
       : `Cannot mount a volume of ${owner}`
-  return explanation('start', workload, { title, detail: warning.message, since })
+  return createExplanation('start', workload, { title, detail: warning.message, since })
 }
 
-function readinessCause(
-  pod: Fact,
-  workload: Fact,
+function explainNotReady(
+  pod: GraphResource,
+  workload: GraphResource,
   { subject, message, since }: Symptom,
   { reader, now }: RuleContext,
 ): Explanation | null {
@@ -190,9 +209,9 @@ function readinessCause(
   const owner = `${workload.kind.kind} ${workload.name}`
   const title =
     subject === '' ? `Pods of ${owner} are not ready` : `Container ${subject} of ${owner} is not ready`
-  return explanation('probe', workload, {
+  return createExplanation('probe', workload, {
     title,
-    detail: reader.warningOf(pod, 'Unhealthy')?.message ?? message,
+    detail: reader.findWarning(pod, 'Unhealthy')?.message ?? message,
     since,
   })
 }

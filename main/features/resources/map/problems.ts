@@ -5,8 +5,8 @@ import type { ClusterProblem, ClusterProblems, Coverage } from '#shared/ipc/inde
 import type { Cause, Evidence, LinkedObject } from '#shared/kinds/index.ts'
 import { idOfObject, severityOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
-import { linkedObject, podKind } from './facts.ts'
-import { type Compute, combineCoverage } from './liveGraph.ts'
+import { podKind, toLinkedObject } from './facts.ts'
+import { combineCoverage, type GraphQuery } from './liveGraph.ts'
 import { effectOrder, type Outage } from './rootCauses.ts'
 import { problemKinds, requireScope } from './scope.ts'
 
@@ -21,7 +21,7 @@ interface CauseGroup extends Outage {
 
 interface ProblemOptions {
   readonly isBackground: boolean
-  readonly listsAll?: boolean | undefined
+  readonly listAll?: boolean | undefined
 }
 
 const maxProblems = 100
@@ -41,7 +41,7 @@ const pausedNotice: Coverage['unreadable'] = [
 ]
 
 /** Groups the failures of a cluster by root cause, and ranks them by effect. */
-export function findProblems({ isBackground, listsAll }: ProblemOptions): Compute<ClusterProblems> {
+export function createProblemsQuery({ isBackground, listAll }: ProblemOptions): GraphQuery<ClusterProblems> {
   let podCount: Promise<number> | undefined
   return async (reader, now, slicer) => {
     podCount ??= isBackground ? countPods(reader.api) : Promise.resolve(0)
@@ -52,8 +52,8 @@ export function findProblems({ isBackground, listsAll }: ProblemOptions): Comput
     return {
       ...combineCoverage([...reports, { unreadable: isPaused ? pausedNotice : [] }]),
       problems: groups
-        .slice(0, listsAll ? undefined : maxProblems)
-        .map(group => toProblem(group, listsAll ? undefined : maxAffected)),
+        .slice(0, listAll ? undefined : maxProblems)
+        .map(group => toProblem(group, listAll ? undefined : maxAffected)),
       total: groups.length,
       risks: reports.reduce((sum, { risks = 0 }) => sum + risks, 0),
       isPaused,
@@ -68,15 +68,15 @@ async function groupByCause(
 ): Promise<readonly CauseGroup[]> {
   const { graph } = diagnosis.reader
   const groups = new Map<string, CauseGroup>()
-  for (const [id, outage] of diagnosis.roots.outages) {
+  for (const [id, outage] of diagnosis.rootCauses.outages) {
     const affected = outage.failures.flatMap(({ responsible, affected = [] }) => [responsible, ...affected])
     groups.set(id, createGroup(outage, affected))
   }
-  for (const fact of isPaused ? [] : graph.suspects) {
+  for (const resource of isPaused ? [] : graph.suspects) {
     if (slicer.shouldYield()) await slicer.pause()
-    const cause = diagnosis.causeOf(fact)
+    const cause = diagnosis.causeOf(resource)
     if (cause === null) continue
-    const explanation = diagnosis.explain(fact)
+    const explanation = diagnosis.explain(resource)
     const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = explanation ?? {}
     const group = groups.get(cause.id) ?? createGroup({ cause, effect, chain, failures: [], remedy: '' })
     groups.set(cause.id, group)
@@ -86,9 +86,9 @@ async function groupByCause(
         observedAt: explanation.cause.since,
       })
     if (isEarlier(cause, group.cause)) group.cause = cause
-    const root = graph.rootOf(fact) ?? fact
-    group.roots.set(root.id, linkedObject(root))
-    if (fact.kind === podKind) group.pods++
+    const root = graph.rootOf(resource) ?? resource
+    group.roots.set(root.id, toLinkedObject(root))
+    if (resource.kind === podKind) group.pods++
   }
   return [...groups.values()].sort(worstFirst)
 }

@@ -8,13 +8,21 @@ import { bindingParameters, kindInfo, longRunningWorkloads } from '#shared/kinds
 import { matchesLabels, printLabelSelector } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EvidenceSources, LiveEvidence } from './evidence.ts'
-import { eventKind, type Fact, type Kind, kindFor, type Link, linkTo, podKind } from './facts.ts'
+import {
+  createLink,
+  eventKind,
+  type GraphResource,
+  internKind,
+  type Kind,
+  type Link,
+  podKind,
+} from './facts.ts'
 import { ResourceGraph } from './graph.ts'
 import { type Availability, type Filter, GraphLoader } from './loader.ts'
 import { getScannedKinds, KindScan, type ScanPurpose } from './scan.ts'
 
 export interface LookupResult {
-  readonly facts: readonly Fact[]
+  readonly facts: readonly GraphResource[]
   readonly availability: Availability
 }
 
@@ -22,7 +30,7 @@ export interface LookupResult {
  * Selectors are also matched against the Pod templates of these kinds, to find workloads that currently have
  * no Pods.
  */
-const templateKinds = longRunningWorkloads.map(kindFor)
+const templateKinds = longRunningWorkloads.map(internKind)
 /** Up to this many custom kinds are watched without checking first whether they have objects. */
 const maxUnscannedKinds = 30
 const maxCustomKinds = 120
@@ -47,12 +55,12 @@ export class ClusterReader {
   readonly #usedScans = new Set<KindScan>()
   readonly #skipped = new Map<string, AppErrorBody>()
 
-  constructor(setup: KindWatchOptions, clock: Clock, sources: EvidenceSources) {
-    this.evidence = new LiveEvidence(sources, setup.api, setup.onChange)
-    this.api = setup.api
-    this.loader = new GraphLoader(setup, this.graph)
+  constructor(options: KindWatchOptions, clock: Clock, sources: EvidenceSources) {
+    this.evidence = new LiveEvidence(sources, options.api, options.onChange)
+    this.api = options.api
+    this.loader = new GraphLoader(options, this.graph)
     this.#clock = clock
-    this.#onChange = setup.onChange
+    this.#onChange = options.onChange
   }
 
   /** The targets of a link. For a Pod selector, these are the selected Pods and workloads. */
@@ -66,12 +74,12 @@ export class ClusterReader {
     if (selector !== null && kind === podKind)
       return {
         facts: [...this.graph.selected(namespace, selector)],
-        availability: this.#withTemplates(availability, namespace),
+        availability: this.#requireWorkloads(availability, namespace),
       }
-    const fact = selector === null ? this.graph.target(link) : undefined
-    if (fact !== undefined) return { facts: [fact], availability }
+    const resource = selector === null ? this.graph.target(link) : undefined
+    if (resource !== undefined) return { facts: [resource], availability }
     if (selector === null && namespace !== '') return { facts: [], availability }
-    const matches = (item: Fact): boolean =>
+    const matches = (item: GraphResource): boolean =>
       selector === null
         ? item.name === name && item.namespace !== ''
         : matchesLabels(selector, item.labels) && (namespace === '' || item.namespace === namespace)
@@ -89,13 +97,13 @@ export class ClusterReader {
   }
 
   /** Whether the object is within `scope`. If not, its related objects are loaded on demand. */
-  isInScope(fact: Fact): boolean {
+  isInScope(resource: GraphResource): boolean {
     const { kinds, namespace } = this.scope
-    return kinds.length > 0 && (namespace === '' || fact.namespace === namespace)
+    return kinds.length > 0 && (namespace === '' || resource.namespace === namespace)
   }
 
   /** Returns the link's first target if its kind and namespace are within `scope`. */
-  targetInScope(link: Link): Fact | undefined {
+  targetInScope(link: Link): GraphResource | undefined {
     const { kinds, namespace } = this.scope
     if (!kinds.includes(link.kind) || (namespace !== '' && link.namespace !== namespace)) return undefined
     return link.selector === null
@@ -104,44 +112,47 @@ export class ClusterReader {
   }
 
   /** The links of an object, including a policy binding's parameters. */
-  linksOf(fact: Fact): readonly Link[] {
-    const binds = fact.links.find(link => link.relation === 'binds')
-    const policy = binds && this.find(binds).facts[0]?.object
-    if (!policy || fact.object === null) return fact.links
-    return [...fact.links, ...bindingParameters(fact.object, policy).map(item => linkTo(this.api, item))]
+  linksOf(resource: GraphResource): readonly Link[] {
+    const policyLink = resource.links.find(link => link.relation === 'binds')
+    const policy = policyLink && this.find(policyLink).facts[0]?.object
+    if (!policy || resource.object === null) return resource.links
+    return [
+      ...resource.links,
+      ...bindingParameters(resource.object, policy).map(item => createLink(this.api, item)),
+    ]
   }
 
   /** The topmost owner that can be read, or the object itself. */
-  rootOf(fact: Fact): Fact {
-    if (this.graph.rootOf(fact) === null) return fact
-    const [link] = fact.owners
+  rootOf(resource: GraphResource): GraphResource {
+    if (this.graph.rootOf(resource) === null) return resource
+    const [link] = resource.owners
     const owner = link && this.find(link).facts[0]
-    return owner === undefined ? fact : this.rootOf(owner)
+    return owner === undefined ? resource : this.rootOf(owner)
   }
 
   /**
    * Watches the kinds that an object owns.
    * @param scanAllKinds also scan kinds other than its usual children
    */
-  requireChildren(fact: Fact, scanAllKinds = false): void {
-    const { namespace, uid } = fact
-    const { owns } = kindInfo(fact.kind)
-    const kinds = new Set(owns?.map(kindFor))
+  requireChildren(resource: GraphResource, scanAllKinds = false): void {
+    const { namespace, uid } = resource
+    const { owns } = kindInfo(resource.kind)
+    const kinds = new Set(owns?.map(internKind))
     for (const info of scanAllKinds || owns === undefined
       ? getScannedKinds(this.api, namespace, 'owners')
       : []) {
-      const sample = this.#scan(namespace, 'owners').sampleOf(info)
-      if (sample?.ownerUids.has(uid)) kinds.add(kindFor(info))
+      const sample = this.#getScan(namespace, 'owners').sampleOf(info)
+      if (sample?.ownerUids.has(uid)) kinds.add(internKind(info))
       if (sample?.error && scanAllKinds) this.#skipped.set(info.kind, sample.error)
     }
-    for (const kind of kinds) this.loader.require(kind, namespace, () => this.#childFilter(fact, kind))
+    for (const kind of kinds) this.loader.require(kind, namespace, () => this.#childFilter(resource, kind))
   }
 
   /** The latest Warning event with one of these reasons. */
-  warningOf(fact: Fact, ...reasons: readonly string[]): Fact['symptom'] {
-    this.loader.require(eventKind, fact.namespace)
+  findWarning(resource: GraphResource, ...reasons: readonly string[]): GraphResource['symptom'] {
+    this.loader.require(eventKind, resource.namespace)
     const warnings = this.graph
-      .warningsOf(fact)
+      .warningsOf(resource)
       .flatMap(({ symptom }) => (symptom && reasons.includes(symptom.subject) ? [symptom] : []))
     return warnings.sort((a, b) => b.since - a.since)[0] ?? null
   }
@@ -149,7 +160,7 @@ export class ClusterReader {
   /** Watches the custom kinds that have objects. An empty namespace means the whole cluster. */
   requireCustomKinds(namespace: string): void {
     const kinds = getScannedKinds(this.api, namespace, 'instances')
-    const scan = kinds.length > maxUnscannedKinds ? this.#scan(namespace, 'instances') : null
+    const scan = kinds.length > maxUnscannedKinds ? this.#getScan(namespace, 'instances') : null
     // An unavailable API group may hide kinds. Metrics APIs have no objects to watch.
     for (const { groupVersion, error } of this.api.discovery.get().failures)
       if (!groupVersion.includes('metrics.')) this.#skipped.set(groupVersion, error)
@@ -162,7 +173,7 @@ export class ClusterReader {
       const error =
         sample?.error ??
         (++count > maxCustomKinds || (sample?.count ?? 0) > maxCustomObjects ? tooManyKindsError : null)
-      if (error === null) this.loader.require(kindFor(info), info.namespaced ? namespace : '')
+      if (error === null) this.loader.require(internKind(info), info.namespaced ? namespace : '')
       else this.#skipped.set(info.kind, error)
     }
   }
@@ -195,13 +206,13 @@ export class ClusterReader {
     this.evidence.close()
   }
 
-  #withTemplates(pods: Availability, namespace: string): Availability {
+  #requireWorkloads(pods: Availability, namespace: string): Availability {
     const templates = templateKinds.map(kind => this.loader.require(kind, namespace))
     return pods === 'known' && templates.includes('loading') ? 'loading' : pods
   }
 
   /** Pods and ReplicaSets are numerous, so they are requested by the selector of their topmost workload. */
-  #childFilter(owner: Fact, { key }: Kind): Filter {
+  #childFilter(owner: GraphResource, { key }: Kind): Filter {
     if (key === 'discovery.k8s.io/EndpointSlice' && owner.kind.key === '/Service')
       return { labelSelector: `kubernetes.io/service-name=${owner.name}` }
     if (key !== '/Pod' && key !== 'apps/ReplicaSet') return {}
@@ -210,7 +221,7 @@ export class ClusterReader {
     return { labelSelector: (parent?.kind.key === 'apps/Deployment' ? parent : owner).selector }
   }
 
-  #scan(namespace: string, purpose: ScanPurpose): KindScan {
+  #getScan(namespace: string, purpose: ScanPurpose): KindScan {
     const key = `${purpose}|${namespace}`
     const scan =
       this.#scans.get(key) ?? KindScan.acquire(this.api, namespace, purpose, this.#clock, this.#onChange)

@@ -2,14 +2,14 @@
 import type { Cause, Effect, Failure, LinkedObject } from '#shared/kinds/index.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import {
+  createExplanation,
   type Explanation,
   explainMissing,
-  explanation,
   idOfObject,
   type RuleContext,
   toLink,
 } from './causes.ts'
-import { byId, type Fact, linkedObject, podKind } from './facts.ts'
+import { byId, type GraphResource, podKind, toLinkedObject } from './facts.ts'
 import { workloadOf } from './podCauses.ts'
 
 /** A root cause and the failures it explains, most severe first. */
@@ -21,7 +21,7 @@ export interface Outage {
   readonly remedy: string
 }
 
-interface Path {
+interface CausePath {
   readonly failure: Failure
   /** The failure itself if nothing in the graph explains it. */
   readonly root: Cause
@@ -35,12 +35,12 @@ export class RootCauses {
   readonly outages = new Map<string, Outage>()
   readonly #context: RuleContext
   readonly #blockers: ReadonlyMap<string | undefined, Failure>
-  readonly #paths = new Map<Failure, Path | null>()
+  readonly #paths = new Map<Failure, CausePath | null>()
   /**
    * Causes such as a webhook's Deployment being scaled to zero, which are problems only because the API
    * server calls that backend. Keyed by object ID.
    */
-  readonly #roots = new Map<string, Cause>()
+  readonly #backendCauses = new Map<string, Cause>()
   readonly #byObject = new Map<string, Failure>()
 
   constructor(failures: readonly Failure[], context: RuleContext) {
@@ -58,13 +58,14 @@ export class RootCauses {
         this.#byObject.set(idOfObject(object), failure)
     const paths = sorted.flatMap(failure => this.#resolvePath(failure) ?? [])
     for (const { root } of paths)
-      if (/^(scaledToZero|endpoints)$/.test(root.code)) this.#roots.set(idOfObject(root.responsible), root)
+      if (/^(scaledToZero|endpoints)$/.test(root.code))
+        this.#backendCauses.set(idOfObject(root.responsible), root)
     for (const [id, [first, ...others]] of Map.groupBy(paths, ({ root }) => root.id))
       if (first !== undefined) this.outages.set(id, createOutage(first, others))
   }
 
-  get failingFacts(): readonly Fact[] {
-    return [...this.#byObject.keys(), ...this.#roots.keys()].flatMap(
+  get failingResources(): readonly GraphResource[] {
+    return [...this.#byObject.keys(), ...this.#backendCauses.keys()].flatMap(
       id => this.#context.reader.graph.get(id) ?? [],
     )
   }
@@ -77,7 +78,8 @@ export class RootCauses {
   /** Returns the object's root cause. `explanation` is derived from the object's own symptoms. */
   causeOf(id: string, explanation: Explanation | null): Cause | null {
     const failure = this.failureOf(id) ?? this.#findBlocker(explanation)
-    const root = (failure && this.#resolvePath(failure)?.root) ?? explanation?.cause ?? this.#roots.get(id)
+    const root =
+      (failure && this.#resolvePath(failure)?.root) ?? explanation?.cause ?? this.#backendCauses.get(id)
     return root === undefined ? null : (this.outages.get(root.id)?.cause ?? root)
   }
 
@@ -86,17 +88,17 @@ export class RootCauses {
   }
 
   /** Returns null on a cycle, such as a webhook that blocks its own Pods. */
-  #resolvePath(failure: Failure): Path | null {
+  #resolvePath(failure: Failure): CausePath | null {
     const cachedPath = this.#paths.get(failure)
     if (cachedPath !== undefined) return cachedPath
     this.#paths.set(failure, null)
     const result = this.#explain(failure)
     const blocker = this.#findBlocker(result)
     // The error of a failed release can outlast the outage that caused it.
-    const isRepaired = failure.code === 'releaseFailed' && !!result?.errorKeys?.length
+    const mayBeOutdated = failure.code === 'releaseFailed' && !!result?.errorKeys?.length
     const next =
       blocker === undefined
-        ? result && { root: isRepaired ? failure : result.cause, chain: [] }
+        ? result && { root: mayBeOutdated ? failure : result.cause, chain: [] }
         : this.#resolvePath(blocker)
     const chain = [
       failure.responsible,
@@ -125,28 +127,30 @@ export class RootCauses {
 }
 
 /** Explains why a Service has no ready endpoints. */
-function explainService(service: Fact, context: RuleContext): Explanation | null {
+function explainService(service: GraphResource, context: RuleContext): Explanation | null {
   const { reader, explain } = context
   const link = service.links.find(({ selector }) => selector !== null)
   if (link === undefined) return null
   if (reader.isMissing(link)) return explainMissing(service, link)
   const selected = reader.find(link).facts.toSorted(byId)
-  for (const fact of selected) {
-    const result = explain(fact)
-    if (result !== null) return { ...result, chain: [linkedObject(workloadOf(fact, context))] }
+  for (const resource of selected) {
+    const result = explain(resource)
+    if (result !== null) return { ...result, chain: [toLinkedObject(workloadOf(resource, context))] }
   }
   const workload = selected.find(({ kind }) => kind !== podKind)
   if (workload === undefined) return null
   const name = `${workload.kind.kind} ${workload.name}`
   return workload.health.ready.endsWith('/0')
-    ? explanation('scaledToZero', workload, {
+    ? createExplanation('scaledToZero', workload, {
         title: `${name} is scaled to zero`,
         detail: `Scale up ${name}.`,
       })
-    : explanation('endpoints', service, { title: `Service ${service.name} has no ready endpoint in ${name}` })
+    : createExplanation('endpoints', service, {
+        title: `Service ${service.name} has no ready endpoint in ${name}`,
+      })
 }
 
-function createOutage({ failure, root, chain }: Path, others: readonly Path[]): Outage {
+function createOutage({ failure, root, chain }: CausePath, others: readonly CausePath[]): Outage {
   const { state, title, effect, remedy = '' } = failure
   const { id, responsible } = root
   const failures = [failure, ...others.map(item => item.failure)]

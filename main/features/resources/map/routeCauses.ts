@@ -12,15 +12,15 @@ import {
 } from '#shared/kube/index.ts'
 import { anyAddress, privateIpv4OrIpv6 } from '#shared/network/addresses.ts'
 import { findBlockingPolicy } from '#shared/network/blockingPolicy.ts'
-import { cached, isUnevaluatedKind, NetworkModel, policyKinds } from '#shared/network/model.ts'
+import { getOrCreate, isUnevaluatedKind, NetworkModel, policyKinds } from '#shared/network/model.ts'
 import { refId, refOf } from '#shared/network/refs.ts'
-import { workloadFacts } from '#shared/network/workloads.ts'
-import { type Explanation, explanation } from './causes.ts'
-import { byId, type Fact, type Kind, kindFor, type Labels, linkByName, podKind } from './facts.ts'
+import { toWorkloadInfo } from '#shared/network/workloads.ts'
+import { createExplanation, type Explanation } from './causes.ts'
+import { byId, type GraphResource, internKind, type Kind, type Labels, linkByName, podKind } from './facts.ts'
 import type { ClusterReader } from './reader.ts'
 
 const nameLabel = 'app.kubernetes.io/name'
-const namespaceKind = kindFor(kinds.namespace)
+const namespaceKind = internKind(kinds.namespace)
 /** Default name labels of ingress controllers that proxy traffic through their own Pods. */
 const ingressControllers: ReadonlyMap<string, string> = new Map([
   ['k8s.io/ingress-nginx', 'ingress-nginx'],
@@ -28,23 +28,25 @@ const ingressControllers: ReadonlyMap<string, string> = new Map([
 ])
 /** A route is evaluated again only when one of its inputs changes. */
 const resultCache = new WeakMap<
-  Fact,
-  { readonly inputs: readonly Fact[]; readonly result: Explanation | null }
+  GraphResource,
+  { readonly inputs: readonly GraphResource[]; readonly result: Explanation | null }
 >()
 
 /** Caches its lookups, so use a new instance after every change. */
 export class RouteCauses {
   readonly #reader: ClusterReader
-  readonly #byNamespace = new Map<Kind, ReadonlyMap<string, readonly Fact[]>>()
-  readonly #pods = new Map<string, readonly Fact[]>()
+  readonly #byNamespace = new Map<Kind, ReadonlyMap<string, readonly GraphResource[]>>()
+  readonly #pods = new Map<string, readonly GraphResource[]>()
 
   constructor(reader: ClusterReader) {
     this.#reader = reader
   }
 
-  explain(route: Fact): Explanation | null {
+  explain(route: GraphResource): Explanation | null {
     const reader = this.#reader
-    const servedKinds = policyKinds.filter(({ group, kind }) => reader.api.findKind(group, kind)).map(kindFor)
+    const servedKinds = policyKinds
+      .filter(({ group, kind }) => reader.api.findKind(group, kind))
+      .map(internKind)
     if (reader.isInScope(route) && reader.scope.namespace === '') {
       for (const kind of servedKinds) reader.loader.require(kind, '')
       if (servedKinds.every(kind => reader.graph.ofKind(kind).size === 0)) return null
@@ -62,14 +64,14 @@ export class RouteCauses {
       ? names.map(name => reader.find(linkByName(reader.api, namespaceKind, '', name)))
       : []
     if ([...backends, ...namespaces].some(({ availability }) => availability !== 'known')) return null
-    if (namespaces.some(({ facts }) => facts.length === 0)) return null
-    const objects = [...services, ...policies, ...namespaces.flatMap(({ facts }) => facts)]
-    const pods = distinctPods(backends.flatMap(({ facts }) => facts))
+    if (namespaces.some(({ facts: resources }) => resources.length === 0)) return null
+    const objects = [...services, ...policies, ...namespaces.flatMap(({ facts: resources }) => resources)]
+    const pods = distinctPods(backends.flatMap(({ facts: resources }) => resources))
     const inputs = [...proxies, ...objects, ...pods]
     const last = resultCache.get(route)
     const isSame =
       last?.inputs.length === inputs.length && inputs.every((item, index) => item === last.inputs[index])
-    const result = isSame ? last.result : evaluate(route, objects, pods, proxies)
+    const result = isSame ? last.result : findBlockedBackend(route, objects, pods, proxies)
     resultCache.set(route, { inputs, result })
     return result === null || this.#hasPossibleCniPolicies(names) ? null : result
   }
@@ -80,17 +82,17 @@ export class RouteCauses {
     const failed = failures.map(({ groupVersion }) => parseApiVersion(groupVersion).group)
     return (
       failed.some(group => !isBuiltInGroup(group) && !group.includes('metrics.')) ||
-      this.#list(resources.filter(isUnevaluatedKind).map(kindFor), namespaces)?.length !== 0
+      this.#list(resources.filter(isUnevaluatedKind).map(internKind), namespaces)?.length !== 0
     )
   }
 
   /**
    * Lists cluster-scoped objects and objects in these namespaces. Returns null if any list is unavailable.
    */
-  #list(targetKinds: readonly Kind[], namespaces: readonly string[]): readonly Fact[] | null {
+  #list(targetKinds: readonly Kind[], namespaces: readonly string[]): readonly GraphResource[] | null {
     const { api, graph, loader } = this.#reader
     const lists = targetKinds.flatMap(kind => {
-      const all = cached(this.#byNamespace, kind, () =>
+      const all = getOrCreate(this.#byNamespace, kind, () =>
         Map.groupBy(graph.ofKind(kind), item => item.namespace),
       )
       const scopes = api.findKind(kind.group, kind.kind)?.namespaced ? namespaces : ['']
@@ -100,7 +102,7 @@ export class RouteCauses {
   }
 
   /** The Pods that forward the route's traffic. Empty if some cannot be identified. */
-  #findProxyPods({ links, networkSpec }: Fact): readonly Fact[] {
+  #findProxyPods({ links, networkSpec }: GraphResource): readonly GraphResource[] {
     const className = textAt(networkSpec, 'className')
     if (className !== '') {
       const kind = { group: 'networking.k8s.io', kind: 'IngressClass' }
@@ -124,11 +126,11 @@ export class RouteCauses {
   }
 
   /** An empty namespace means all namespaces. */
-  #findPodsByLabels(namespace: string, labels: Labels): readonly Fact[] {
+  #findPodsByLabels(namespace: string, labels: Labels): readonly GraphResource[] {
     const { graph, loader } = this.#reader
     const selector = mapSelector(labels) ?? []
     const labelSelector = printLabelSelector(selector)
-    return cached(this.#pods, `${namespace}|${labelSelector}`, () => {
+    return getOrCreate(this.#pods, `${namespace}|${labelSelector}`, () => {
       const names = namespace === '' ? this.#list([namespaceKind], [])?.map(({ name }) => name) : [namespace]
       if (!names || loader.require(podKind, namespace, () => ({ labelSelector })) !== 'known') return []
       return distinctPods(names.flatMap(name => [...graph.selected(name, selector)]))
@@ -137,27 +139,27 @@ export class RouteCauses {
 }
 
 /** Keeps one Pod from each set of identical replicas. */
-function distinctPods(facts: readonly Fact[]): readonly Fact[] {
-  const pods = facts.filter(({ kind }) => kind === podKind).sort(byId)
-  const keyOf = (pod?: Fact): unknown => [pod?.namespace, pod?.labels, pod?.networkSpec]
+function distinctPods(resources: readonly GraphResource[]): readonly GraphResource[] {
+  const pods = resources.filter(({ kind }) => kind === podKind).sort(byId)
+  const keyOf = (pod?: GraphResource): unknown => [pod?.namespace, pod?.labels, pod?.networkSpec]
   return pods.filter((pod, index) => !isEqual(keyOf(pod), keyOf(pods[index - 1])))
 }
 
-function toKubeObject({ info, namespace, name, labels, networkSpec: spec }: Fact): KubeObject {
+function toKubeObject({ info, namespace, name, labels, networkSpec: spec }: GraphResource): KubeObject {
   return { apiVersion: apiVersionOf(info), kind: info.kind, metadata: { namespace, name, labels }, spec }
 }
 
-function evaluate(
-  route: Fact,
-  objects: readonly Fact[],
-  pods: readonly Fact[],
-  proxies: readonly Fact[],
+function findBlockedBackend(
+  route: GraphResource,
+  objects: readonly GraphResource[],
+  pods: readonly GraphResource[],
+  proxies: readonly GraphResource[],
 ): Explanation | null {
-  const idOf = (fact: Fact): string => refId(refOf(toKubeObject(fact)))
+  const idOf = (resource: GraphResource): string => refId(refOf(toKubeObject(resource)))
   // NAT can replace a Pod's IP with its node's IP, and a dual-stack Pod can have any IPv6 address.
-  const workloads = [...proxies, ...pods].map(fact => {
-    const workload = workloadFacts(toKubeObject(fact))
-    const addresses = at(fact.networkSpec, 'isPrivate') ? privateIpv4OrIpv6 : anyAddress
+  const workloads = [...proxies, ...pods].map(resource => {
+    const workload = toWorkloadInfo(toKubeObject(resource))
+    const addresses = at(resource.networkSpec, 'isPrivate') ? privateIpv4OrIpv6 : anyAddress
     return { ...workload, pod: { ...workload.pod, addresses } }
   })
   const model = new NetworkModel({ objects: objects.map(toKubeObject), workloads })
@@ -171,7 +173,7 @@ function evaluate(
       service && findBlockingPolicy(model, service, at(port, 'number') ?? at(port, 'name') ?? port, sources)
     const policy = blocker && objects.find(item => idOf(item) === refId(blocker.policy))
     if (!blocker || !policy) continue
-    const result = explanation('networkPolicy', policy, {
+    const result = createExplanation('networkPolicy', policy, {
       title: `${policy.kind.kind} ${policy.name} cuts off ${route.kind.kind} ${route.name}`,
       detail:
         proxies[0] === undefined

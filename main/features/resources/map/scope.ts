@@ -1,6 +1,6 @@
 /** The kinds loaded for the namespace map and the problem list. */
 import { isBuiltInGroup, kinds, kindsIn, podSelectorKinds, workloadKinds } from '#shared/kinds/index.ts'
-import { type Fact, type Kind, kindFor, podKind } from './facts.ts'
+import { type GraphResource, internKind, type Kind, podKind } from './facts.ts'
 import type { ClusterReader } from './reader.ts'
 
 const commonKinds = [
@@ -18,14 +18,14 @@ export const problemKinds: readonly Kind[] = [
   kinds.event,
   kinds.namespace,
   { group: 'apiregistration.k8s.io', kind: 'APIService' },
-].map(kindFor)
+].map(internKind)
 
 export const mapKinds: readonly Kind[] = [
   ...commonKinds,
   ...clusterKinds,
   kinds.endpointSlice,
   ...kindsIn('rbac.authorization.k8s.io', 'Role', 'RoleBinding'),
-].map(kindFor)
+].map(internKind)
 
 /** Scanning for custom kinds takes a request for each kind and namespace. */
 const maxScannedNamespaces = 5
@@ -49,9 +49,9 @@ export function requireScope(reader: ClusterReader, requiredKinds: readonly Kind
 const memberKinds = new Set(mapKinds.filter(({ kind }) => kind !== 'EndpointSlice'))
 
 /** Whether an object belongs on a namespace's map. Other objects are drawn only when referenced. */
-export function isOnMap(fact: Fact, namespace: string): boolean {
-  const { kind, name, labels } = fact
-  if (namespace !== '' && fact.namespace !== namespace) return false
+export function isOnMap(resource: GraphResource, namespace: string): boolean {
+  const { kind, name, labels } = resource
+  if (namespace !== '' && resource.namespace !== namespace) return false
   if (!memberKinds.has(kind)) return !isBuiltInGroup(kind.group)
   if (kind.key === '/ServiceAccount') return name !== 'default'
   // Hide Helm's release records and the root CA ConfigMap that every namespace has.

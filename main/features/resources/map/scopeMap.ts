@@ -6,10 +6,10 @@ import type { Failure, HealthState } from '#shared/kinds/index.ts'
 import { severityOf, worse } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { Drawing } from './drawing.ts'
-import { claimKind, type Fact, isProblem, isUnhealthy, secretKind } from './facts.ts'
+import { type GraphResource, isProblem, isUnhealthy, pvcKind, secretKind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
 import type { Group } from './groupNames.ts'
-import { byApplication, byNamespace, Grouping } from './groups.ts'
+import { Grouping, getApplicationGroup, getNamespaceGroup } from './groups.ts'
 import type { ClusterReader } from './reader.ts'
 import { isOnMap, mapKinds, requireScope } from './scope.ts'
 
@@ -35,7 +35,7 @@ const maxAutoExpanded = 3
 /** Namespaces with at most this many groups start fully expanded. */
 const expandAllThreshold = 4
 
-export function formatCycleNotice({ kind, name }: Fact): string {
+export function formatCycleNotice({ kind, name }: GraphResource): string {
   return `The owner references of ${kind.kind} ${name} form a cycle, so the garbage collector cannot delete these objects. Remove one of the references.`
 }
 
@@ -59,14 +59,14 @@ export class ScopeMap {
     const grouping = this.#groupings[options.groupBy]
     requireScope(reader, mapKinds, this.#namespace)
     const diagnosis = new Diagnosis(reader, now)
-    const prominent = new Set<Fact>()
+    const prominent = new Set<GraphResource>()
     const problems = await findProblems(grouping, diagnosis, prominent, slicer)
     const entries: GroupEntry[] = []
     for (const [group, parts] of selectGroups(grouping, options.group)) {
       if (options.find !== '' && slicer.shouldYield()) await slicer.pause()
       const isRelease = group.application?.source === 'Helm release'
       const release = isRelease
-        ? diagnosis.roots.failureOf(`/HelmRelease|${group.namespace}/${group.application?.name}`)
+        ? diagnosis.rootCauses.failureOf(`/HelmRelease|${group.namespace}/${group.application?.name}`)
         : undefined
       // Helm keeps the status of a release in Secrets.
       const isUnknown = isRelease && reader.loader.require(secretKind, group.namespace) === 'unreadable'
@@ -87,12 +87,12 @@ export class ScopeMap {
         options.expanded.includes(id) ||
         (this.#layout.expanded.has(id) && !options.collapsed.includes(id))
       const parts = new Set<Group | undefined>(isExpanded ? entry.parts : [])
-      const isMember = (fact: Fact): boolean => parts.has(grouping.groupOf(fact))
-      const isInside = (fact: Fact): boolean =>
-        !isOnMap(fact, this.#namespace) ||
-        fact.links.length === 0 ||
-        fact.kind === claimKind ||
-        isMember(fact)
+      const isMember = (resource: GraphResource): boolean => parts.has(grouping.groupOf(resource))
+      const isInGroup = (resource: GraphResource): boolean =>
+        !isOnMap(resource, this.#namespace) ||
+        resource.links.length === 0 ||
+        resource.kind === pvcKind ||
+        isMember(resource)
       const drawing = isExpanded
         ? new Drawing({
             id,
@@ -100,7 +100,7 @@ export class ScopeMap {
             options,
             maxNodes: Math.max(remainingNodes, 30) * foldRatio,
             subject: null,
-            isInside,
+            isInGroup,
             prominent,
           })
         : null
@@ -113,9 +113,9 @@ export class ScopeMap {
   }
 
   #createGroupings(graph: ResourceGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
-    const isMember = (fact: Fact): boolean => isOnMap(fact, this.#namespace)
-    const application = new Grouping(graph, byApplication, isMember)
-    const namespace = new Grouping(graph, byNamespace, isMember)
+    const isMember = (resource: GraphResource): boolean => isOnMap(resource, this.#namespace)
+    const application = new Grouping(graph, getApplicationGroup, isMember)
+    const namespace = new Grouping(graph, getNamespaceGroup, isMember)
     graph.onChange = id => {
       application.update(id)
       namespace.update(id)
@@ -172,25 +172,28 @@ function selectGroups({ sorted }: Grouping, id: string): Iterable<readonly [Grou
 async function findProblems(
   grouping: Grouping,
   diagnosis: Diagnosis,
-  prominent: Set<Fact>,
+  prominent: Set<GraphResource>,
   slicer: Slicer,
 ): Promise<ReadonlyMap<Group, HealthState | null>> {
   const { graph } = diagnosis.reader
   const problems = new Map<Group, HealthState | null>()
-  for (const fact of new Set([...graph.suspects, ...diagnosis.roots.failingFacts])) {
+  for (const resource of new Set([...graph.suspects, ...diagnosis.rootCauses.failingResources])) {
     if (slicer.shouldYield()) await slicer.pause()
-    const group = grouping.groupOf(fact)
-    if (group === undefined || diagnosis.isSuperseded(fact)) continue
-    const state = worse(isUnhealthy(fact) ? fact.health.state : null, diagnosis.causeOf(fact)?.state ?? null)
+    const group = grouping.groupOf(resource)
+    if (group === undefined || diagnosis.isSuperseded(resource)) continue
+    const state = worse(
+      isUnhealthy(resource) ? resource.health.state : null,
+      diagnosis.causeOf(resource)?.state ?? null,
+    )
     if (state === null) continue
     problems.set(group, worse(problems.get(group) ?? null, state))
-    markWithOwners(fact, graph, prominent)
+    markWithOwners(resource, graph, prominent)
   }
   return problems
 }
 
-function markWithOwners(fact: Fact, graph: ResourceGraph, marked: Set<Fact>): void {
-  for (let next: Fact | undefined = fact; next && !marked.has(next); next = graph.ownerOf(next))
+function markWithOwners(resource: GraphResource, graph: ResourceGraph, marked: Set<GraphResource>): void {
+  for (let next: GraphResource | undefined = resource; next && !marked.has(next); next = graph.ownerOf(next))
     marked.add(next)
 }
 
@@ -199,16 +202,16 @@ function isSelected(
   { group, parts, problem }: GroupEntry,
   options: MapOptions,
   graph: ResourceGraph,
-  prominent: Set<Fact>,
+  prominent: Set<GraphResource>,
 ): boolean {
   if (options.group === '' && options.problemsOnly && !isProblem(problem)) return false
   const text = options.find.trim().toLowerCase()
   if (text === '' || group.title.toLowerCase().includes(text)) return true
   let isMatch = options.group !== ''
   for (const { members } of parts)
-    for (const fact of members.values()) {
-      if (!fact.name.toLowerCase().includes(text)) continue
-      markWithOwners(fact, graph, prominent)
+    for (const resource of members.values()) {
+      if (!resource.name.toLowerCase().includes(text)) continue
+      markWithOwners(resource, graph, prominent)
       isMatch = true
     }
   return isMatch
@@ -219,21 +222,27 @@ function drawMembers(
   drawing: Drawing,
   { parts }: GroupEntry,
   graph: ResourceGraph,
-  isMember: (fact: Fact) => boolean,
+  isMember: (resource: GraphResource) => boolean,
 ): readonly string[] {
-  const [roots, referenced, owned]: [Fact[], Fact[], Fact[]] = [[], [], []]
+  const [roots, referenced, owned]: [GraphResource[], GraphResource[], GraphResource[]] = [[], [], []]
   for (const { members } of parts)
-    for (const fact of members.values()) {
-      const owner = graph.ownerOf(fact)
-      if (owner !== undefined && isMember(owner)) owned.push(fact)
-      else if (fact.podLabels === null && fact.kind.key !== '/Service' && graph.referrersOf(fact).size > 0)
-        referenced.push(fact)
-      else roots.push(fact)
+    for (const resource of members.values()) {
+      const owner = graph.ownerOf(resource)
+      if (owner !== undefined && isMember(owner)) owned.push(resource)
+      else if (
+        resource.podLabels === null &&
+        resource.kind.key !== '/Service' &&
+        graph.referrersOf(resource).size > 0
+      )
+        referenced.push(resource)
+      else roots.push(resource)
     }
   // Referenced objects come second, so that they are stacked below the workload that uses them.
   drawing.addRoots(roots)
   drawing.addRoots(referenced)
-  const cyclic = owned.filter(fact => drawing.nodeOf(fact) === undefined && graph.rootOf(fact) === null)
+  const cyclic = owned.filter(
+    resource => drawing.nodeOf(resource) === undefined && graph.rootOf(resource) === null,
+  )
   drawing.addRoots(cyclic)
   return cyclic.slice(0, 1).map(formatCycleNotice)
 }

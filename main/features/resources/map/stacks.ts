@@ -2,7 +2,7 @@
 import type { MapNode } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { claimKind, type Fact, type Kind, podKind } from './facts.ts'
+import { type GraphResource, type Kind, podKind, pvcKind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
 
 export type Position = 'root' | 'beside subject' | 'below'
@@ -10,7 +10,7 @@ export type Position = 'root' | 'beside subject' | 'below'
 interface Bucket {
   /** Stable across updates. */
   readonly key: string
-  readonly members: Fact[]
+  readonly members: GraphResource[]
   /** Whether there are enough members to draw them as one combined node (a stack). */
   readonly isLarge: boolean
 }
@@ -23,32 +23,38 @@ const maxCards = 100
 
 /** Sorts objects into buckets of the same kind and health. */
 export function groupIntoStacks(
-  facts: readonly Fact[],
+  resources: readonly GraphResource[],
   position: Position,
   graph: ResourceGraph,
-  isProminent: (fact: Fact) => boolean,
+  isProminent: (resource: GraphResource) => boolean,
 ): readonly Bucket[] {
-  const buckets = new Map<string, Fact[]>()
+  const buckets = new Map<string, GraphResource[]>()
   // Adjacent objects are usually similar, so reusing the last bucket avoids building a key per replica.
-  let last: { readonly fact: Fact; readonly prominent: boolean; readonly members: Fact[] } | undefined
-  for (const fact of facts) {
-    const prominent = isProminent(fact)
+  let last:
+    | { readonly resource: GraphResource; readonly prominent: boolean; readonly members: GraphResource[] }
+    | undefined
+  for (const resource of resources) {
+    const prominent = isProminent(resource)
     const isConfiguration =
-      configurationKinds.has(fact.kind.key) &&
-      (position === 'below' || (position === 'root' && graph.referrersOf(fact).size === 0))
+      configurationKinds.has(resource.kind.key) &&
+      (position === 'below' || (position === 'root' && graph.referrersOf(resource).size === 0))
     if (
       isConfiguration ||
       last === undefined ||
       last.prominent !== prominent ||
-      !hasSameKindAndHealth(last.fact, fact)
+      !hasSameKindAndHealth(last.resource, resource)
     ) {
-      const { state, reason } = fact.health
-      const kind = !isConfiguration ? fact.kind.key : isShared(fact, graph) ? fact.id : 'configuration'
+      const { state, reason } = resource.health
+      const kind = !isConfiguration
+        ? resource.kind.key
+        : isShared(resource, graph)
+          ? resource.id
+          : 'configuration'
       const key = `${kind}|${state}|${reason.slice(0, 64)}|${prominent}`
-      last = { fact, prominent, members: buckets.get(key) ?? [] }
+      last = { resource, prominent, members: buckets.get(key) ?? [] }
       buckets.set(key, last.members)
     }
-    last.members.push(fact)
+    last.members.push(resource)
   }
   return [...buckets]
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -60,7 +66,7 @@ export function groupIntoStacks(
 }
 
 /** Whether to draw workloads and their Services or autoscalers as individual cards instead of one stack. */
-export function shouldUseCards(members: readonly Fact[]): boolean {
+export function shouldUseCards(members: readonly GraphResource[]): boolean {
   const [first] = members
   if (first === undefined || members.length > maxCards || /^(Pod|ReplicaSet|Job)$/.test(first.kind.kind))
     return false
@@ -70,29 +76,29 @@ export function shouldUseCards(members: readonly Fact[]): boolean {
   )
 }
 
-function hasSameKindAndHealth(a: Fact, b: Fact): boolean {
+function hasSameKindAndHealth(a: GraphResource, b: GraphResource): boolean {
   return a.kind === b.kind && a.health.state === b.health.state && a.health.reason === b.health.reason
 }
 
 /** Whether several workloads use the object. Shared objects are not stacked, to keep edges exact. */
-function isShared(fact: Fact, graph: ResourceGraph): boolean {
-  let users = 0
-  for (const { kind, owners } of graph.referrersOf(fact))
+function isShared(resource: GraphResource, graph: ResourceGraph): boolean {
+  let consumerCount = 0
+  for (const { kind, owners } of graph.referrersOf(resource))
     if (
       (owners.length === 0 || (kind !== podKind && !/^(ReplicaSet|Job)$/.test(kind.kind))) &&
       kind.kind !== 'RoleBinding' &&
-      ++users > 1
+      ++consumerCount > 1
     )
       return true
   return false
 }
 
-function getMinStackSize(first: Fact | undefined, position: Position): number {
+function getMinStackSize(first: GraphResource | undefined, position: Position): number {
   if (first === undefined || position === 'beside subject') return 9
   const { kind, links } = first
   if (position === 'root') return links.length === 0 && first.podLabels === null ? 4 : 13
   return kind === podKind ||
-    kind === claimKind ||
+    kind === pvcKind ||
     kind.key === '/PersistentVolume' ||
     configurationKinds.has(kind.key) ||
     /^(ReplicaSet|Job)$/.test(kind.kind)
@@ -101,25 +107,25 @@ function getMinStackSize(first: Fact | undefined, position: Position): number {
 }
 
 /** The first `limit` objects. Pods are sorted by name, and the revisions of a workload newest first. */
-export function sortForDisplay(facts: readonly Fact[], limit: number): readonly Fact[] {
-  const isRevision = /^(ReplicaSet|Job)$/.test(facts[0]?.kind.kind ?? '')
-  return facts
+export function sortForDisplay(resources: readonly GraphResource[], limit: number): readonly GraphResource[] {
+  const isRevision = /^(ReplicaSet|Job)$/.test(resources[0]?.kind.kind ?? '')
+  return resources
     .slice(0, Math.max(limit, maxSorted))
     .sort((a, b) => (isRevision ? b.created - a.created : 0) || collator.compare(a.name, b.name))
     .slice(0, limit)
 }
 
 export function getStackFields(
-  facts: readonly Fact[],
+  resources: readonly GraphResource[],
 ): Pick<MapNode, 'type' | 'kind' | 'title' | 'count' | 'health'> {
   const counts = new Map<Kind, { kind: string; resource: string; count: number }>()
-  for (const { kind, info } of facts) {
+  for (const { kind, info } of resources) {
     const entry = counts.get(kind) ?? { kind: kind.kind, resource: info.resource, count: 0 }
     entry.count++
     counts.set(kind, entry)
   }
   const kinds = [...counts.values()].sort((a, b) => (a.kind < b.kind ? -1 : 1))
-  const { state = null, reason = '' } = facts[0]?.health ?? {}
+  const { state = null, reason = '' } = resources[0]?.health ?? {}
   const kind = kinds.length > 1 ? 'Configuration' : (kinds[0]?.kind ?? '')
   const idle = kind === 'ReplicaSet' ? 'Scaled to zero' : ''
   const fallback = state === null ? idle : state === 'healthy' ? 'Ready' : 'Not ready'
@@ -127,9 +133,9 @@ export function getStackFields(
     type: 'stack',
     kind,
     title: kinds
-      .map(item => pluralize(item.count, item.kind, item.kind === claimKind.kind ? 'PVCs' : pluralOf(item)))
+      .map(item => pluralize(item.count, item.kind, item.kind === pvcKind.kind ? 'PVCs' : pluralOf(item)))
       .join(', '),
-    count: facts.length,
+    count: resources.length,
     health: { state, reason: reason || fallback, ready: '' },
   }
 }

@@ -7,7 +7,7 @@ import { at, type ContextId, type KubeObject, type ObjectRef, type ResourceInfo 
 import { ObservedRevisions } from './revisions.ts'
 import { hasRolloutHistory, type RolloutRevision, readRolloutRevisions } from './rolloutHistory.ts'
 import { isSecret, maskSecret } from './secrets.ts'
-import { singleObjectStore } from './singleStore.ts'
+import { createSingleObjectStore } from './singleStore.ts'
 
 /** Used when the object cannot be watched. */
 const pollIntervalMs = 10_000
@@ -203,7 +203,7 @@ export class ObjectFeed {
     const watch = this.#options.watches.share(
       api,
       { resource, namespace, labelSelector: '', fieldSelector: nameSelector(name) },
-      singleObjectStore(name, object =>
+      createSingleObjectStore(name, object =>
         object === null
           ? this.#setMissing(api.session.state.get().snapshotError ?? notFound(this.#context, this.#ref))
           : this.#setObject(object, api),

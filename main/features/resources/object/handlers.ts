@@ -9,7 +9,7 @@ import { FeedStore } from './store.ts'
 export type ObjectsOptions = Omit<FeedOptions, 'random'> & Partial<FeedOptions>
 
 /** Creates the `objects.*` handlers. `close` clears all cached objects and revisions. */
-export function createObjects(options: ObjectsOptions) {
+export function createObjectService(options: ObjectsOptions) {
   const store = new FeedStore({ random: Math.random, ...options })
   return {
     handlers: objectHandlers(store, options),
@@ -48,16 +48,16 @@ function objectHandlers(store: FeedStore, options: ObjectsOptions): HandlersOf<'
       })
     },
     'objects.reveal': async ({ context, ref, key }, signal) => {
-      if (!isSecret(ref)) throw unknownKey(context, ref, key)
+      if (!isSecret(ref)) throw keyNotFoundError(context, ref, key)
       const secret = await options.contexts.get(context).get(ref, signal)
       const value = isMapping(secret.data) && Object.hasOwn(secret.data, key) ? secret.data[key] : undefined
-      if (typeof value !== 'string') throw unknownKey(context, ref, key)
+      if (typeof value !== 'string') throw keyNotFoundError(context, ref, key)
       return value
     },
   }
 }
 
-function unknownKey(context: string, ref: ObjectRef, key: string): AppError {
+function keyNotFoundError(context: string, ref: ObjectRef, key: string): AppError {
   return new AppError({
     kind: 'gone',
     message: `Key "${key}" not found in ${ref.resource.resource} "${ref.name}".`,

@@ -7,7 +7,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import { FakeServer } from '#test/support/objectServer.ts'
-import { createObjects } from './handlers.ts'
+import { createObjectService } from './handlers.ts'
 
 const cleanups: (() => void)[] = []
 afterEach(() => {
@@ -124,7 +124,7 @@ async function open(
   extraKinds: readonly ResourceInfo[] = [],
 ) {
   const client = createClient(await server.start(), [resource, ...extraKinds])
-  const objects = createObjects({
+  const objects = createObjectService({
     contexts: { get: () => client },
     clock: systemClock,
     watches: createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined }),

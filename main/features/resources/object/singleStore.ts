@@ -9,7 +9,7 @@ interface SingleStore extends WatchStore {
  * A store that reports every version of one object, and null when the object does not exist.
  * It filters by name itself, because some aggregated APIs ignore field selectors.
  */
-export function singleObjectStore(
+export function createSingleObjectStore(
   name: string,
   onChange: (object: KubeObject | null) => void,
 ): StoreFactory<SingleStore> {
@@ -26,8 +26,8 @@ export function singleObjectStore(
     put: item => {
       if (item.name === name) set(item.object)
     },
-    remove: (_namespace, removed) => {
-      if (removed === name) set(null)
+    remove: (_namespace, removedName) => {
+      if (removedName === name) set(null)
     },
     commit: () => {
       if (!store.exists) set(null)

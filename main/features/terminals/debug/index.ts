@@ -31,7 +31,7 @@ interface Leftover {
 const maxPlans = 20
 
 /** Handlers that preview and create debug containers and Pods, and delete leftover Pods. */
-export function createDebugging({
+export function createDebugHandlers({
   getWritableApi,
   registry,
   clock,
@@ -58,10 +58,10 @@ export function createDebugging({
     try {
       const created = parsePod(await sendConfirmed(api, write, purpose))
       release()
-      const live = registry.open(createDebugSource(prepared, getWritableApi, clock), size)
-      trackLeftover(prepared, live.terminal.id, created?.metadata.uid ?? '')
-      if (target.kind === 'node') live.setLeftover(`Pod ${namespace}/${pod}`)
-      return live.terminal.id
+      const liveTerminal = registry.open(createDebugSource(prepared, getWritableApi, clock), size)
+      trackLeftover(prepared, liveTerminal.terminal.id, created?.metadata.uid ?? '')
+      if (target.kind === 'node') liveTerminal.setLeftover(`Pod ${namespace}/${pod}`)
+      return liveTerminal.terminal.id
     } catch (error) {
       if (!isOutcomeUnknown(error)) throw error
       trackLeftover(prepared, randomUUID(), '')

@@ -7,8 +7,8 @@ type Target<Kind extends DebugTarget['kind']> = Extract<DebugTarget, { kind: Kin
 interface ProfileSettings {
   readonly containerContext: V1SecurityContext | null
   readonly nodeContext: V1SecurityContext | null
-  readonly sharesHost: boolean
-  readonly mountsRoot: boolean
+  readonly useHostNamespaces: boolean
+  readonly mountHostRoot: boolean
 }
 
 /** Debug profiles, except the deprecated `legacy`. Source: k8s.io/kubectl 1.36, pkg/cmd/debug/profiles.go. */
@@ -16,22 +16,25 @@ const profiles: Readonly<Record<Profile, ProfileSettings>> = {
   general: {
     containerContext: { capabilities: { add: ['SYS_PTRACE'] } },
     nodeContext: null,
-    sharesHost: true,
-    mountsRoot: true,
+    useHostNamespaces: true,
+    mountHostRoot: true,
   },
-  baseline: { containerContext: null, nodeContext: null, sharesHost: false, mountsRoot: false },
-  restricted: uniformProfile({
+  baseline: { containerContext: null, nodeContext: null, useHostNamespaces: false, mountHostRoot: false },
+  restricted: createProfile({
     runAsNonRoot: true,
     capabilities: { drop: ['ALL'] },
     allowPrivilegeEscalation: false,
     seccompProfile: { type: 'RuntimeDefault' },
   }),
-  netadmin: { ...uniformProfile({ capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } }), sharesHost: true },
-  sysadmin: { ...uniformProfile({ privileged: true }), sharesHost: true, mountsRoot: true },
+  netadmin: {
+    ...createProfile({ capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } }),
+    useHostNamespaces: true,
+  },
+  sysadmin: { ...createProfile({ privileged: true }), useHostNamespaces: true, mountHostRoot: true },
 }
 
-function uniformProfile(context: V1SecurityContext): ProfileSettings {
-  return { containerContext: context, nodeContext: context, sharesHost: false, mountsRoot: false }
+function createProfile(context: V1SecurityContext): ProfileSettings {
+  return { containerContext: context, nodeContext: context, useHostNamespaces: false, mountHostRoot: false }
 }
 
 /** Builds the strategic merge patch that adds an ephemeral container. */
@@ -47,7 +50,7 @@ export function buildContainerPatch(
     spec: {
       ephemeralContainers: [
         {
-          ...interactiveContainer(target, name),
+          ...buildContainer(target, name),
           ...(target.target === '' ? {} : { targetContainerName: target.target }),
           ...(containerContext === null ? {} : { securityContext: containerContext }),
         },
@@ -56,10 +59,10 @@ export function buildContainerPatch(
   }
 }
 
-export const nodeContainer = 'debugger'
+export const nodeContainerName = 'debugger'
 
 export function buildNodeDebugPod(target: Target<'node'>, name: string): V1Pod {
-  const { nodeContext, sharesHost, mountsRoot } = profiles[target.profile]
+  const { nodeContext, useHostNamespaces, mountHostRoot } = profiles[target.profile]
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -72,20 +75,20 @@ export function buildNodeDebugPod(target: Target<'node'>, name: string): V1Pod {
       nodeName: target.node,
       restartPolicy: 'Never',
       tolerations: [{ operator: 'Exists' }],
-      ...(sharesHost ? { hostNetwork: true, hostPID: true, hostIPC: true } : {}),
+      ...(useHostNamespaces ? { hostNetwork: true, hostPID: true, hostIPC: true } : {}),
       containers: [
         {
-          ...interactiveContainer(target, nodeContainer),
+          ...buildContainer(target, nodeContainerName),
           ...(nodeContext === null ? {} : { securityContext: nodeContext }),
-          ...(mountsRoot ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] } : {}),
+          ...(mountHostRoot ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] } : {}),
         },
       ],
-      ...(mountsRoot ? { volumes: [{ name: 'host-root', hostPath: { path: '/' } }] } : {}),
+      ...(mountHostRoot ? { volumes: [{ name: 'host-root', hostPath: { path: '/' } }] } : {}),
     },
   }
 }
 
-function interactiveContainer({ image, command }: DebugTarget, name: string): V1Container {
+function buildContainer({ image, command }: DebugTarget, name: string): V1Container {
   return { name, image, stdin: true, tty: true, ...(command.length === 0 ? {} : { command }) }
 }
 
@@ -96,17 +99,17 @@ export function summarizeDebugPlan(target: DebugTarget, name: string): string {
       target.target === '' ? '' : `, sharing the process namespace of container ${target.target}`
     return `Adds ephemeral container ${name} with image ${target.image} to Pod ${target.pod} in namespace ${target.namespace}${sharingText}. Ephemeral containers cannot be removed: the entry stays in the Pod after the process exits.`
   }
-  const { sharesHost, mountsRoot } = profiles[target.profile]
+  const { useHostNamespaces, mountHostRoot } = profiles[target.profile]
   const hostAccess = [
-    ...(sharesHost ? ["the node's network, PID and IPC namespaces"] : []),
-    ...(mountsRoot ? ["the node's file system at /host"] : []),
+    ...(useHostNamespaces ? ["the node's network, PID and IPC namespaces"] : []),
+    ...(mountHostRoot ? ["the node's file system at /host"] : []),
   ]
   const accessText = hostAccess.length === 0 ? '' : ` The Pod can access ${hostAccess.join(', and ')}.`
   return `Creates Pod ${name} with image ${target.image} on node ${target.node}, in namespace ${target.namespace}.${accessText} You will be asked whether to delete the Pod when you close the terminal.`
 }
 
 /** No vowels or ambiguous characters. Source: apimachinery, pkg/util/rand. */
-const letters = 'bcdfghjklmnpqrstvwxz2456789'
+const suffixAlphabet = 'bcdfghjklmnpqrstvwxz2456789'
 const maxNameLength = 253
 
 /**
@@ -114,7 +117,10 @@ const maxNameLength = 253
  * @param random returns numbers in [0, 1)
  */
 export function generateName(prefix: string, random: () => number): string {
-  const suffix = Array.from({ length: 5 }, () => letters[Math.floor(random() * letters.length)]).join('')
+  const suffix = Array.from(
+    { length: 5 },
+    () => suffixAlphabet[Math.floor(random() * suffixAlphabet.length)],
+  ).join('')
   const head = prefix.slice(0, maxNameLength - suffix.length - 1).replace(/[-.]+$/, '')
   return `${head}-${suffix}`
 }

@@ -9,7 +9,7 @@ import {
   buildContainerPatch,
   buildNodeDebugPod,
   generateName,
-  nodeContainer,
+  nodeContainerName,
   summarizeDebugPlan,
 } from './manifests.ts'
 
@@ -89,7 +89,7 @@ function draftNodeDebug(target: Extract<DebugTarget, { kind: 'node' }>, random: 
   const name = generateName(`node-debugger-${node}`, random)
   const object = buildNodeDebugPod(target, name)
   return {
-    ...{ target, namespace, pod: name, name, container: nodeContainer, object },
+    ...{ target, namespace, pod: name, name, container: nodeContainerName, object },
     purpose: `create a debug pod on node ${node} in namespace ${namespace}`,
     write: {
       method: 'POST',

@@ -1,7 +1,7 @@
 import { constants, type Stats } from 'node:fs'
 import { type FileHandle, lstat, open, opendir, readlink, stat } from 'node:fs/promises'
 import path from 'node:path'
-import { tarEnd, tarHeader, tarPadding } from '../tar/writer.ts'
+import { createTarPadding, encodeTarHeader, tarEnd } from '../tar/writer.ts'
 
 /** Reports a skipped or altered entry, by its path relative to the root. */
 type OnSkipped = (path: string, reason: string) => void
@@ -42,15 +42,15 @@ export async function* packTree(root: string, options: TreeOptions): AsyncGenera
       mode: stats.mode,
       modified: stats.mtimeMs,
     }
-    if (stats.isDirectory()) yield tarHeader({ ...headerFields, type: 'folder', size: 0 })
+    if (stats.isDirectory()) yield encodeTarHeader({ ...headerFields, type: 'folder', size: 0 })
     else if (stats.isSymbolicLink())
-      yield tarHeader({ ...headerFields, type: 'symlink', target: await readlink(file), size: 0 })
+      yield encodeTarHeader({ ...headerFields, type: 'symlink', target: await readlink(file), size: 0 })
     else if (stats.isFile()) {
       const handle = await openFile(entry, onSkipped)
       if (handle === null) continue
       yield* packFile(
         handle,
-        size => tarHeader({ ...headerFields, type: 'file', size }),
+        size => encodeTarHeader({ ...headerFields, type: 'file', size }),
         relativePath,
         options,
       )
@@ -112,7 +112,7 @@ async function* packFile(
     const { size } = await handle.stat()
     yield header(size)
     yield* readChunks(handle, { size, relativePath }, options)
-    yield tarPadding(size)
+    yield createTarPadding(size)
   } finally {
     await handle.close()
   }

@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { TarReader } from './reader.ts'
-import { tarEnd, tarHeader, tarPadding } from './writer.ts'
+import { createTarPadding, encodeTarHeader, tarEnd } from './writer.ts'
 
 let folder: string
 beforeEach(() => {
@@ -81,9 +81,9 @@ it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
 it('skips unread and partially read entries', async () => {
   const file = (name: string, size: number) =>
     Buffer.concat([
-      tarHeader({ type: 'file', path: name, target: '', mode: 0o644, size, modified: 0 }),
+      encodeTarHeader({ type: 'file', path: name, target: '', mode: 0o644, size, modified: 0 }),
       Buffer.alloc(size, 'x'),
-      tarPadding(size),
+      createTarPadding(size),
     ])
   const bytes = Buffer.concat([file('a', 5000), file('b', 0), file('c', 1024), file('d', 1), tarEnd])
   const seen: string[] = []
@@ -100,7 +100,7 @@ it.skipIf(process.platform === 'win32')(
   () => {
     const content = Buffer.from('content')
     const parts: Uint8Array[] = []
-    const add = (entry: Partial<Parameters<typeof tarHeader>[0]>, bytes = Buffer.alloc(0)) => {
+    const add = (entry: Partial<Parameters<typeof encodeTarHeader>[0]>, bytes = Buffer.alloc(0)) => {
       const defaults = {
         type: 'file',
         path: '',
@@ -108,7 +108,11 @@ it.skipIf(process.platform === 'win32')(
         mode: 0o640,
         modified: 1_700_000_000_000,
       } as const
-      parts.push(tarHeader({ ...defaults, ...entry, size: bytes.length }), bytes, tarPadding(bytes.length))
+      parts.push(
+        encodeTarHeader({ ...defaults, ...entry, size: bytes.length }),
+        bytes,
+        createTarPadding(bytes.length),
+      )
     }
     add({ type: 'folder', path: 'c', mode: 0o750 })
     for (const name of names) add({ path: `c/${name}` }, content)
@@ -124,7 +128,7 @@ it.skipIf(process.platform === 'win32')(
 
 it('round-trips sizes that are too large for octal', async () => {
   const size = 12_345_678_901
-  const header = tarHeader({ type: 'file', path: 'big', target: '', mode: 0, size, modified: 0 })
+  const header = encodeTarHeader({ type: 'file', path: 'big', target: '', mode: 0, size, modified: 0 })
   for await (const item of new TarReader(toChunks(header, 512)).items()) {
     expect(item).toMatchObject({ size })
     break

@@ -17,7 +17,7 @@ const longLink = '././@LongLink'
 const octalLimit = 8 ** 11
 
 /** Encodes an entry's headers, without an owner. The caller appends the content and padding. */
-export function tarHeader(entry: TarHeader): Buffer {
+export function encodeTarHeader(entry: TarHeader): Buffer {
   const path = Buffer.from(entry.type === 'folder' ? `${entry.path}/` : entry.path)
   const target = Buffer.from(entry.target)
   const block = Buffer.alloc(blockBytes)
@@ -25,20 +25,20 @@ export function tarHeader(entry: TarHeader): Buffer {
   put(block, 'target', target)
   putNumbers(block, entry)
   return Buffer.concat([
-    ...longNameBlocks('L', path),
-    ...longNameBlocks('K', target),
+    ...encodeLongName('L', path),
+    ...encodeLongName('K', target),
     finalizeHeader(block, typeFlags[entry.type]),
   ])
 }
 
-export function tarPadding(size: number): Buffer {
+export function createTarPadding(size: number): Buffer {
   return Buffer.alloc(paddingAfter(size))
 }
 
 /** The end-of-archive marker. */
 export const tarEnd: Uint8Array = Buffer.alloc(2 * blockBytes)
 
-function longNameBlocks(type: string, text: Buffer): readonly Buffer[] {
+function encodeLongName(type: string, text: Buffer): readonly Buffer[] {
   if (text.length <= fields.name[1]) return []
   const block = Buffer.alloc(blockBytes)
   const size = text.length + 1

@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { TarReader } from '../tar/reader.ts'
-import { tarEnd, tarHeader, tarPadding } from '../tar/writer.ts'
+import { createTarPadding, encodeTarHeader, tarEnd } from '../tar/writer.ts'
 import { Extractor } from './extractor.ts'
 import { detectFileSystemRules, type FileSystemRules } from './rules.ts'
 
@@ -52,12 +52,12 @@ function encodeEntry({
 }: EntrySpec): Buffer {
   const bytes = typeof content === 'string' ? Buffer.from(content) : content
   const fields = { type: 'file', path: name, target, mode, size: size ?? bytes.length, modified: 0 } as const
-  const header = tarHeader(fields)
+  const header = encodeTarHeader(fields)
   const block = header.subarray(header.length - 512)
   block.write(type, 156, 'latin1')
   const sum = block.reduce((total, byte, index) => total + (index >= 148 && index < 156 ? 32 : byte), 0)
   block.write(`${sum.toString(8).padStart(6, '0')}\0 `, 148, 'latin1')
-  return Buffer.concat([before ?? Buffer.alloc(0), header, bytes, tarPadding(bytes.length)])
+  return Buffer.concat([before ?? Buffer.alloc(0), header, bytes, createTarPadding(bytes.length)])
 }
 
 function extendedHeader(type: string, content: Buffer): Buffer {

@@ -15,7 +15,7 @@ export interface UsageDependencies extends ViewDependencies {
 type PrometheusHandlers = Handlers<'usage.prometheus' | 'usage.approvePrometheus' | 'usage.history'>
 
 /** Handlers for usage history from an in-cluster Prometheus. The user must approve the Service first. */
-export function prometheusHandlers(deps: UsageDependencies): PrometheusHandlers {
+export function createPrometheusHandlers(deps: UsageDependencies): PrometheusHandlers {
   const { contexts, watches, clock, settings } = deps
   const getSearch = perSession(api => new PrometheusSearch(api, clock))
   const getApprovedId = (api: ApiClient): string | null =>

@@ -25,7 +25,7 @@ export function getTimeRange(range: HistoryRange, now: number) {
 }
 
 /** Covers four typical 30-second scrapes, or one step if that is longer. */
-function rateWindow(range: HistoryRange): string {
+function getRateWindow(range: HistoryRange): string {
   return `${Math.max(120, ranges[range].step)}s`
 }
 
@@ -35,15 +35,15 @@ function rateWindow(range: HistoryRange): string {
  */
 export function buildQueries(ref: ObjectRef, range: HistoryRange): Queries | null {
   const { resource, namespace, name } = ref
-  if (resource.group === '' && resource.resource === 'nodes') return nodeQueries(name, range)
+  if (resource.group === '' && resource.resource === 'nodes') return buildNodeQueries(name, range)
   if (resource.group === '' && resource.resource === 'namespaces')
-    return containerQueries([`namespace=${quote(name)}`], '', range)
-  const pods = podMatcher(resource, name)
+    return buildContainerQueries([`namespace=${quote(name)}`], '', range)
+  const pods = buildPodMatcher(resource, name)
   if (pods === null) return null
-  return containerQueries([`namespace=${quote(namespace)}`, pods], 'container', range)
+  return buildContainerQueries([`namespace=${quote(namespace)}`, pods], 'container', range)
 }
 
-function containerQueries(
+function buildContainerQueries(
   labels: readonly string[],
   groupBy: Queries['groupBy'],
   range: HistoryRange,
@@ -51,27 +51,27 @@ function containerQueries(
   const selector = `{${[...labels, 'container!=""', 'container!="POD"'].join(',')}}`
   const sum = groupBy === '' ? 'sum' : `sum by (${groupBy})`
   return {
-    cpu: `${sum} (rate(container_cpu_usage_seconds_total${selector}[${rateWindow(range)}]))`,
+    cpu: `${sum} (rate(container_cpu_usage_seconds_total${selector}[${getRateWindow(range)}]))`,
     memory: `${sum} (container_memory_working_set_bytes${selector})`,
     groupBy,
   }
 }
 
 /** Scrape configs use different labels for the node, so use the first that matches. */
-function nodeQueries(name: string, range: HistoryRange): Queries {
+function buildNodeQueries(name: string, range: HistoryRange): Queries {
   const withAnyNodeLabel = (query: (label: string) => string): string =>
     ['node', 'instance', 'kubernetes_io_hostname'].map(label => `sum (${query(label)})`).join(' or ')
   const selector = (label: string): string => `{id="/",${label}=${quote(name)}}`
   return {
     cpu: withAnyNodeLabel(
-      label => `rate(container_cpu_usage_seconds_total${selector(label)}[${rateWindow(range)}])`,
+      label => `rate(container_cpu_usage_seconds_total${selector(label)}[${getRateWindow(range)}])`,
     ),
     memory: withAnyNodeLabel(label => `container_memory_working_set_bytes${selector(label)}`),
     groupBy: '',
   }
 }
 
-function podMatcher(resource: ObjectRef['resource'], name: string): string | null {
+function buildPodMatcher(resource: ObjectRef['resource'], name: string): string | null {
   if (resource.resource === 'pods') return `pod=${quote(name)}`
   const suffix = resourceInfo(resource)?.podNameSuffix
   return suffix === undefined ? null : `pod=~${quote(`${escapeRegExp(name)}${suffix}`)}`

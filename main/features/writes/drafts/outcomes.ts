@@ -45,13 +45,13 @@ export async function settleDraft(
     if (phase === 'done' && counts.skipped === 0 && drafts.find(draft).text === draftText)
       await drafts.discard(draft)
     else if (counts.unknown > 0) drafts.markOutcomeUnknown(draft)
-    else await drafts.updateMetadata(draft, { state: 'open', pending: [], ...outcomeText(run) })
+    else await drafts.updateMetadata(draft, { state: 'open', pending: [], ...describeOutcome(run) })
   } catch (error) {
     onBug(error)
   }
 }
 
-function outcomeText(run: LiveRun): Pick<DraftMetadata, 'outcome'> {
+function describeOutcome(run: LiveRun): Pick<DraftMetadata, 'outcome'> {
   const { counts, steps } = run.state.get()
   const { done, unchanged } = counts
   if (steps.length === 1) {
@@ -64,30 +64,30 @@ function outcomeText(run: LiveRun): Pick<DraftMetadata, 'outcome'> {
 }
 
 /** IDs of drafts whose outcome is being checked. */
-const checking = new Set<string>()
+const checkingIds = new Set<string>()
 
 /** Determines the outcome of drafts that were in flight when the app exited, if their context is open. */
 export async function resolvePendingOutcomes(drafts: Drafts, deps: WritesDependencies): Promise<void> {
   await drafts.ready
   for (const { id, state, outcome, context } of drafts.summaries.get()) {
-    if (state !== 'sent' || outcome !== undefined || drafts.isSending(id) || checking.has(id)) continue
-    checking.add(id)
+    if (state !== 'sent' || outcome !== undefined || drafts.isSending(id) || checkingIds.has(id)) continue
+    checkingIds.add(id)
     try {
       const api = deps.contexts.get(context)
       const texts: string[] = []
-      for (const { request, before, marks = [] } of drafts.find(id).metadata.pending) {
+      for (const { request, before, marks: fieldDigests = [] } of drafts.find(id).metadata.pending) {
         const live = canVerifyOutcome(request) ? await readLive(api, request) : undefined
         const text =
           live === undefined
             ? 'Gatehouse cannot determine whether the change was applied.'
-            : inferOutcome(request, before, live, marks).text
+            : inferOutcome(request, before, live, fieldDigests).text
         texts.push(drafts.find(id).metadata.pending.length === 1 ? text : `${request.title}: ${text}`)
       }
       await drafts.updateMetadata(id, { outcome: texts.join('\n') })
     } catch {
       // The context is closed or unreachable. The next subscription retries.
     } finally {
-      checking.delete(id)
+      checkingIds.delete(id)
     }
   }
 }

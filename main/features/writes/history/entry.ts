@@ -27,24 +27,24 @@ export function createHistoryEntry(
 ): Omit<StoredEntry, 'id'> {
   const { context, kind, title } = step
   const { method, path } = request
-  const before = result.outcome === 'done' ? toUndoData(request, result.sent) : null
-  const ref = step.ref ?? getCreatedRef(request, before)
+  const undoData = result.outcome === 'done' ? toUndoData(request, result.sent) : null
+  const ref = step.ref ?? getCreatedRef(request, undoData)
   const isSecret = isSecretRequest(request, deps)
-  const noUndo = getNoUndoReason({ ...request, ref }, result, before)
-  const canUndo = noUndo === null && before !== null
+  const noUndoReason = getNoUndoReason({ ...request, ref }, result, undoData)
+  const canUndo = noUndoReason === null && undoData !== null
   return {
     ...{ at: deps.clock.now(), context, contextName: deps.contextName(context), ref, kind, title },
     ...{ method, path, outcome: result.outcome },
-    message: result.outcome === 'done' ? '' : safeMessage(result.error, isSecret),
+    message: result.outcome === 'done' ? '' : getRedactedMessage(result.error, isSecret),
     fields: step.changes.slice(0, maxFields).map(({ field }) => field),
     canUndo,
-    ...(noUndo === null ? {} : { noUndo }),
-    ...(canUndo ? { before, isSecret } : {}),
+    ...(noUndoReason === null ? {} : { noUndo: noUndoReason }),
+    ...(canUndo ? { before: undoData, isSecret } : {}),
   }
 }
 
 /** Server messages can quote the request, including Secret values. */
-function safeMessage({ message, status, reason }: AppErrorBody, isSecret: boolean): string {
+function getRedactedMessage({ message, status, reason }: AppErrorBody, isSecret: boolean): string {
   return isSecret && status !== undefined
     ? `The API server rejected the request: ${reason ?? ''} ${status}`
     : message
@@ -64,32 +64,32 @@ function toUndoData(
 }
 
 /** Returns the created object's ref if the server generated its name. */
-function getCreatedRef(request: PlannedRequest, before: UndoData | null): ObjectRef | null {
+function getCreatedRef(request: PlannedRequest, undoData: UndoData | null): ObjectRef | null {
   const target = parseRequestPath(request)
-  if (request.method !== 'POST' || target?.name !== '' || !before?.after || before.uid === '') return null
+  if (request.method !== 'POST' || target?.name !== '' || !undoData?.after || undoData.uid === '') return null
   const { group, version, resource, namespace } = target
-  return { resource: { group, version, resource }, namespace, name: before.after.metadata.name }
+  return { resource: { group, version, resource }, namespace, name: undoData.after.metadata.name }
 }
 
 /** Subresources that can be undone by writing back their previous state. */
 const reversibleSubresources = new Set(['', 'scale', 'status'])
 
-function getNoUndoReason(request: PlannedRequest, result: Result, before: UndoData | null): string | null {
+function getNoUndoReason(request: PlannedRequest, result: Result, undoData: UndoData | null): string | null {
   if (result.outcome === 'failed') return 'The change was not applied.'
-  if (result.outcome !== 'done' || before === null)
+  if (result.outcome !== 'done' || undoData === null)
     return 'Undo is unavailable because the result of the change is unknown.'
   if (request.undo === 'none') return request.noUndoReason ?? 'This change cannot be undone.'
   if (request.ref === null) return 'Undo is available only for changes to a single object.'
   if (!reversibleSubresources.has(parseRequestPath(request)?.subresource ?? ''))
     return 'This change cannot be undone.'
-  const { object, after, uid } = before
+  const { object, after, uid } = undoData
   if (object === null && !result.sent.isCreated)
     return 'Undo is unavailable because the previous state could not be read.'
   if (object === null && uid === '')
     return 'Undo is unavailable because the response did not identify the created object.'
   if (request.method !== 'DELETE' && object !== null && after === null)
     return 'Undo is unavailable because the response was lost.'
-  if (JSON.stringify(before).length > maxUndoBytes)
+  if (JSON.stringify(undoData).length > maxUndoBytes)
     return 'Undo is unavailable because the object is too large to store.'
   return null
 }

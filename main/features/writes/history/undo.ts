@@ -16,7 +16,7 @@ import {
 } from '#shared/kube/index.ts'
 import { readLive } from '../plan/dryRun.ts'
 import { withFieldFrom, withValue } from '../plan/fields.ts'
-import { ownershipPatch } from '../plan/ownership.ts'
+import { buildOwnershipPatch } from '../plan/ownership.ts'
 import type { PlanInput } from '../plan/plans.ts'
 import { prepareForRecreate } from '../plan/prepareForRecreate.ts'
 import { formatObjectName, ownManager, parseRequestPath } from '../plan/request.ts'
@@ -27,7 +27,7 @@ import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { getShape } from '../work/jobs.ts'
 import type { StoredEntry, UndoData } from './writeHistory.ts'
 
-type Undoable = StoredEntry & { readonly ref: ObjectRef; readonly before: UndoData }
+type UndoableEntry = StoredEntry & { readonly ref: ObjectRef; readonly before: UndoData }
 
 interface UndoRequest
   extends Pick<PlannedRequest, 'method' | 'path' | 'query' | 'body' | 'refreshBody' | 'problem'> {
@@ -114,7 +114,7 @@ export async function planUndo(
  * next `helm upgrade` or server-side apply that changes them would conflict with Gatehouse.
  */
 async function buildOwnershipUndo(
-  { ref, kind, before: { object, managedFields = [] } }: Undoable,
+  { ref, kind, before: { object, managedFields = [] } }: UndoableEntry,
   request: PlannedRequest,
   change: NonNullable<UndoRequest['change']>,
   getSchema: SchemaLookup,
@@ -129,14 +129,14 @@ async function buildOwnershipUndo(
   const predicted = predictUpdate({ ...change, manager: ownManager, shape, now: '' })
   if (restore(predicted) === predicted) return undefined
   const title = `restore field ownership of ${formatObjectName(kind, ref)}`
-  return ownershipPatch(
+  return buildOwnershipPatch(
     { ...request, title, path: resourcePath(ref.resource, ref), dryRun: 'none' },
     predicted,
     restore,
   )
 }
 
-function requireUndoable(api: ApiClient, entry: StoredEntry): Undoable {
+function requireUndoable(api: ApiClient, entry: StoredEntry): UndoableEntry {
   const { ref, before, context, noUndo = 'This change cannot be undone.' } = entry
   if (before !== undefined && ref !== null && context === api.context) return { ...entry, ref, before }
   throw new AppError({ kind: 'invalid', reason: 'NoUndo', message: noUndo })
@@ -144,7 +144,7 @@ function requireUndoable(api: ApiClient, entry: StoredEntry): Undoable {
 
 async function buildUndoRequest(
   api: ApiClient,
-  entry: Undoable,
+  entry: UndoableEntry,
   getSchema: SchemaLookup,
   signal: AbortSignal,
 ): Promise<UndoRequest> {
@@ -167,8 +167,12 @@ async function buildUndoRequest(
     const { resourceVersion: _version, generation: _generation, ...stableMetadata } = metadata
     return { ...rest, metadata: stableMetadata, ...(isStatusWrite ? { status } : {}) }
   }
-  const sides = { base: pickWritable(after), mine: pickWritable(object), theirs: withoutManagedFields(live) }
-  const { merged, conflicts } = revertMerge({ ...sides, shape })
+  const mergeInput = {
+    base: pickWritable(after),
+    mine: pickWritable(object),
+    theirs: withoutManagedFields(live),
+  }
+  const { merged, conflicts } = revertMerge({ ...mergeInput, shape })
   const fields = conflicts.map(conflict => formatPath(conflict.path)).join(', ')
   return {
     ...{ verb: 'restore', method: 'PUT', path, query },
@@ -179,15 +183,19 @@ async function buildUndoRequest(
 }
 
 /** If the write created a map or list that others later added to, removes only the write's own entries. */
-function revertMerge(sides: Parameters<typeof mergeThreeWay>[0]): MergeResult {
-  const result = mergeThreeWay(sides)
-  const shared = result.conflicts.find(
+function revertMerge(mergeInput: Parameters<typeof mergeThreeWay>[0]): MergeResult {
+  const result = mergeThreeWay(mergeInput)
+  const collectionConflict = result.conflicts.find(
     ({ path, mine, theirs }) => mine === undefined && !isScalar(theirs) && typeof path.at(-1) === 'string',
   )
-  if (shared === undefined) return result
+  if (collectionConflict === undefined) return result
   return revertMerge({
-    ...sides,
-    mine: withValue(sides.mine, shared.path, Array.isArray(shared.theirs) ? [] : {}),
+    ...mergeInput,
+    mine: withValue(
+      mergeInput.mine,
+      collectionConflict.path,
+      Array.isArray(collectionConflict.theirs) ? [] : {},
+    ),
   })
 }
 

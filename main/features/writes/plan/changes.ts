@@ -14,7 +14,7 @@ import type { AdmissionChange } from '../types.ts'
 import { formatValue } from './display.ts'
 import { valueAt } from './fields.ts'
 
-export interface Attribution {
+export interface AttributionOptions {
   /** The requested object, or null if the request specifies no fields. */
   readonly intent: unknown
   /** Whether `intent` is the full object. If so, the fields that it omits are being removed. */
@@ -32,36 +32,36 @@ const maxChanges = 2000
 export function attributeChanges(
   live: KubeObject | null,
   result: KubeObject,
-  attribution: Attribution,
+  options: AttributionOptions,
 ): readonly AttributedChange[] {
-  const { shape } = attribution
-  const before = live === null ? identityOf(result) : withoutServerMetadata(live)
+  const { shape } = options
+  const before = live === null ? pickIdentity(result) : withoutServerMetadata(live)
   const changes = listChanges(compare(before, withoutServerMetadata(result), { shape }))
   const ownership = readOwnership(result)
-  const owners = (path: FieldPath): readonly string[] => {
+  const getOwners = (path: FieldPath): readonly string[] => {
     const indexPath = toIndexPath(result, path)
     return indexPath === null ? [] : ownersAt(ownership, indexPath).map(({ manager }) => manager)
   }
   return changes
-    .flatMap(change => splitAddition(change, attribution))
+    .flatMap(change => splitAddition(change, options))
     .slice(0, maxChanges)
-    .map(change => toAttributedChange(change, findCause(change, attribution, owners)))
+    .map(change => toAttributedChange(change, findCause(change, options, getOwners)))
 }
 
 /** The baseline for a new object, so that its type and name are not listed as changes. */
-function identityOf({ apiVersion, kind, metadata: { name, namespace } }: KubeObject): object {
+function pickIdentity({ apiVersion, kind, metadata: { name, namespace } }: KubeObject): object {
   return { apiVersion, kind, metadata: { name, ...(namespace === undefined ? {} : { namespace }) } }
 }
 
 /** Splits an added subtree so that requested and server-added parts are attributed separately. */
-function splitAddition(change: Change, attribution: Attribution): readonly Change[] {
+function splitAddition(change: Change, options: AttributionOptions): readonly Change[] {
   if (change.kind !== 'added' || change.path.length > 12) return [change]
-  const requested = valueAt(attribution.intent, change.path)
+  const requested = valueAt(options.intent, change.path)
   if (requested === undefined || isSame(requested, change.after)) return [change]
-  const children = getChildren(change.after, change.path, attribution.shape)
+  const children = getChildren(change.after, change.path, options.shape)
   if (children.length === 0) return [change]
   return children.flatMap(([path, after, index]) =>
-    splitAddition({ kind: 'added', path, after, index }, attribution),
+    splitAddition({ kind: 'added', path, after, index }, options),
   )
 }
 
@@ -69,7 +69,7 @@ type Child = readonly [path: FieldPath, value: unknown, index: number | null]
 
 function getChildren(value: unknown, path: FieldPath, shape: Shape): readonly Child[] {
   if (isMapping(value)) return Object.entries(value).map(([name, inner]) => [[...path, name], inner, null])
-  const keys = keysAt(path, shape)
+  const keys = getListKeys(path, shape)
   if (!Array.isArray(value) || keys === null) return []
   const items = value.map((item: unknown, index): Child | null => {
     const element = getItemKey(item, keys.fields, keys.defaults)
@@ -78,7 +78,7 @@ function getChildren(value: unknown, path: FieldPath, shape: Shape): readonly Ch
   return items.includes(null) ? [] : items.filter(item => item !== null)
 }
 
-function keysAt(path: FieldPath, shape: Shape) {
+function getListKeys(path: FieldPath, shape: Shape) {
   const pairing = shapeAt(path, shape).pairing()
   return pairing?.type === 'map' ? { fields: pairing.keys, defaults: pairing.defaults } : null
 }
@@ -92,8 +92,8 @@ function shapeAt(path: FieldPath, shape: Shape): Shape {
 
 function findCause(
   change: Change,
-  { intent, isFullObject, droppedFields, manager, admission }: Attribution,
-  owners: (path: FieldPath) => readonly string[],
+  { intent, isFullObject, droppedFields, manager, admission }: AttributionOptions,
+  getOwners: (path: FieldPath) => readonly string[],
 ): ChangeCause {
   const field = formatPath(change.path)
   const userCause = { by: 'mine', text: 'your change' } as const
@@ -109,14 +109,14 @@ function findCause(
   )
   const names = [...new Set(mutations.flatMap(({ changedBy }) => changedBy ?? []))]
   const isChangedByUser = requested !== undefined && !isSame(requested, getBeforeAndAfter(change)[0])
-  const attribute = (actor: string): string => (isChangedByUser ? `you, then ${actor}` : actor)
-  if (names.length > 0) return { by: 'admission', text: attribute(names.join(', then ')) }
+  const formatActor = (actor: string): string => (isChangedByUser ? `you, then ${actor}` : actor)
+  if (names.length > 0) return { by: 'admission', text: formatActor(names.join(', then ')) }
   // Attribute the change to the user if the result is the requested value plus server defaults.
   if (change.kind === 'removed' ? requested === undefined : isContained(change.after, requested))
     return userCause
-  if (requested !== undefined) return { by: 'unknown', text: attribute('API server') }
-  const others = owners(change.path).filter(owner => owner !== manager)
-  if (others.length > 0) return { by: 'other', text: [...new Set(others)].join(', ') }
+  if (requested !== undefined) return { by: 'unknown', text: formatActor('API server') }
+  const otherManagers = getOwners(change.path).filter(owner => owner !== manager)
+  if (otherManagers.length > 0) return { by: 'other', text: [...new Set(otherManagers)].join(', ') }
   if (change.path[0] === 'status') return { by: 'defaulting', text: 'set by API server' }
   if (admission === null || mutations.length > 0) return { by: 'unknown', text: 'defaulting or admission' }
   return { by: 'defaulting', text: 'default' }

@@ -6,7 +6,7 @@ import { isContained } from './changes.ts'
 import { formatValue } from './display.ts'
 import { parseServerPath, valueAt } from './fields.ts'
 
-type Immutable = PlanStep['immutable']
+type ImmutableChanges = PlanStep['immutable']
 
 /** Keyed by group and kind. Source: Kubernetes 1.36, update validation in pkg/apis/<group>/validation. */
 const immutableFields: Readonly<Record<string, readonly string[]>> = {
@@ -59,24 +59,24 @@ const lockedFields = ['data', 'stringData', 'binaryData', 'immutable']
  * Returns the immutable fields that differ between the live and desired objects. Both must already be
  * redacted.
  */
-export function findImmutableChanges(live: KubeObject | null, intent: unknown): Immutable {
-  if (live === null || !isMapping(intent)) return []
+export function findImmutableChanges(live: KubeObject | null, desired: unknown): ImmutableChanges {
+  if (live === null || !isMapping(desired)) return []
   const [version = '', group = ''] = live.apiVersion.split('/').reverse()
   const fields = version === '' ? [] : (immutableFields[`${group}/${live.kind}`] ?? [])
   return [...fields, ...(live.immutable === true ? lockedFields : [])]
     .map(field => field.split('.'))
     .filter(path => {
       const before = valueAt(live, path)
-      const after = valueAt(intent, path)
+      const after = valueAt(desired, path)
       return before !== undefined && before !== '' && after !== undefined && !isContained(before, after)
     })
-    .flatMap(path => (path.at(-1) === 'template' ? findChangedPaths(path, live, intent) : [path]))
-    .map(path => toEntry(path, live, intent))
+    .flatMap(path => (path.at(-1) === 'template' ? findChangedPaths(path, live, desired) : [path]))
+    .map(path => toEntry(path, live, desired))
 }
 
 /** A template is too long to display, so list the changed fields inside it. */
-function findChangedPaths(path: FieldPath, live: unknown, intent: unknown): readonly FieldPath[] {
-  const changes = listChanges(compare(valueAt(live, path), valueAt(intent, path)))
+function findChangedPaths(path: FieldPath, live: unknown, desired: unknown): readonly FieldPath[] {
+  const changes = listChanges(compare(valueAt(live, path), valueAt(desired, path)))
   return changes.filter(({ kind }) => kind !== 'removed').map(change => [...path, ...change.path])
 }
 
@@ -87,20 +87,20 @@ const immutablePattern =
 export function parseImmutableErrors(
   error: AppErrorBody,
   live: KubeObject | null,
-  intent: unknown,
-): Immutable {
+  desired: unknown,
+): ImmutableChanges {
   if (error.status !== 422) return []
   const lines = error.causes ?? []
   const fields = lines.flatMap(line => immutablePattern.exec(line)?.[1] ?? [])
   return [...new Set(fields)].map(field =>
-    toEntry(parseServerPath(`.${field}`, [intent, live]), live, intent),
+    toEntry(parseServerPath(`.${field}`, [desired, live]), live, desired),
   )
 }
 
-function toEntry(path: FieldPath, live: unknown, intent: unknown): Immutable[number] {
+function toEntry(path: FieldPath, live: unknown, desired: unknown): ImmutableChanges[number] {
   return {
     field: formatPath(path),
     before: formatValue(valueAt(live, path)) ?? '',
-    after: formatValue(valueAt(intent, path)) ?? '',
+    after: formatValue(valueAt(desired, path)) ?? '',
   }
 }

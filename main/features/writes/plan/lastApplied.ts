@@ -10,7 +10,7 @@ import {
 import type { PlannedRequest } from '../types.ts'
 import { isSame } from './changes.ts'
 import { valueAt, withValue } from './fields.ts'
-import { applyBody, applyType, jsonPatchType } from './request.ts'
+import { applyPatchType, jsonPatchType, serializeApplyBody } from './request.ts'
 import { concurrentChangeError } from './update.ts'
 
 /** Whether the API server will copy the request body into the last-applied annotation. */
@@ -19,7 +19,7 @@ export function replacesLastApplied(
   live: KubeObject | null,
 ): boolean {
   return (
-    contentType === applyType &&
+    contentType === applyPatchType &&
     query?.fieldManager === kubectlManager &&
     valueAt(live, lastAppliedPath) !== undefined
   )
@@ -45,7 +45,7 @@ export function withoutOldSecretValues(
   if (annotation === JSON.stringify(manifest)) return request
   const extend = (text: string): string => {
     const value = tryParseExact(text)
-    return applyBody(
+    return serializeApplyBody(
       contentType === jsonPatchType && Array.isArray(value)
         ? [...value, { op: 'add', path: formatPointer(lastAppliedPath), value: annotation }]
         : withValue(value, lastAppliedPath, annotation),

@@ -3,7 +3,7 @@ import type { PlannedRequest } from '../types.ts'
 import { jsonPatchType } from './request.ts'
 
 /** Turns a request into a patch of `managedFields` alone. `reassign` runs again on the latest object before sending. */
-export function ownershipPatch(
+export function buildOwnershipPatch(
   request: PlannedRequest,
   live: KubeObject,
   reassign: (current: KubeObject) => KubeObject,

@@ -18,7 +18,7 @@ import { groupEffects } from './consequences.ts'
 import { parseRequestBody, parseRequestPath } from './request.ts'
 import { createSchemaLookup } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
-import { toolWarnings } from './toolWarnings.ts'
+import { getToolWarnings } from './toolWarnings.ts'
 
 /** A plan with the data needed to run it. */
 export interface StoredPlan {
@@ -65,7 +65,7 @@ export class Plans {
     const { title, requests, consequences = [], getConsequences, confirmation } = input
     const api = this.#deps.contexts.get(context)
     const previewed = await this.#planSteps(api, requests, signal)
-    const steps = input.previewsPods ? await withPodPreviews(previewed, api, this.#deps, signal) : previewed
+    const steps = input.previewPods ? await withPodPreviews(previewed, api, this.#deps, signal) : previewed
     const { isReadOnly } = api.session
     const plan: Plan = {
       id: randomUUID(),
@@ -74,8 +74,8 @@ export class Plans {
       consequences: [
         ...consequences,
         ...(getConsequences?.(steps) ?? []),
-        ...groupEffects(steps, step => toolWarnings(step).map(text => ({ severity: 'warning', text }))),
-        ...(isReadOnly ? [readOnlyNotice(this.#deps.settings.writeBlock)] : []),
+        ...groupEffects(steps, step => getToolWarnings(step).map(text => ({ severity: 'warning', text }))),
+        ...(isReadOnly ? [createReadOnlyNotice(this.#deps.settings.writeBlock)] : []),
       ],
       confirmation: this.#applyConfirmationSettings(
         context,
@@ -190,7 +190,7 @@ function deferDependentError(planned: PlannedStep, steps: readonly PlannedStep[]
   return { ...planned, step: { ...step, isPreviewed: false, warnings: [...step.warnings, warning] } }
 }
 
-function readOnlyNotice(writeBlock: string | null): Consequence {
+function createReadOnlyNotice(writeBlock: string | null): Consequence {
   const text =
     writeBlock === null
       ? 'This context is read-only. Allow writes in Settings to apply changes.'
@@ -217,7 +217,7 @@ async function withPodPreviews(
 ): Promise<readonly PlannedStep[]> {
   const writes = steps.flatMap(planned => {
     const { ref } = planned.step
-    const object = storedObject(planned)
+    const object = getObjectForPodPreview(planned)
     return ref === null || object === null ? [] : [{ planned, ref, object }]
   })
   const previews = await deps.previewPods(api, writes, signal)
@@ -229,7 +229,7 @@ async function withPodPreviews(
 }
 
 /** Returns the object that a step would store, or null if the step cannot affect new Pods. */
-function storedObject({ step, request, live, result }: PlannedStep): KubeObject | null {
+function getObjectForPodPreview({ step, request, live, result }: PlannedStep): KubeObject | null {
   if (step.problem !== undefined || step.isUnchanged || step.isOwnershipOnly) return null
   if (step.method === 'DELETE' || parseRequestPath(request)?.subresource !== '') return null
   // Ignore new webhook configurations: they are applied last, and their Services have no endpoints yet.
@@ -238,7 +238,7 @@ function storedObject({ step, request, live, result }: PlannedStep): KubeObject 
   return numberAt(object, 'spec', 'replicas') === 0 ? null : object
 }
 
-export function plannedChanges({ plan, steps }: StoredPlan, indexes: readonly number[]): PlannedChanges {
+export function getPlannedChanges({ plan, steps }: StoredPlan, indexes: readonly number[]): PlannedChanges {
   const selected = new Set(indexes)
   const results = steps
     .filter(({ step }) => selected.has(step.index) && !step.isUnchanged && !step.isOwnershipOnly)

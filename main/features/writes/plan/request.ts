@@ -3,14 +3,14 @@ import type { PlannedRequest } from '../types.ts'
 
 /** The field manager under which Gatehouse writes. */
 export const ownManager = 'gatehouse'
-export const applyType = 'application/apply-patch+yaml'
+export const applyPatchType = 'application/apply-patch+yaml'
 export const jsonPatchType = 'application/json-patch+json'
 
 /**
  * Serializes a server-side apply body. The API server parses it as YAML, so escape the characters that JSON
  * allows but YAML rejects or folds.
  */
-export function applyBody(value: unknown): string {
+export function serializeApplyBody(value: unknown): string {
   return JSON.stringify(value).replace(
     /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
     character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,

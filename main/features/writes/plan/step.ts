@@ -65,7 +65,7 @@ export async function planStep(
   context: StepContext,
 ): Promise<PlannedStep> {
   const { api, deps } = context
-  const { request, outcome } = await preview(original, context)
+  const { request, outcome } = await previewRequest(original, context)
   const isScale = parseRequestPath(request)?.subresource === 'scale'
   const live = withReplicas(redactObject(outcome.live, request, deps))
   const result = withReplicas(redactObject(outcome.result, request, deps))
@@ -82,25 +82,27 @@ export async function planStep(
       ...formatConflictValues(intent, live, item.path),
     })),
   ]
-  const rejected = problem === undefined ? [] : parseImmutableErrors(problem, live, intent)
+  const reportedImmutable = problem === undefined ? [] : parseImmutableErrors(problem, live, intent)
   // Trust a successful dry run. Some fields are mutable in certain states, like a suspended Job's template.
   const isUpdate = request.method === 'PUT' || request.method === 'PATCH'
-  const predicted = isUpdate && result === null ? findImmutableChanges(live, intent) : []
+  const predictedImmutable = isUpdate && result === null ? findImmutableChanges(live, intent) : []
   const immutable = [
-    ...predicted,
-    ...rejected.filter(({ field }) => !predicted.some(item => item.field.startsWith(field))),
+    ...predictedImmutable,
+    ...reportedImmutable.filter(
+      ({ field }) => !predictedImmutable.some(item => item.field.startsWith(field)),
+    ),
   ]
   const position = await locateError(request, problem)
-  const forced = outcome.forcedFields === undefined ? request : withForce(request, outcome.forcedFields)
+  const finalRequest = outcome.forcedFields === undefined ? request : withForce(request, outcome.forcedFields)
   return {
-    request: forced,
+    request: finalRequest,
     live: outcome.live,
     result: outcome.result,
     parent: isScale ? await readIfAllowed(api, { ref: request.ref }, context.signal) : null,
     step: {
       ...{ index, context: api.context, ref: request.ref, kind: request.kind, title: request.title },
       method: methodOf(request),
-      path: pathWithQuery(forced),
+      path: formatPathWithQuery(finalRequest),
       body: formatBody(request, deps),
       ...{ live, result, changes, immutable },
       conflicts,
@@ -124,7 +126,7 @@ function withReplicas(object: KubeObject | null): KubeObject | null {
 }
 
 /** Runs the dry run, and repeats it if the request must also clear old Secret values from an annotation. */
-async function preview(
+async function previewRequest(
   original: PlannedRequest,
   context: StepContext,
 ): Promise<{ readonly request: PlannedRequest; readonly outcome: PreviewOutcome }> {
@@ -255,19 +257,19 @@ async function computeChanges(
     manager: String(request.query?.fieldManager ?? ''),
   }
   const schema = await context.getSchema(result)
-  const attribute = (admission: readonly AdmissionChange[] | null) =>
+  const runAttribution = (admission: readonly AdmissionChange[] | null) =>
     context.worker.run(
       { type: 'changes', live, result, attribution: { ...attribution, admission }, schema },
       context.signal,
     )
-  const changes = await attribute(null)
+  const changes = await runAttribution(null)
   const hasUnexplainedChanges = changes.some(
     ({ path }) => path[0] !== 'status' && !isSame(valueAt(intent, path), valueAt(result, path)),
   )
   // Skip the trace for large objects, where speed matters more than attribution.
   if (!hasUnexplainedChanges || isLargeValue(result)) return changes
   const admission = await traceAdmission(request, outcome, intent, getShape(schema), context)
-  return admission === null ? changes : attribute(admission)
+  return admission === null ? changes : runAttribution(admission)
 }
 
 /** Returns the changes made by policies and webhooks, or null if the request is not traced. */
@@ -348,10 +350,10 @@ function mergeStringData({ stringData, ...secret }: KubeObject): unknown {
 function isUnchanged(
   request: PlannedRequest,
   { live, result, problem }: PreviewOutcome,
-  changes: number,
+  changeCount: number,
 ): boolean {
   if (request.isAlwaysSent === true || problem !== undefined || live === null || result === null) return false
-  if (changes > 0 || live.kind !== result.kind) return false
+  if (changeCount > 0 || live.kind !== result.kind) return false
   // Some annotations are excluded from the list of changes.
   if (compare(live.metadata.annotations, result.metadata.annotations).type !== 'same') return false
   return live.metadata.resourceVersion === result.metadata.resourceVersion && hasSameOwners(live, result)
@@ -360,10 +362,10 @@ function isUnchanged(
 /** Compares managedFields, ignoring timestamps. */
 function hasSameOwners(live: KubeObject, result: KubeObject): boolean {
   // For an object without managedFields, a dry run adds a manager that is never stored.
-  const isNew = (live.metadata.managedFields ?? []).length === 0
+  const hasNoManagers = (live.metadata.managedFields ?? []).length === 0
   const serializeOwners = ({ metadata }: KubeObject): string =>
     (metadata.managedFields ?? [])
-      .filter(({ manager }) => !isNew || manager !== 'before-first-apply')
+      .filter(({ manager }) => !hasNoManagers || manager !== 'before-first-apply')
       .map(({ time: _time, ...entry }) => JSON.stringify(entry))
       .toSorted()
       .join('\n')
@@ -374,7 +376,7 @@ function methodOf({ method }: PlannedRequest): PlanStep['method'] {
   return method === 'HEAD' || method === 'OPTIONS' ? 'GET' : method
 }
 
-function pathWithQuery({ path, query = {} }: PlannedRequest): string {
+function formatPathWithQuery({ path, query = {} }: PlannedRequest): string {
   const parameters = new URLSearchParams()
   for (const [name, value] of Object.entries(query)) parameters.append(name, String(value))
   const text = parameters.toString()

@@ -1,5 +1,5 @@
 import { kubectlManager, parseLastApplied } from '#shared/apiserver/apply/kubectl.ts'
-import { appliedFields, createManagerLookup } from '#shared/apiserver/apply/owners.ts'
+import { createManagerLookup, getAppliedFields } from '#shared/apiserver/apply/owners.ts'
 import { type ManagedBy, managedBy } from '#shared/kinds/index.ts'
 import { type FieldPath, formatPath, type KubeObject } from '#shared/kube/index.ts'
 import { parseRequestPath } from './request.ts'
@@ -10,16 +10,16 @@ const applyCommands = { helm: 'helm upgrade', [kubectlManager]: 'kubectl apply -
 const maxFields = 3
 
 /** Returns warnings about how a write affects the next kubectl, Helm, Argo CD or Flux run. */
-export function toolWarnings(planned: PlannedStep): readonly string[] {
+export function getToolWarnings(planned: PlannedStep): readonly string[] {
   const { request, live, result, parent } = planned
   const object = parseRequestPath(request)?.subresource === '' ? live : parent
   if (object === null || request.method === 'GET' || request.isOwnershipRestored) return []
   const owner = managedBy(object)
   const losesAnnotation =
     live !== null && result !== null && parseLastApplied(live) !== null && parseLastApplied(result) === null
-  const conflicts = conflictWarnings(planned, object)
+  const conflicts = getConflictWarnings(planned, object)
   return [
-    ...(owner === null ? conflicts : ownerWarnings(owner, request.method === 'DELETE', conflicts)),
+    ...(owner === null ? conflicts : getOwnerWarnings(owner, request.method === 'DELETE', conflicts)),
     ...(losesAnnotation
       ? [
           'This change removes the last-applied-configuration annotation. The next kubectl apply will not delete fields that were removed from the manifest.',
@@ -28,7 +28,7 @@ export function toolWarnings(planned: PlannedStep): readonly string[] {
   ]
 }
 
-function ownerWarnings(
+function getOwnerWarnings(
   { tool, kind, name }: ManagedBy,
   isDeletion: boolean,
   conflicts: readonly string[],
@@ -41,22 +41,22 @@ function ownerWarnings(
   return [`Managed by ${owner}. The next ${run} may revert this change.`, ...conflicts]
 }
 
-function conflictWarnings(
+function getConflictWarnings(
   { request, step, result, parent }: PlannedStep,
   object: KubeObject,
 ): readonly string[] {
   const writer = String(request.query?.fieldManager)
   const commands = Object.entries(applyCommands).filter(([manager]) => manager !== writer)
   return commands.flatMap(([manager, command]) => {
-    const applied = appliedFields(object, manager)
+    const applied = getAppliedFields(object, manager)
     if (applied.length === 0) return []
     const managersAfter = createManagerLookup(result ?? object)
-    const changesOwner = (path: FieldPath): boolean => {
+    const willChangeOwner = (path: FieldPath): boolean => {
       if (parent !== null) return formatPath(path) === 'spec.replicas'
       if (result === null) return step.conflicts.some(({ field }) => field === formatPath(path))
       return managersAfter(path).includes(writer)
     }
-    const fields = applied.filter(changesOwner).map(formatPath)
+    const fields = applied.filter(willChangeOwner).map(formatPath)
     if (fields.length === 0) return []
     const more = fields.length > maxFields ? ` and ${fields.length - maxFields} more` : ''
     return `The next ${command} will fail with a conflict if it sets a different value for ${fields.slice(0, maxFields).join(', ')}${more}. Make the same change in the source chart or manifest, or run that command with --force-conflicts.`

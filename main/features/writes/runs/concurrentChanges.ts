@@ -3,7 +3,7 @@ import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { isWithin } from '../plan/changes.ts'
 import { valueAt } from '../plan/fields.ts'
-import { applyBody, applyType, parseRequestBody } from '../plan/request.ts'
+import { applyPatchType, parseRequestBody, serializeApplyBody } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import { concurrentChangeError } from '../plan/update.ts'
 
@@ -22,7 +22,7 @@ export function assertNoConcurrentChanges(
   // fields.
   if (live !== null && live.metadata.uid !== before?.metadata.uid) throw concurrentChangeError([])
   if (before === null || before.metadata.resourceVersion === live?.metadata.resourceVersion) return
-  const applied = request.contentType === applyType ? parseRequestBody(request) : null
+  const applied = request.contentType === applyPatchType ? parseRequestBody(request) : null
   const changedPaths = [
     ...step.changes.filter(({ cause }) => cause.by === 'mine').map(({ path }) => path),
     ...(applied === null || live === null ? [] : findAffectedPaths(applied, request, live, before)),
@@ -46,13 +46,13 @@ function findAffectedPaths(
   const managedFields = (current.metadata.managedFields ?? []).filter(entry =>
     isAppliedBy(entry, String(query?.fieldManager)),
   )
-  const appliersOf = createManagerLookup({ ...current, metadata: { ...current.metadata, managedFields } })
+  const getManagers = createManagerLookup({ ...current, metadata: { ...current.metadata, managedFields } })
   return listChanges(compare(withoutServerFields(live), withoutServerFields(current)))
     .map(({ path }) => path)
     .filter(
       path =>
         valueAt(applied, path) !== undefined ||
-        appliersOf(path).length > 0 ||
+        getManagers(path).length > 0 ||
         forcedFields.some(field => isWithin(formatPath(path), field)),
     )
 }
@@ -68,7 +68,7 @@ export function withPrecondition(
 ): string | null {
   const applied = parseRequestBody({ body })
   if (!isMapping(applied?.metadata)) return null
-  return applyBody({ ...applied, metadata: { [field]: metadata[field], ...applied.metadata } })
+  return serializeApplyBody({ ...applied, metadata: { [field]: metadata[field], ...applied.metadata } })
 }
 
 export type PreconditionField = 'resourceVersion' | 'uid'

@@ -40,11 +40,11 @@ export class LiveRun {
     this.plan = plan
     this.#deps = deps
     const selected = selectedSteps === null ? null : new Set(selectedSteps)
-    this.#steps = initialSteps(plan.steps, selected)
+    this.#steps = createInitialSteps(plan.steps, selected)
     const { title, context } = plan.plan
     const base = { id: randomUUID(), title, context, startedAt: deps.clock.now() }
-    this.state = new Observable<Run>({ ...base, phase: 'running', ...this.#progress(), canResume: false })
-    this.#start(this.#waitingIndices())
+    this.state = new Observable<Run>({ ...base, phase: 'running', ...this.#getProgress(), canResume: false })
+    this.#start(this.#getWaitingIndices())
   }
 
   get id(): string {
@@ -80,8 +80,8 @@ export class LiveRun {
     this.#abortController = new AbortController()
     for (const step of this.#steps) if (step.phase === 'held') this.#set(step.index, { phase: 'waiting' })
     const { endedAt: _ended, ...run } = this.state.get()
-    this.state.set({ ...run, phase: 'running', ...this.#progress(), canResume: false })
-    this.#start(this.#waitingIndices())
+    this.state.set({ ...run, phase: 'running', ...this.#getProgress(), canResume: false })
+    this.#start(this.#getWaitingIndices())
   }
 
   /**
@@ -99,7 +99,7 @@ export class LiveRun {
     return response
   }
 
-  #waitingIndices(): readonly number[] {
+  #getWaitingIndices(): readonly number[] {
     return this.#steps.filter(({ phase }) => phase === 'waiting').map(({ index }) => index)
   }
 
@@ -144,12 +144,12 @@ export class LiveRun {
     this.#set(index, { phase: 'sending' })
     try {
       const { response, warnings, outcome, entry, receipt = '' } = await this.#deps.send(planned, signal)
-      const keepsResponse =
-        planned.request.keepsResponse === true && JSON.stringify(response).length <= maxResponseLength
-      if (keepsResponse) this.#responses.set(index, response)
+      const shouldKeepResponse =
+        planned.request.keepResponse === true && JSON.stringify(response).length <= maxResponseLength
+      if (shouldKeepResponse) this.#responses.set(index, response)
       const note =
         outcome === undefined
-          ? keepsResponse
+          ? shouldKeepResponse
             ? receipt
             : ''
           : `The connection was lost before the response arrived. ${outcome.text}`
@@ -157,7 +157,7 @@ export class LiveRun {
         phase: 'done',
         ...(note === '' ? {} : { note }),
         warnings,
-        hasResponse: keepsResponse,
+        hasResponse: shouldKeepResponse,
         ...(entry === undefined ? {} : { entry }),
       })
       return { response, warnings }
@@ -188,16 +188,16 @@ export class LiveRun {
   #publish(changes: Partial<Run> = {}): void {
     this.#publishTimer?.cancel()
     this.#publishTimer = null
-    this.state.set({ ...this.state.get(), ...this.#progress(), ...changes })
+    this.state.set({ ...this.state.get(), ...this.#getProgress(), ...changes })
   }
 
-  #progress(): Pick<Run, 'steps' | 'counts'> {
+  #getProgress(): Pick<Run, 'steps' | 'counts'> {
     return { steps: [...this.#steps], counts: countByPhase(this.#steps) }
   }
 }
 
 /** Creates the run's steps. An ownership-only step is sent only if its related write is sent. */
-function initialSteps(steps: readonly PlannedStep[], selected: ReadonlySet<number> | null): RunStep[] {
+function createInitialSteps(steps: readonly PlannedStep[], selected: ReadonlySet<number> | null): RunStep[] {
   const sentOrigins = new Set(
     steps
       .filter(planned => !planned.step.isOwnershipOnly && toRunStep(planned, selected).phase === 'waiting')

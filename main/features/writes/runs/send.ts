@@ -6,7 +6,7 @@ import { type KubeObject, tryParseExact } from '#shared/kube/index.ts'
 import { isVersionConflict, maxVersionRetries } from '../plan/conflicts.ts'
 import { readLive } from '../plan/dryRun.ts'
 import { replacesLastApplied } from '../plan/lastApplied.ts'
-import { applyType } from '../plan/request.ts'
+import { applyPatchType } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import { assertNoConcurrentChanges, type PreconditionField, withPrecondition } from './concurrentChanges.ts'
 import { canVerifyOutcome, getFieldDigests, inferOutcome, isOutcomeUnknown, type Outcome } from './outcome.ts'
@@ -67,7 +67,7 @@ export async function sendOnce(
 /** A busy object may change during every request, so later attempts use only a UID precondition. */
 const maxVersionedAttempts = 3
 
-const isApply = ({ contentType }: PlannedStep['request']): boolean => contentType === applyType
+const isApply = ({ contentType }: PlannedStep['request']): boolean => contentType === applyPatchType
 
 async function send(
   api: ApiClient,

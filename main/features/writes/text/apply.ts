@@ -6,7 +6,7 @@ import {
   migrateToServerSide,
   parseLastApplied,
 } from '#shared/apiserver/apply/kubectl.ts'
-import { appliedFields, releaseFields, retainedFields } from '#shared/apiserver/apply/owners.ts'
+import { findRetainedFields, getAppliedFields, releaseFields } from '#shared/apiserver/apply/owners.ts'
 import { type ApplyConflict, predictApply } from '#shared/apiserver/apply/predict.ts'
 import { withoutServerFields } from '#shared/diff/index.ts'
 import type { WriteMethod } from '#shared/ipc/index.ts'
@@ -19,71 +19,80 @@ import {
 } from '#shared/kube/index.ts'
 import { isOwnConflict } from '../plan/conflicts.ts'
 import { valueAt, withoutValue } from '../plan/fields.ts'
-import { ownershipPatch } from '../plan/ownership.ts'
-import { applyBody, applyType, jsonPatchType, ownManager } from '../plan/request.ts'
+import { buildOwnershipPatch } from '../plan/ownership.ts'
+import { applyPatchType, jsonPatchType, ownManager, serializeApplyBody } from '../plan/request.ts'
 import { buildUpdate } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
 import type { Document } from './types.ts'
 
-type Apply = Extract<WriteMethod, { type: 'apply' }>
+type ApplyMethod = Extract<WriteMethod, { type: 'apply' }>
 
 /** Builds the server-side apply request for an object, preceded by an ownership patch if needed. */
 export function buildApplyRequests(
   document: Document,
-  method: Apply,
+  method: ApplyMethod,
   base: PlannedRequest,
   name: string,
 ): readonly PlannedRequest[] {
   const { live, edit, shape, releasedPaths } = document
   const { force } = method
-  const manager = managerFor(document, method)
-  const update = { ...base, query: { ...base.query, fieldManager: manager } }
+  const manager = chooseFieldManager(document, method)
+  const baseRequest = { ...base, query: { ...base.query, fieldManager: manager } }
   const applied = edit?.applied ?? buildManifest(document, manager)
-  const apply = { ...update, method: 'PATCH', contentType: applyType, body: applyBody(applied) } as const
-  if (live === null) return [{ ...apply, force }]
+  const applyRequest = {
+    ...baseRequest,
+    method: 'PATCH',
+    contentType: applyPatchType,
+    body: serializeApplyBody(applied),
+  } as const
+  if (live === null) return [{ ...applyRequest, force }]
 
-  const reassign = (current: KubeObject): KubeObject =>
+  const transferOwnership = (current: KubeObject): KubeObject =>
     releaseFields(
       edit === null ? migrateToServerSide(current, { manager, ownManager, shape }) : current,
       manager,
       releasedPaths,
     )
-  const reassigned = reassign(live)
+  const liveAfterTransfer = transferOwnership(live)
   const title =
     releasedPaths.length > 0 ? `stop managing fields of ${name}` : `migrate field ownership of ${name}`
-  const ownershipSteps = reassigned === live ? [] : [ownershipPatch({ ...update, title }, live, reassign)]
+  const ownershipSteps =
+    liveAfterTransfer === live
+      ? []
+      : [buildOwnershipPatch({ ...baseRequest, title }, live, transferOwnership)]
   const after = [...ownershipSteps.keys()]
   if (edit?.applied === null) {
-    const put = { ...update, ...buildUpdate(edit.desired, live, shape), title: `update ${name}`, after }
+    const put = { ...baseRequest, ...buildUpdate(edit.desired, live, shape), title: `update ${name}`, after }
     return [
       ...ownershipSteps,
-      { ...put, isAlwaysSent: ownershipSteps.length > 0, ...withConflicts(edit.conflicts, force) },
+      { ...put, isAlwaysSent: ownershipSteps.length > 0, ...toConflictFields(edit.conflicts, force) },
     ]
   }
-  const warnings = edit === null ? retentionWarnings(document, reassigned, manager) : []
-  if (ownershipSteps.length === 0) return [{ ...apply, force, warnings }]
+  const warnings = edit === null ? getRetainedFieldWarnings(document, liveAfterTransfer, manager) : []
+  if (ownershipSteps.length === 0) return [{ ...applyRequest, force, warnings }]
 
   const prediction = { applied, manager, shape, now: '' }
-  const { conflicts } = predictApply({ ...prediction, live: reassigned, force: false })
+  const { conflicts } = predictApply({ ...prediction, live: liveAfterTransfer, force: false })
   const forcedFields = conflicts.map(({ path }) => formatPath(path))
   const applyStep: PlannedRequest = {
-    ...apply,
-    ...withConflicts(
-      conflicts.filter(conflict => !isOwnConflict(apply, conflict)),
+    ...applyRequest,
+    ...toConflictFields(
+      conflicts.filter(conflict => !isOwnConflict(applyRequest, conflict)),
       force,
     ),
-    ...(forcedFields.length === 0 ? {} : { forcedFields, query: { ...apply.query, force: true } }),
+    ...(forcedFields.length === 0 ? {} : { forcedFields, query: { ...applyRequest.query, force: true } }),
     after,
     warnings,
     // Send even if no values change, because the apply also updates ownership and the annotation.
-    isAlwaysSent: releasedPaths.length > 0 || manager !== kubectlManager || !isLastApplied(applied, live),
+    isAlwaysSent:
+      releasedPaths.length > 0 || manager !== kubectlManager || !matchesLastApplied(applied, live),
     // A dry run would not reflect the ownership patch, so preview the predicted result instead.
     preview: current => ({
-      ...apply,
+      ...applyRequest,
       contentType: jsonPatchType,
-      body: replacingPatch(
+      body: buildReplacePatch(
         current,
-        predictApply({ ...prediction, live: reassign(current), force: true }).object,
+        predictApply({ ...prediction, live: transferOwnership(current), force: true }).object,
       ),
     }),
   }
@@ -108,19 +117,19 @@ function buildManifest({ object, live, preservedPaths }: Document, manager: stri
 }
 
 /** Warns about fields that were dropped from the manifest but that the apply will not remove. */
-function retentionWarnings(
+function getRetainedFieldWarnings(
   { object, shape }: Document,
   live: KubeObject,
   manager: string,
 ): readonly string[] {
-  const sharedWarnings = retainedFields(live, object, manager, shape).map(
+  const sharedWarnings = findRetainedFields(live, object, manager, shape).map(
     ({ path, managers }) =>
       `${formatPath(path)} is not in the manifest, but will not be removed because it is also managed by ${managers.join(', ')}.`,
   )
   if (object.kind !== 'Secret') return sharedWarnings
   const hasKey = (secret: KubeObject, key: FieldPath): boolean =>
     ['data', 'stringData'].some(field => valueAt(secret, [field, ...key]) !== undefined)
-  const keyWarnings = appliedFields(live, manager)
+  const keyWarnings = getAppliedFields(live, manager)
     .filter(([field, ...key]) => field === 'stringData' && hasKey(live, key) && !hasKey(object, key))
     .map(
       path =>
@@ -129,7 +138,7 @@ function retentionWarnings(
   return [...sharedWarnings, ...keyWarnings]
 }
 
-function isLastApplied(manifest: KubeObject, live: KubeObject): boolean {
+function matchesLastApplied(manifest: KubeObject, live: KubeObject): boolean {
   const last = parseLastApplied(live)
   return (
     last !== null && isDeepStrictEqual(withoutServerFields(last as KubeObject), withoutServerFields(manifest))
@@ -137,13 +146,13 @@ function isLastApplied(manifest: KubeObject, live: KubeObject): boolean {
 }
 
 /** Uses kubectl's field manager for objects that kubectl applied, so that both tools can be used. */
-function managerFor({ live, edit }: Document, { manager, isManagerExplicit }: Apply): string {
+function chooseFieldManager({ live, edit }: Document, { manager, isManagerExplicit }: ApplyMethod): string {
   const isDefault = manager === ownManager && isManagerExplicit !== true
   return isDefault && edit === null && live !== null && isAppliedByKubectl(live) ? kubectlManager : manager
 }
 
 /** A JSON patch that replaces the whole object. Unlike a PUT, it needs no more permissions than the apply. */
-function replacingPatch(current: KubeObject, next: KubeObject): string {
+function buildReplacePatch(current: KubeObject, next: KubeObject): string {
   const removed = Object.keys(current).filter(key => !Object.hasOwn(next, key))
   return JSON.stringify([
     ...removed.map(key => ({ op: 'remove', path: formatPointer([key]) })),
@@ -155,7 +164,7 @@ function replacingPatch(current: KubeObject, next: KubeObject): string {
   ])
 }
 
-function withConflicts(
+function toConflictFields(
   conflicts: readonly ApplyConflict[],
   force: boolean,
 ): Pick<PlannedRequest, 'conflicts' | 'problem'> {

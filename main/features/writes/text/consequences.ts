@@ -21,16 +21,20 @@ function getEffects(live: KubeObject | null, object: KubeObject): readonly Effec
   const add = (severity: Effect['severity'], text: string) => effects.push({ severity, text })
   if (live?.metadata.deletionTimestamp !== undefined) add('warning', 'The object is being deleted.')
   const [before, after] = [live, object].map(item => valueAt(item, podTemplatePath(kindOf(object))))
-  const rollsOut = kindInfo(kindOf(object)).operations?.includes('restart') === true
-  if (live !== null && rollsOut && after !== undefined && !isSame(before, after))
+  const supportsRollout = kindInfo(kindOf(object)).operations?.includes('restart') === true
+  if (live !== null && supportsRollout && after !== undefined && !isSame(before, after))
     add('warning', 'Changing the Pod template triggers a rollout.')
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)
     add('danger', 'Scaling to 0 terminates all Pods of the workload.')
-  if (object.kind === 'CustomResourceDefinition' && live !== null && removedVersions(live, object).length > 0)
+  if (
+    object.kind === 'CustomResourceDefinition' &&
+    live !== null &&
+    getRemovedVersions(live, object).length > 0
+  )
     add(
       'danger',
-      `These CRD versions will no longer be served: ${removedVersions(live, object).join(', ')}. Clients that use them will fail.`,
+      `These CRD versions will no longer be served: ${getRemovedVersions(live, object).join(', ')}. Clients that use them will fail.`,
     )
   if (/WebhookConfiguration$/.test(object.kind) && failsClosed(object))
     add(
@@ -43,12 +47,12 @@ function getEffects(live: KubeObject | null, object: KubeObject): readonly Effec
   return effects
 }
 
-function removedVersions(live: KubeObject, object: KubeObject): readonly string[] {
-  const stillServed = servedVersions(object)
-  return servedVersions(live).filter(version => !stillServed.includes(version))
+function getRemovedVersions(live: KubeObject, object: KubeObject): readonly string[] {
+  const stillServed = getServedVersions(object)
+  return getServedVersions(live).filter(version => !stillServed.includes(version))
 }
 
-function servedVersions(crd: KubeObject): readonly string[] {
+function getServedVersions(crd: KubeObject): readonly string[] {
   return objectsAt(crd, 'spec', 'versions').flatMap(({ served, name }) =>
     served === true ? String(name) : [],
   )

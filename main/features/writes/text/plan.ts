@@ -28,7 +28,7 @@ import { assertValidDocuments, type LocatedObject } from './documents.ts'
 import { getDependencyKeys, keyOf, type OrderedObject, stageOf } from './order.ts'
 import { buildRequests, type WriteOptions } from './requests.ts'
 import { type ResolvedKind, resolveKinds } from './resolve.ts'
-import { hasStatusSubresource, patchesStatus, toStatus } from './status.ts'
+import { hasStatusSubresource, isStatusPatch, toStatusRequest } from './status.ts'
 import type { Document } from './types.ts'
 
 type PlanParams = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
@@ -82,7 +82,7 @@ export async function planPatch(
   const operations = tryParseExact(patch)
   const precondition = { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion }
   const values = Array.isArray(operations) ? [[precondition, ...operations]] : []
-  const request = patchRequest({ ref, kind }, 'json', values, 'Strict')
+  const request = buildPatchRequest({ ref, kind }, 'json', values, 'Strict')
   const title = `Patch ${request.subject} in ${deps.contextLabel(context)}`
   return plans.create(
     context,
@@ -91,14 +91,14 @@ export async function planPatch(
   )
 }
 
-const originOf = ({ document, path }: LocatedObject): string => JSON.stringify([document, path])
+const getSourceId = ({ document, path }: LocatedObject): string => JSON.stringify([document, path])
 
 /** @param sourceIds IDs from `getSourceId` of the objects to include, or null for all */
 async function buildPlanInput(
   services: Services,
   params: PlanParams,
   draftMetadata: DraftMetadata | null,
-  originFilter: ReadonlySet<string> | null,
+  sourceIds: ReadonlySet<string> | null,
   signal: AbortSignal,
 ): Promise<PlanInput> {
   const { deps, worker } = services
@@ -106,23 +106,23 @@ async function buildPlanInput(
   const api = deps.contexts.get(context)
   const parsed = await worker.run({ type: 'read', text, isPatch: method.type === 'patch' }, signal)
   assertValidDocuments(parsed)
-  const name = deps.contextLabel(context)
+  const contextLabel = deps.contextLabel(context)
   if (method.type === 'patch') {
-    const patch = patchRequest(draftMetadata, method.patchType, parsed.values, params.fieldValidation)
+    const patch = buildPatchRequest(draftMetadata, method.patchType, parsed.values, params.fieldValidation)
     const isStatusIgnored =
-      patch.ref !== null && patchesStatus(parsed.values[0]) && hasStatusSubresource(api, patch.ref.resource)
-    const request = params.subresource === 'status' ? toStatus(patch) : { ...patch, isStatusIgnored }
+      patch.ref !== null && isStatusPatch(parsed.values[0]) && hasStatusSubresource(api, patch.ref.resource)
+    const request = params.subresource === 'status' ? toStatusRequest(patch) : { ...patch, isStatusIgnored }
     return {
-      title: `Patch ${patch.subject} in ${name}`,
+      title: `Patch ${patch.subject} in ${contextLabel}`,
       requests: [request],
       getConsequences: getManifestConsequences,
-      previewsPods: true,
+      previewPods: true,
     }
   }
   const defaultNamespace = params.namespace || deps.namespaceOf(context) || 'default'
   const items = await resolveItems(
     api,
-    parsed.objects.filter(entry => originFilter?.has(originOf(entry)) ?? true),
+    parsed.objects.filter(entry => sourceIds?.has(getSourceId(entry)) ?? true),
     defaultNamespace,
   )
   const planContext = {
@@ -141,15 +141,16 @@ async function buildPlanInput(
       worker.run({ type: 'locate', text, document, path, field })
   const requests = orderRequests(planned, locate)
   const subject = planned.length === 1 ? requests.at(-1)?.subject : undefined
-  const title = titles[params.subresource ?? method.type](
+  const title = titleFormatters[params.subresource ?? method.type](
     subject ?? pluralize(planned.length, 'object'),
-    name,
+    contextLabel,
   )
   return {
-    ...{ title, requests, getConsequences: getManifestConsequences, previewsPods: true },
+    ...{ title, requests, getConsequences: getManifestConsequences, previewPods: true },
     // Skip the rename check on a partial retry, which may exclude the opened object.
     consequences: items.length === parsed.objects.length ? getRenameWarnings(draftMetadata, items) : [],
-    replan: (origins, replanSignal) => buildPlanInput(services, params, draftMetadata, origins, replanSignal),
+    replan: (retryIds, replanSignal) =>
+      buildPlanInput(services, params, draftMetadata, retryIds, replanSignal),
   }
 }
 
@@ -164,7 +165,7 @@ function getRenameWarnings(
   return [{ severity: 'warning', text, refs: [], total: 0 }]
 }
 
-const titles = {
+const titleFormatters = {
   apply: (subject: string, context: string): string => `Apply ${subject} to ${context}`,
   create: (subject: string, context: string): string => `Create ${subject} in ${context}`,
   replace: (subject: string, context: string): string => `Replace ${subject} in ${context}`,
@@ -230,7 +231,7 @@ async function planDocument(item: Item, planContext: PlanContext): Promise<Plann
     return { item, requests: buildRequests(document, planContext) }
   } catch (error) {
     if (!isAppError(error) || isCancelled(error) || error.body.kind === 'unreachable') throw error
-    return { item, requests: [failedRequest(object, planContext.method.type, error.body)] }
+    return { item, requests: [buildFailedRequest(object, planContext.method.type, error.body)] }
   }
 }
 
@@ -240,14 +241,14 @@ async function loadDocument(
 ): Promise<Document> {
   const isSameRef = (other: ObjectRef | null = null) =>
     ref !== null && other !== null && refKey(other) === refKey(ref)
-  const pathsOf = (fields: PlanParams['leave'] = []) =>
+  const getPaths = (fields: PlanParams['leave'] = []) =>
     fields.filter(entry => isSameRef(entry.ref)).map(({ path }) => path)
-  const release = pathsOf(choices.release)
-  const preservedPaths = [...pathsOf(choices.leave), ...release]
+  const releasedPaths = getPaths(choices.release)
+  const preservedPaths = [...getPaths(choices.leave), ...releasedPaths]
   const live = resolved.definedBy === null ? await readIfAllowed(api, { ref }, signal) : null
   const schema = await getSchema(object)
-  const ignoresStatus = live !== null && object.status != null && hasStatusSubresource(api, resolved)
-  const isStatusIgnored = ignoresStatus && !isContained(live.status ?? {}, object.status)
+  const shouldIgnoreStatus = live !== null && object.status != null && hasStatusSubresource(api, resolved)
+  const isStatusIgnored = shouldIgnoreStatus && !isContained(live.status ?? {}, object.status)
   const shape = getShape(schema)
   const document = {
     object,
@@ -256,7 +257,7 @@ async function loadDocument(
     namespace,
     live,
     preservedPaths,
-    releasedPaths: release,
+    releasedPaths,
     shape,
     isStatusIgnored,
   }
@@ -265,8 +266,14 @@ async function loadDocument(
   if (live === null || method.type === 'create')
     return { ...document, object: prepareForRecreate(object), edit: null }
   const manager = method.type === 'apply' ? method.manager : ownManager
-  const edited = ignoresStatus ? { ...object, status: undefined } : object
-  const editInput = { base, edited, live: releaseFields(live, manager, release), manager, preservedPaths }
+  const edited = shouldIgnoreStatus ? { ...object, status: undefined } : object
+  const editInput = {
+    base,
+    edited,
+    live: releaseFields(live, manager, releasedPaths),
+    manager,
+    preservedPaths,
+  }
   return { ...document, edit: await worker.run({ type: 'edit', ...editInput, schema }, signal) }
 }
 
@@ -275,33 +282,37 @@ function orderRequests(
   planned: readonly PlannedDocument[],
   locate: (source: LocatedObject) => NonNullable<PlannedRequest['locate']>,
 ): readonly PlannedRequest[] {
-  const all: PlannedRequest[] = []
-  const lastStep = new Map<string, number>()
-  const stepsOf = (keys: readonly string[]) => keys.flatMap(key => lastStep.get(key) ?? [])
+  const ordered: PlannedRequest[] = []
+  const lastStepByKey = new Map<string, number>()
+  const getStepIndexes = (keys: readonly string[]) => keys.flatMap(key => lastStepByKey.get(key) ?? [])
   for (const { item, requests } of planned.toSorted(
     (a, b) => stageOf(a.item.object) - stageOf(b.item.object),
   )) {
-    const enabledBy = stepsOf(getDependencyKeys(item))
+    const enabledBy = getStepIndexes(getDependencyKeys(item))
     // If an object appears twice, send its documents in order.
-    const dependencies = [...stepsOf([`Namespace//${item.namespace}`, keyOf(item)]), ...enabledBy]
-    const offset = all.length
+    const dependencies = [...getStepIndexes([`Namespace//${item.namespace}`, keyOf(item)]), ...enabledBy]
+    const offset = ordered.length
     const { line, column } = item.source
     for (const request of requests)
-      all.push({
+      ordered.push({
         ...request,
-        origin: originOf(item.source),
+        origin: getSourceId(item.source),
         position: { line, column },
         locate: locate(item.source),
         stage: stageOf(item.object),
         after: [...dependencies, ...(request.after ?? []).map(index => index + offset)],
         enabledBy,
       })
-    if (item.ref !== null) lastStep.set(keyOf(item), all.length - 1)
+    if (item.ref !== null) lastStepByKey.set(keyOf(item), ordered.length - 1)
   }
-  return all
+  return ordered
 }
 
-function failedRequest({ kind, metadata }: KubeObject, verb: string, problem: AppErrorBody): PlannedRequest {
+function buildFailedRequest(
+  { kind, metadata }: KubeObject,
+  verb: string,
+  problem: AppErrorBody,
+): PlannedRequest {
   const subject = `${kind} ${metadata.name ?? ''}`.trim()
   const title = `${verb} ${subject}`
   return { ref: null, kind, subject, title, method: 'PATCH', path: '/', dryRun: 'none', problem }
@@ -313,7 +324,7 @@ const patchTypes = {
   strategic: 'application/strategic-merge-patch+json',
 } as const
 
-function patchRequest(
+function buildPatchRequest(
   draftMetadata: Pick<DraftMetadata, 'ref' | 'kind'> | null,
   patchType: keyof typeof patchTypes,
   values: readonly unknown[],

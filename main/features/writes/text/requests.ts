@@ -4,7 +4,7 @@ import { formatObjectName, ownManager } from '../plan/request.ts'
 import { buildUpdate, concurrentChangeError } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
 import { buildApplyRequests } from './apply.ts'
-import { toStatus } from './status.ts'
+import { toStatusRequest } from './status.ts'
 import type { Document } from './types.ts'
 
 export interface WriteOptions {
@@ -35,7 +35,7 @@ export function buildRequests(
   if (subresource === 'status') {
     const body = JSON.stringify({ status: object.status })
     const contentType = 'application/merge-patch+json'
-    return isStatusIgnored ? [toStatus({ ...request, method: 'PATCH', contentType, body })] : []
+    return isStatusIgnored ? [toStatusRequest({ ...request, method: 'PATCH', contentType, body })] : []
   }
   if (edit !== null && edit.concurrentChanges.length > 0) throw concurrentChangeError(edit.concurrentChanges)
   if (method.type === 'apply') return buildApplyRequests(document, method, request, name)

@@ -9,12 +9,12 @@ export function hasStatusSubresource(api: ApiClient, resource: Resource): boolea
   return info?.subresources.some(({ name }) => name === 'status') ?? false
 }
 
-export function patchesStatus(patch: unknown): boolean {
+export function isStatusPatch(patch: unknown): boolean {
   if (Array.isArray(patch)) return patch.some(step => /^\/status(\/|$)/.test(textAt(step, 'path')))
   return isMapping(patch) && patch.status !== undefined
 }
 
 /** Redirects a patch to the status subresource. */
-export function toStatus(request: PlannedRequest): PlannedRequest {
+export function toStatusRequest(request: PlannedRequest): PlannedRequest {
   return { ...request, title: `patch status of ${request.subject}`, path: `${request.path}/status` }
 }

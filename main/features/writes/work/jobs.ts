@@ -10,7 +10,7 @@ import { assertNever } from '#shared/errors/index.ts'
 import type { AttributedChange, KindSchema } from '#shared/ipc/index.ts'
 import type { FieldPath, KubeObject } from '#shared/kube/index.ts'
 import { computeEdits } from '#shared/manifest/edits.ts'
-import { type Attribution, attributeChanges } from '../plan/changes.ts'
+import { type AttributionOptions, attributeChanges } from '../plan/changes.ts'
 import { withFieldFrom } from '../plan/fields.ts'
 import { locateServerField, type ParsedDocuments, readDocuments } from '../text/documents.ts'
 import { computeEdit, type Edit, type EditInput } from '../text/edit.ts'
@@ -30,7 +30,7 @@ export type Job =
       readonly type: 'changes'
       readonly live: KubeObject | null
       readonly result: KubeObject
-      readonly attribution: Omit<Attribution, 'shape'>
+      readonly attribution: Omit<AttributionOptions, 'shape'>
       readonly schema: KindSchema | null
     }
   | {

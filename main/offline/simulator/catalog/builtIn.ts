@@ -9,11 +9,11 @@ import {
   type ResourceInfo,
 } from '#shared/kube/index.ts'
 import { readOpenApiDocument } from '../schemas.ts'
-import { builtInGroups } from './catalog.ts'
+import { readBuiltInGroups } from './catalog.ts'
 
 /** The built-in resources, for code that needs discovery without a server. */
-export function builtInResources(): readonly ResourceInfo[] {
-  return builtInGroups().flatMap(({ metadata, versions }) =>
+export function getBuiltInResources(): readonly ResourceInfo[] {
+  return readBuiltInGroups().flatMap(({ metadata, versions }) =>
     versions.flatMap(({ version, resources }, index) =>
       resources.map(entry => ({
         group: metadata.name ?? '',
@@ -39,7 +39,7 @@ export function builtInResources(): readonly ResourceInfo[] {
 const documents = new Map<string, Fields>()
 
 /** Returns the bundled OpenAPI schema of a built-in kind. */
-export function builtInSchema(
+export function getBuiltInSchema(
   kind: GroupVersionKind,
 ): { readonly root: string; readonly schemas: Fields } | null {
   const path = `${kind.group === '' ? 'api' : 'apis'}/${apiVersionOf(kind)}`

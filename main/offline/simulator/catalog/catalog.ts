@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto'
 import { at } from '#shared/kube/index.ts'
 import { readSchemaFile } from '../schemas.ts'
 import { type SnapshotStore, type StoredObject, type StoredResource, unpack } from '../store/index.ts'
-import { type ColumnDefinition, rowPrinter, text } from '../tables/index.ts'
-import { customGroups, customResources } from './custom.ts'
+import { type ColumnDefinition, createRowPrinter, text } from '../tables/index.ts'
+import { buildCustomGroups, buildCustomResources } from './custom.ts'
 import type { GroupDiscovery, ResourceDiscovery } from './discovery.ts'
 import {
+  buildInferredGroups,
+  buildInferredResource,
   type ExtraKinds,
-  inferredGroups,
-  inferredResource,
   mergeGroups,
   noExtraKinds,
   omitHiddenResources,
@@ -30,7 +30,7 @@ interface CatalogState {
 }
 
 /** The built-in API groups, as captured from a real server. */
-export function builtInGroups(): readonly GroupDiscovery[] {
+export function readBuiltInGroups(): readonly GroupDiscovery[] {
   return readSchemaFile('discovery.json.gz') as readonly GroupDiscovery[]
 }
 
@@ -46,7 +46,7 @@ export class Catalog {
   constructor(store: SnapshotStore, extraKinds: ExtraKinds = noExtraKinds) {
     this.#store = store
     this.#extraKinds = extraKinds
-    this.#builtIn = omitHiddenResources(builtInGroups(), extraKinds)
+    this.#builtIn = omitHiddenResources(readBuiltInGroups(), extraKinds)
     this.#columns = new Map(
       Object.entries(readSchemaFile('columns.json.gz') as Record<string, ColumnDefinition[]>),
     )
@@ -92,22 +92,22 @@ export class Catalog {
     const crds = stored.map(unpack)
     const groups = mergeGroups([
       ...this.#builtIn,
-      ...customGroups(crds),
-      ...inferredGroups(this.#extraKinds.inferred),
+      ...buildCustomGroups(crds),
+      ...buildInferredGroups(this.#extraKinds.inferred),
     ])
     const resources = new Map<string, ServedResource>()
     for (const group of this.#builtIn)
       for (const version of group.versions)
         for (const resource of version.resources) {
-          const served = this.#builtInResource(group.metadata.name ?? '', version.version, resource)
+          const served = this.#toServedResource(group.metadata.name ?? '', version.version, resource)
           resources.set(`${served.group}/${served.version}/${served.resource}`, served)
         }
     const [nameColumn] = this.#columns.get('/v1/configmaps') ?? []
     if (nameColumn !== undefined) {
-      for (const served of customResources(crds, nameColumn))
+      for (const served of buildCustomResources(crds, nameColumn))
         resources.set(`${served.group}/${served.version}/${served.resource}`, served)
       for (const kind of this.#extraKinds.inferred) {
-        const served = inferredResource(kind, nameColumn, this.#findColumns(kind))
+        const served = buildInferredResource(kind, nameColumn, this.#findColumns(kind))
         resources.set(`${served.group}/${served.version}/${served.resource}`, served)
       }
     }
@@ -116,7 +116,13 @@ export class Catalog {
       core: computeEtag(groups.filter(isCore)),
       named: computeEtag(groups.filter(group => !isCore(group))),
     }
-    return { groups, resources, etags, crds: byGroup(stored, crds), crdRevision: String(++buildCount) }
+    return {
+      groups,
+      resources,
+      etags,
+      crds: groupCrdsByApiGroup(stored, crds),
+      crdRevision: String(++buildCount),
+    }
   }
 
   /** Returns a built-in kind's columns from any known version, since older versions use the same ones. */
@@ -126,7 +132,7 @@ export class Catalog {
     return null
   }
 
-  #builtInResource(group: string, version: string, resource: ResourceDiscovery): ServedResource {
+  #toServedResource(group: string, version: string, resource: ResourceDiscovery): ServedResource {
     const columns = this.#columns.get(`${group}/${version}/${resource.resource}`) ?? []
     return {
       group,
@@ -137,8 +143,8 @@ export class Catalog {
       verbs: resource.verbs,
       subresources: (resource.subresources ?? []).map(({ subresource }) => subresource),
       columns,
-      print: rowPrinter(group, resource.resource, columns),
-      selectableFields: builtInFields.get(`${group}/${resource.resource}`) ?? [],
+      print: createRowPrinter(group, resource.resource, columns),
+      selectableFields: selectableFieldsByResource.get(`${group}/${resource.resource}`) ?? [],
       isCustom: false,
     }
   }
@@ -147,7 +153,7 @@ export class Catalog {
 /** Gives each catalog build a unique `crdRevision`. */
 let buildCount = 0
 
-function byGroup(
+function groupCrdsByApiGroup(
   stored: readonly StoredObject[],
   crds: readonly unknown[],
 ): ReadonlyMap<string, readonly StoredObject[]> {
@@ -174,7 +180,7 @@ const involvedObjectFields = [
 ]
 
 /** From the field label conversions of kubernetes/pkg/apis/.../v1/conversion.go. */
-const builtInFields: ReadonlyMap<string, readonly string[]> = new Map([
+const selectableFieldsByResource: ReadonlyMap<string, readonly string[]> = new Map([
   [
     '/pods',
     [

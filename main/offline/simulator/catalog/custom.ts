@@ -13,7 +13,7 @@ interface CustomVersion {
   readonly versionSpec: unknown
 }
 
-function servedVersions(crds: readonly KubeObject[]): readonly CustomVersion[] {
+function getServedVersions(crds: readonly KubeObject[]): readonly CustomVersion[] {
   return crds.flatMap(crd =>
     listAt(crd, 'spec', 'versions')
       .filter(versionSpec => at(versionSpec, 'served') === true)
@@ -27,23 +27,23 @@ function servedVersions(crds: readonly KubeObject[]): readonly CustomVersion[] {
 }
 
 /** Returns the groups defined by CRDs, with versions in order of preference. */
-export function customGroups(crds: readonly KubeObject[]): readonly GroupDiscovery[] {
+export function buildCustomGroups(crds: readonly KubeObject[]): readonly GroupDiscovery[] {
   const groups = new Map<string, Map<string, ResourceDiscovery[]>>()
-  for (const served of servedVersions(crds)) {
+  for (const served of getServedVersions(crds)) {
     const versions = groups.get(served.group) ?? new Map<string, ResourceDiscovery[]>()
     groups.set(served.group, versions)
-    versions.set(served.version, [...(versions.get(served.version) ?? []), resourceDiscovery(served)])
+    versions.set(served.version, [...(versions.get(served.version) ?? []), toResourceDiscovery(served)])
   }
   return [...groups].map(([name, versions]) => ({
     metadata: { name },
     versions: [...versions]
-      .sort(([a], [b]) => priority(b) - priority(a) || (a < b ? -1 : 1))
+      .sort(([a], [b]) => getVersionPriority(b) - getVersionPriority(a) || (a < b ? -1 : 1))
       .map(([version, resources]) => ({ version, resources, freshness: 'Current' as const })),
   }))
 }
 
 /** `v2` before `v1` before `v1beta1` before `v1alpha1`; other names last. */
-function priority(version: string): number {
+function getVersionPriority(version: string): number {
   const match = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version)
   if (match === null) return -1
   const [, major, stage, minor] = match
@@ -51,19 +51,19 @@ function priority(version: string): number {
   return base + Number(major) * 1e4 + Number(minor ?? 0)
 }
 
-function resourceDiscovery({ crd, group, version, versionSpec }: CustomVersion): ResourceDiscovery {
+function toResourceDiscovery({ crd, group, version, versionSpec }: CustomVersion): ResourceDiscovery {
   const names = at(crd, 'spec', 'names')
   const kind = text(at(names, 'kind'))
   const responseKind = { group, version, kind }
-  const texts = (field: string): readonly string[] => listAt(names, field).map(name => text(name))
+  const getNames = (field: string): readonly string[] => listAt(names, field).map(name => text(name))
   const subresources = subresourcesOf(versionSpec).map(subresource => ({
     subresource,
     responseKind:
       subresource === 'scale' ? { group: 'autoscaling', version: 'v1', kind: 'Scale' } : responseKind,
     verbs: ['get', 'patch', 'update'],
   }))
-  const shortNames = texts('shortNames')
-  const categories = texts('categories')
+  const shortNames = getNames('shortNames')
+  const categories = getNames('categories')
   return {
     resource: text(at(names, 'plural')),
     responseKind,
@@ -80,11 +80,11 @@ function subresourcesOf(versionSpec: unknown): readonly string[] {
   return ['status', 'scale'].filter(name => at(versionSpec, 'subresources', name) !== undefined)
 }
 
-export function customResources(
+export function buildCustomResources(
   crds: readonly KubeObject[],
   nameColumn: ColumnDefinition,
 ): readonly ServedResource[] {
-  return servedVersions(crds).map(({ crd, group, version, versionSpec }) => {
+  return getServedVersions(crds).map(({ crd, group, version, versionSpec }) => {
     const table = buildCustomTable(versionSpec, nameColumn)
     return {
       group,

@@ -30,7 +30,7 @@ interface SubresourceDiscovery {
 }
 
 /** Builds a legacy `APIResourceList`, with subresources named `resource/subresource`. */
-export function legacyResources(group: string, { version, resources }: VersionDiscovery): object {
+export function toLegacyResourceList(group: string, { version, resources }: VersionDiscovery): object {
   return {
     kind: 'APIResourceList',
     ...(group === '' ? {} : { apiVersion: 'v1' }),
@@ -49,7 +49,7 @@ export function legacyResources(group: string, { version, resources }: VersionDi
         name: `${resource.resource}/${subresource.subresource}`,
         singularName: '',
         namespaced: resource.scope === 'Namespaced',
-        ...groupVersionOverride(subresource.responseKind, group, version),
+        ...getGroupVersionOverride(subresource.responseKind, group, version),
         kind: subresource.responseKind.kind,
         verbs: subresource.verbs,
       })),
@@ -58,12 +58,12 @@ export function legacyResources(group: string, { version, resources }: VersionDi
 }
 
 /** A subresource lists its group and version only if they differ from its parent's. */
-function groupVersionOverride(kind: GroupVersionKind, group: string, version: string): object {
+function getGroupVersionOverride(kind: GroupVersionKind, group: string, version: string): object {
   const isSameGroupVersion = kind.version === '' || (kind.group === group && kind.version === version)
   return isSameGroupVersion ? {} : { group: kind.group, version: kind.version }
 }
 
-export function legacyGroup({ metadata, versions }: GroupDiscovery): object {
+export function toLegacyGroup({ metadata, versions }: GroupDiscovery): object {
   const name = metadata.name ?? ''
   const groupVersions = versions.map(({ version }) => ({
     groupVersion: apiVersionOf({ group: name, version }),

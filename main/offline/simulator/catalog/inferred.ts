@@ -1,5 +1,5 @@
 import type { StoredResource } from '../store/index.ts'
-import { buildCustomTable, type ColumnDefinition, rowPrinter, withName } from '../tables/index.ts'
+import { buildCustomTable, type ColumnDefinition, createRowPrinter, withName } from '../tables/index.ts'
 import type { GroupDiscovery, ResourceDiscovery, VersionDiscovery } from './discovery.ts'
 import type { ServedResource } from './served.ts'
 
@@ -39,7 +39,7 @@ export function omitHiddenResources(
   }))
 }
 
-export function inferredGroups(kinds: readonly InferredKind[]): readonly GroupDiscovery[] {
+export function buildInferredGroups(kinds: readonly InferredKind[]): readonly GroupDiscovery[] {
   return kinds.map(({ group, version, kind, resource, namespaced }) => {
     const discovery: ResourceDiscovery = {
       resource,
@@ -90,7 +90,7 @@ function mergeVersions(
 }
 
 /** @param columns the kind's columns from another version, or null if unknown */
-export function inferredResource(
+export function buildInferredResource(
   kind: InferredKind,
   nameColumn: ColumnDefinition,
   columns: readonly ColumnDefinition[] | null,
@@ -107,7 +107,7 @@ export function inferredResource(
     verbs,
     subresources: [],
     columns: columns ?? table.columns,
-    print: columns === null ? withName(table.print) : rowPrinter(group, resource, columns),
+    print: columns === null ? withName(table.print) : createRowPrinter(group, resource, columns),
     selectableFields: [],
     isCustom: true,
   }

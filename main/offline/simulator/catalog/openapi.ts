@@ -11,8 +11,8 @@ export type OpenApiDocument =
   | { readonly format: 'json'; readonly text: string; readonly tag: string }
 
 /** The document of `api/v1` or `apis/GROUP/VERSION`, or null when it is not served. */
-export function openApiDocument(catalog: Catalog, path: string): OpenApiDocument | null {
-  if (!paths(catalog).includes(path)) return null
+export function getOpenApiDocument(catalog: Catalog, path: string): OpenApiDocument | null {
+  if (!listGroupVersionPaths(catalog).includes(path)) return null
   const bytes = readOpenApiDocument(path)
   if (bytes !== null) return { format: 'gzip', bytes, tag: hash(bytes) }
   const [, group = '', version = ''] = path.split('/')
@@ -24,7 +24,7 @@ export function openApiDocument(catalog: Catalog, path: string): OpenApiDocument
 const indexCache = new WeakMap<Catalog, { readonly tag: string; readonly index: object }>()
 
 /** Returns the `/openapi/v3` index. Each URL includes a hash of its document. */
-export function openApiIndex(catalog: Catalog): object {
+export function getOpenApiIndex(catalog: Catalog): object {
   const tag = catalog.crdRevision
   const cached = indexCache.get(catalog)
   if (cached?.tag === tag) return cached.index
@@ -34,8 +34,8 @@ export function openApiIndex(catalog: Catalog): object {
 }
 
 function buildIndex(catalog: Catalog): object {
-  const entries = paths(catalog).flatMap(path => {
-    const document = openApiDocument(catalog, path)
+  const entries = listGroupVersionPaths(catalog).flatMap(path => {
+    const document = getOpenApiDocument(catalog, path)
     return document === null
       ? []
       : [[path, { serverRelativeURL: `/openapi/v3/${path}?hash=${document.tag}` }] as const]
@@ -43,7 +43,7 @@ function buildIndex(catalog: Catalog): object {
   return { paths: Object.fromEntries(entries) }
 }
 
-function paths(catalog: Catalog): readonly string[] {
+function listGroupVersionPaths(catalog: Catalog): readonly string[] {
   return catalog.groups.flatMap(({ metadata, versions }) =>
     versions.map(({ version }) =>
       (metadata.name ?? '') === '' ? `api/${version}` : `apis/${metadata.name}/${version}`,

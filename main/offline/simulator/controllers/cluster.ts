@@ -21,11 +21,11 @@ export const resourceTypes = {
   nodes: core('nodes'),
   events: core('events'),
   services: core('services'),
-  slices: { group: 'discovery.k8s.io', resource: 'endpointslices' },
+  endpointSlices: { group: 'discovery.k8s.io', resource: 'endpointslices' },
   namespaces: core('namespaces'),
   claims: core('persistentvolumeclaims'),
   volumes: core('persistentvolumes'),
-  accounts: core('serviceaccounts'),
+  serviceAccounts: core('serviceaccounts'),
   configMaps: core('configmaps'),
   deployments: apps('deployments'),
   replicaSets: apps('replicasets'),
@@ -78,7 +78,7 @@ export class Cluster {
 
   create(resource: StoredResource, object: KubeObject): KubeObject {
     const { namespace = '', name } = object.metadata
-    const uid = this.#uid(resource.resource, namespace, name)
+    const uid = this.#generateUid(resource.resource, namespace, name)
     const metadata = { ...object.metadata, uid, creationTimestamp: this.timestamp }
     return this.store.put(resource, { ...object, metadata })
   }
@@ -134,7 +134,7 @@ export class Cluster {
     return [...hash.subarray(0, length)].map(byte => alphabet[byte % alphabet.length]).join('')
   }
 
-  #uid(...parts: readonly string[]): string {
+  #generateUid(...parts: readonly string[]): string {
     const hex = createHash('sha256')
       .update([this.#seed, ++this.#createdCount, ...parts].join('|'))
       .digest('hex')
@@ -180,7 +180,7 @@ export const isPodFinished = (pod: KubeObject): boolean =>
   ['Succeeded', 'Failed'].includes(String(at(pod, 'status', 'phase')))
 
 /** Returns a numeric spec field, or `fallback` if it is unset. */
-export function specNumber(object: KubeObject, field: string, fallback: number): number {
+export function getSpecNumber(object: KubeObject, field: string, fallback: number): number {
   const value = at(object, 'spec', field)
   return typeof value === 'number' ? value : fallback
 }

@@ -6,11 +6,11 @@ import { withoutFinalizer } from './garbageCollector.ts'
 
 /** Marks a CRD as established, or deletes its custom resources if it is terminating. */
 export function reconcileCrd(cluster: Cluster, crd: KubeObject): void {
-  if (isTerminating(crd)) removeObjects(cluster, crd)
-  else cluster.setStatus(resourceTypes.crds, crd, establishedStatus(crd, cluster.timestamp))
+  if (isTerminating(crd)) deleteCustomResources(cluster, crd)
+  else cluster.setStatus(resourceTypes.crds, crd, buildEstablishedStatus(crd, cluster.timestamp))
 }
 
-function establishedStatus(crd: KubeObject, now: string): object {
+function buildEstablishedStatus(crd: KubeObject, now: string): object {
   const { spec, status } = crd
   const existing = listAt(status, 'conditions')
   const condition = (type: string, reason: string, message: string): unknown =>
@@ -33,16 +33,16 @@ function establishedStatus(crd: KubeObject, now: string): object {
   }
 }
 
-function removeObjects(cluster: Cluster, crd: KubeObject): void {
+function deleteCustomResources(cluster: Cluster, crd: KubeObject): void {
   const finalizers = crd.metadata.finalizers ?? []
   if (!finalizers.includes(crdFinalizer)) return
   const resource = {
     group: text(at(crd, 'spec', 'group')),
     resource: text(at(crd, 'spec', 'names', 'plural')),
   }
-  const objects = () => cluster.store.list(resource)
-  for (const object of objects()) if (!isTerminating(object)) cluster.delete(resource, object)
+  const listObjects = () => cluster.store.list(resource)
+  for (const object of listObjects()) if (!isTerminating(object)) cluster.delete(resource, object)
   const current = cluster.getLatest(resourceTypes.crds, crd)
   if (current === null) return
-  if (objects().length === 0) cluster.update(resourceTypes.crds, withoutFinalizer(current, crdFinalizer))
+  if (listObjects().length === 0) cluster.update(resourceTypes.crds, withoutFinalizer(current, crdFinalizer))
 }

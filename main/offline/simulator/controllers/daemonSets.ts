@@ -9,61 +9,65 @@ const component = 'daemonset-controller'
 const nodeOf = (pod: KubeObject): string => text(at(pod, 'spec', 'nodeName'))
 
 /** Runs one Pod on each eligible node, and replaces outdated Pods one at a time. */
-export function reconcileDaemonSet(cluster: Cluster, set: KubeObject): void {
-  if (isTerminating(set)) return
-  adopt(cluster, resourceTypes.pods, set)
-  const hash = hashOf(ensureCurrentRevision(cluster, set))
-  const template = at(set, 'spec', 'template')
+export function reconcileDaemonSet(cluster: Cluster, daemonSet: KubeObject): void {
+  if (isTerminating(daemonSet)) return
+  adopt(cluster, resourceTypes.pods, daemonSet)
+  const hash = hashOf(ensureCurrentRevision(cluster, daemonSet))
+  const template = at(daemonSet, 'spec', 'template')
   const nodes = cluster.store
     .list(resourceTypes.nodes)
-    .filter(node => canRunDaemonPod(node, podFromTemplate(set, template, '')))
+    .filter(node => canRunDaemonPod(node, podFromTemplate(daemonSet, template, '')))
     .map(({ metadata }) => metadata.name)
   for (const name of nodes) {
-    const hasPod = listPods(cluster, set).some(pod => nodeOf(pod) === name)
-    if (!hasPod) addPod(cluster, set, name, hash)
+    const hasPod = listPods(cluster, daemonSet).some(pod => nodeOf(pod) === name)
+    if (!hasPod) addPod(cluster, daemonSet, name, hash)
   }
-  for (const pod of listPods(cluster, set)) if (!nodes.includes(nodeOf(pod))) remove(cluster, set, pod)
-  replaceOutdated(cluster, set, hash)
-  updateStatus(cluster, set, nodes.length, hash)
+  for (const pod of listPods(cluster, daemonSet))
+    if (!nodes.includes(nodeOf(pod))) deletePod(cluster, daemonSet, pod)
+  replaceOutdated(cluster, daemonSet, hash)
+  updateStatus(cluster, daemonSet, nodes.length, hash)
 }
 
-const listPods = (cluster: Cluster, set: KubeObject): readonly KubeObject[] =>
-  cluster.listControlled(resourceTypes.pods, set).filter(pod => !isPodFinished(pod))
+const listPods = (cluster: Cluster, daemonSet: KubeObject): readonly KubeObject[] =>
+  cluster.listControlled(resourceTypes.pods, daemonSet).filter(pod => !isPodFinished(pod))
 
-function addPod(cluster: Cluster, set: KubeObject, node: string, hash: string): void {
-  const { name, namespace = '', uid = '' } = set.metadata
+function addPod(cluster: Cluster, daemonSet: KubeObject, node: string, hash: string): void {
+  const { name, namespace = '', uid = '' } = daemonSet.metadata
   const podName = cluster.generateName(resourceTypes.pods, namespace, `${name}-`, uid, node)
   const labels = { 'controller-revision-hash': hash, 'pod-template-generation': '1' }
-  const pod = podFromTemplate(set, at(set, 'spec', 'template'), podName, { labels, spec: { nodeName: node } })
+  const pod = podFromTemplate(daemonSet, at(daemonSet, 'spec', 'template'), podName, {
+    labels,
+    spec: { nodeName: node },
+  })
   const spec = { ...(pod.spec as object), tolerations: daemonTolerations(pod) }
   cluster.create(resourceTypes.pods, { ...pod, spec })
-  cluster.recordEvent(set, 'SuccessfulCreate', `Created pod: ${podName}`, component)
+  cluster.recordEvent(daemonSet, 'SuccessfulCreate', `Created pod: ${podName}`, component)
 }
 
-function remove(cluster: Cluster, set: KubeObject, pod: KubeObject): void {
+function deletePod(cluster: Cluster, daemonSet: KubeObject, pod: KubeObject): void {
   if (isTerminating(pod)) return
   cluster.delete(resourceTypes.pods, pod)
-  cluster.recordEvent(set, 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`, component)
+  cluster.recordEvent(daemonSet, 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`, component)
 }
 
 const hasRevision = (pod: KubeObject, hash: string): boolean =>
   pod.metadata.labels?.['controller-revision-hash'] === hash
 
-function replaceOutdated(cluster: Cluster, set: KubeObject, hash: string): void {
-  if (at(set, 'spec', 'updateStrategy', 'type') === 'OnDelete') return
-  const pods = listPods(cluster, set)
+function replaceOutdated(cluster: Cluster, daemonSet: KubeObject, hash: string): void {
+  if (at(daemonSet, 'spec', 'updateStrategy', 'type') === 'OnDelete') return
+  const pods = listPods(cluster, daemonSet)
   const outdated = pods.filter(pod => !hasRevision(pod, hash))
   const [next] = [...outdated.filter(pod => !isReady(pod)), ...outdated]
-  if (next !== undefined && (pods.every(isReady) || !isReady(next))) remove(cluster, set, next)
+  if (next !== undefined && (pods.every(isReady) || !isReady(next))) deletePod(cluster, daemonSet, next)
 }
 
 function updateStatus(cluster: Cluster, original: KubeObject, desired: number, hash: string): void {
-  const set = cluster.getLatest(resourceTypes.daemonSets, original)
-  if (set === null) return
-  const pods = listPods(cluster, set).filter(pod => !isTerminating(pod))
+  const daemonSet = cluster.getLatest(resourceTypes.daemonSets, original)
+  if (daemonSet === null) return
+  const pods = listPods(cluster, daemonSet).filter(pod => !isTerminating(pod))
   const ready = pods.filter(isReady).length
-  cluster.setStatus(resourceTypes.daemonSets, set, {
-    observedGeneration: set.metadata.generation,
+  cluster.setStatus(resourceTypes.daemonSets, daemonSet, {
+    observedGeneration: daemonSet.metadata.generation,
     currentNumberScheduled: pods.length,
     desiredNumberScheduled: desired,
     numberMisscheduled: 0,

@@ -1,6 +1,6 @@
 import { at, fieldsOf, findCondition, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 import { integer, text } from '../tables/index.ts'
-import { type Cluster, isTerminating, newControllerRef, resourceTypes, specNumber } from './cluster.ts'
+import { type Cluster, getSpecNumber, isTerminating, newControllerRef, resourceTypes } from './cluster.ts'
 import { adopt } from './replicas.ts'
 import { hasTemplate, normalizePodTemplate } from './templates.ts'
 
@@ -12,43 +12,52 @@ export function reconcileDeployment(cluster: Cluster, deployment: KubeObject): v
   if (isTerminating(deployment)) return
   adopt(cluster, resourceTypes.replicaSets, deployment)
   const template = normalizePodTemplate(at(deployment, 'spec', 'template'))
-  const sets = activeReplicaSets(cluster, deployment)
-  const current = sets.find(set => hasTemplate(set, template)) ?? null
-  const others = sets.filter(set => set !== current)
-  if (at(deployment, 'spec', 'paused') === true) scalePaused(cluster, deployment, sets)
-  else if (current === null) createReplicaSet(cluster, deployment, sets)
+  const replicaSets = listActiveReplicaSets(cluster, deployment)
+  const current = replicaSets.find(replicaSet => hasTemplate(replicaSet, template)) ?? null
+  const others = replicaSets.filter(replicaSet => replicaSet !== current)
+  if (at(deployment, 'spec', 'paused') === true) scalePaused(cluster, deployment, replicaSets)
+  else if (current === null) createReplicaSet(cluster, deployment, replicaSets)
   else {
-    const numbered = renumber(cluster, deployment, current, others)
-    rollOut(cluster, deployment, numbered, others)
+    const latestReplicaSet = syncRevision(cluster, deployment, current, others)
+    rollOut(cluster, deployment, latestReplicaSet, others)
     prune(cluster, deployment, others)
   }
   updateStatus(cluster, deployment, template)
 }
 
-const activeReplicaSets = (cluster: Cluster, deployment: KubeObject): readonly KubeObject[] =>
-  cluster.listControlled(resourceTypes.replicaSets, deployment).filter(set => !isTerminating(set))
+const listActiveReplicaSets = (cluster: Cluster, deployment: KubeObject): readonly KubeObject[] =>
+  cluster
+    .listControlled(resourceTypes.replicaSets, deployment)
+    .filter(replicaSet => !isTerminating(replicaSet))
 
 const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[revisionKey] ?? 0)
 
-const replicasOf = (set: KubeObject): number => specNumber(set, 'replicas', 1)
-const availableOf = (set: KubeObject): number => integer(at(set, 'status', 'availableReplicas'))
+const replicasOf = (replicaSet: KubeObject): number => getSpecNumber(replicaSet, 'replicas', 1)
+const availableReplicasOf = (replicaSet: KubeObject): number =>
+  integer(at(replicaSet, 'status', 'availableReplicas'))
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, item) => total + item, 0)
 
 /** A paused Deployment is scaled but not rolled out. */
-function scalePaused(cluster: Cluster, deployment: KubeObject, sets: readonly KubeObject[]): void {
-  const [largest] = [...sets].sort((a, b) => replicasOf(b) - replicasOf(a) || revisionOf(b) - revisionOf(a))
+function scalePaused(cluster: Cluster, deployment: KubeObject, replicaSets: readonly KubeObject[]): void {
+  const [largest] = [...replicaSets].sort(
+    (a, b) => replicasOf(b) - replicasOf(a) || revisionOf(b) - revisionOf(a),
+  )
   if (largest === undefined) return
-  const rest = sum(sets.filter(set => set !== largest).map(replicasOf))
-  scale(cluster, deployment, largest, Math.max(0, specNumber(deployment, 'replicas', 1) - rest))
+  const rest = sum(replicaSets.filter(replicaSet => replicaSet !== largest).map(replicasOf))
+  scale(cluster, deployment, largest, Math.max(0, getSpecNumber(deployment, 'replicas', 1) - rest))
 }
 
-function createReplicaSet(cluster: Cluster, deployment: KubeObject, sets: readonly KubeObject[]): void {
+function createReplicaSet(
+  cluster: Cluster,
+  deployment: KubeObject,
+  replicaSets: readonly KubeObject[],
+): void {
   const { name, namespace = '' } = deployment.metadata
   const template = at(deployment, 'spec', 'template')
   const hash = cluster.suffix(10, name, JSON.stringify(normalizePodTemplate(template)))
   const labels = { ...fieldsOf(at(template, 'metadata', 'labels')), 'pod-template-hash': hash }
   const selector = fieldsOf(at(deployment, 'spec', 'selector'))
-  const revision = Math.max(0, ...sets.map(revisionOf)) + 1
+  const revision = Math.max(0, ...replicaSets.map(revisionOf)) + 1
   cluster.create(resourceTypes.replicaSets, {
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
@@ -71,31 +80,31 @@ function createReplicaSet(cluster: Cluster, deployment: KubeObject, sets: readon
 }
 
 /** A reused ReplicaSet gets the newest revision number. */
-function renumber(
+function syncRevision(
   cluster: Cluster,
   deployment: KubeObject,
   current: KubeObject,
   others: readonly KubeObject[],
 ): KubeObject {
   const revision = String(Math.max(...others.map(item => revisionOf(item) + 1), revisionOf(current), 1))
-  const annotated = (object: KubeObject): KubeObject => ({
+  const withRevision = (object: KubeObject): KubeObject => ({
     ...object,
     metadata: {
       ...object.metadata,
       annotations: { ...object.metadata.annotations, [revisionKey]: revision },
     },
   })
-  cluster.update(resourceTypes.replicaSets, annotated(current))
-  cluster.update(resourceTypes.deployments, annotated(deployment))
+  cluster.update(resourceTypes.replicaSets, withRevision(current))
+  cluster.update(resourceTypes.deployments, withRevision(deployment))
   return cluster.getLatest(resourceTypes.replicaSets, current) ?? current
 }
 
-function scale(cluster: Cluster, deployment: KubeObject, set: KubeObject, replicas: number): void {
-  const before = replicasOf(set)
+function scale(cluster: Cluster, deployment: KubeObject, replicaSet: KubeObject, replicas: number): void {
+  const before = replicasOf(replicaSet)
   if (before === replicas) return
-  cluster.setSpec(resourceTypes.replicaSets, set, { replicas })
+  cluster.setSpec(resourceTypes.replicaSets, replicaSet, { replicas })
   const direction = replicas > before ? 'up' : 'down'
-  const message = `Scaled ${direction} replica set ${set.metadata.name} from ${before} to ${replicas}`
+  const message = `Scaled ${direction} replica set ${replicaSet.metadata.name} from ${before} to ${replicas}`
   cluster.recordEvent(deployment, 'ScalingReplicaSet', message, component)
 }
 
@@ -105,11 +114,13 @@ function rollOut(
   current: KubeObject,
   others: readonly KubeObject[],
 ): void {
-  const replicas = specNumber(deployment, 'replicas', 1)
-  const old = others.filter(set => replicasOf(set) > 0)
+  const replicas = getSpecNumber(deployment, 'replicas', 1)
+  const old = others.filter(replicaSet => replicasOf(replicaSet) > 0)
   if (text(at(deployment, 'spec', 'strategy', 'type')) === 'Recreate') {
-    for (const set of old) scale(cluster, deployment, set, 0)
-    const isEmpty = others.every(set => cluster.listControlled(resourceTypes.pods, set).length === 0)
+    for (const replicaSet of old) scale(cluster, deployment, replicaSet, 0)
+    const isEmpty = others.every(
+      replicaSet => cluster.listControlled(resourceTypes.pods, replicaSet).length === 0,
+    )
     if (isEmpty) scale(cluster, deployment, current, replicas)
     return
   }
@@ -120,8 +131,9 @@ function rollOut(
   const { surge, unavailable } = getRolloutLimits(deployment, replicas)
   const headroom = replicas + surge - replicasOf(current) - sum(old.map(replicasOf))
   const target = Math.min(replicas, replicasOf(current) + Math.max(0, headroom))
-  const spare = availableOf(current) + sum(old.map(availableOf)) - (replicas - unavailable)
-  if (target === replicasOf(current)) scaleDownOld(cluster, deployment, old, spare)
+  const maxScaleDown =
+    availableReplicasOf(current) + sum(old.map(availableReplicasOf)) - (replicas - unavailable)
+  if (target === replicasOf(current)) scaleDownOld(cluster, deployment, old, maxScaleDown)
   else scale(cluster, deployment, current, target)
 }
 
@@ -130,14 +142,15 @@ function scaleDownOld(
   cluster: Cluster,
   deployment: KubeObject,
   old: readonly KubeObject[],
-  spare: number,
+  maxScaleDown: number,
 ): void {
-  let remaining = Math.max(0, spare)
-  for (const set of [...old].sort((a, b) => revisionOf(a) - revisionOf(b))) {
-    const unavailable = replicasOf(set) - Math.min(replicasOf(set), availableOf(set))
-    const removed = Math.min(availableOf(set), remaining)
+  let remaining = Math.max(0, maxScaleDown)
+  for (const replicaSet of [...old].sort((a, b) => revisionOf(a) - revisionOf(b))) {
+    const unavailable =
+      replicasOf(replicaSet) - Math.min(replicasOf(replicaSet), availableReplicasOf(replicaSet))
+    const removed = Math.min(availableReplicasOf(replicaSet), remaining)
     remaining -= removed
-    scale(cluster, deployment, set, Math.max(0, replicasOf(set) - unavailable - removed))
+    scale(cluster, deployment, replicaSet, Math.max(0, replicasOf(replicaSet) - unavailable - removed))
   }
 }
 
@@ -155,23 +168,26 @@ export function resolveIntOrPercent(value: unknown, total: number, round: (value
 }
 
 function prune(cluster: Cluster, deployment: KubeObject, others: readonly KubeObject[]): void {
-  const empty = others.filter(set => replicasOf(set) === 0 && integer(at(set, 'status', 'replicas')) === 0)
-  const limit = specNumber(deployment, 'revisionHistoryLimit', 10)
+  const empty = others.filter(
+    replicaSet => replicasOf(replicaSet) === 0 && integer(at(replicaSet, 'status', 'replicas')) === 0,
+  )
+  const limit = getSpecNumber(deployment, 'revisionHistoryLimit', 10)
   const oldest = [...empty].sort((a, b) => revisionOf(a) - revisionOf(b))
-  for (const set of oldest.slice(0, Math.max(0, empty.length - limit)))
-    cluster.delete(resourceTypes.replicaSets, set)
+  for (const replicaSet of oldest.slice(0, Math.max(0, empty.length - limit)))
+    cluster.delete(resourceTypes.replicaSets, replicaSet)
 }
 
 function updateStatus(cluster: Cluster, original: KubeObject, template: JsonObject): void {
   const deployment = cluster.getLatest(resourceTypes.deployments, original)
   if (deployment === null) return
-  const sets = activeReplicaSets(cluster, deployment)
-  const current = sets.find(set => hasTemplate(set, template))
-  const sumStatus = (field: string): number => sum(sets.map(set => integer(at(set, 'status', field))))
+  const replicaSets = listActiveReplicaSets(cluster, deployment)
+  const current = replicaSets.find(replicaSet => hasTemplate(replicaSet, template))
+  const sumStatus = (field: string): number =>
+    sum(replicaSets.map(replicaSet => integer(at(replicaSet, 'status', field))))
   const [replicas, ready, availableCount] = ['replicas', 'readyReplicas', 'availableReplicas'].map(
     sumStatus,
   ) as [number, number, number]
-  const target = specNumber(deployment, 'replicas', 1)
+  const target = getSpecNumber(deployment, 'replicas', 1)
   const updated = integer(at(current, 'status', 'replicas'))
   const missing = Math.max(0, Math.max(target, replicas) - availableCount)
   const isDone = updated === target && replicas === target && availableCount === target
@@ -190,7 +206,7 @@ function updateStatus(cluster: Cluster, original: KubeObject, template: JsonObje
 function buildConditions(
   { timestamp }: Cluster,
   deployment: KubeObject,
-  set: string,
+  replicaSetName: string,
   isAvailable: boolean,
   isDone: boolean,
 ): readonly unknown[] {
@@ -213,5 +229,8 @@ function buildConditions(
     return [availability, condition('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused')]
   const reason = isDone ? 'NewReplicaSetAvailable' : 'ReplicaSetUpdated'
   const progress = isDone ? 'has successfully progressed' : 'is progressing'
-  return [availability, condition('Progressing', 'True', reason, `ReplicaSet "${set}" ${progress}.`)]
+  return [
+    availability,
+    condition('Progressing', 'True', reason, `ReplicaSet "${replicaSetName}" ${progress}.`),
+  ]
 }

@@ -1,5 +1,5 @@
 import { at, fieldsOf, type KubeObject, listAt, listOf } from '#shared/kube/index.ts'
-import { integer, selects, text } from '../tables/index.ts'
+import { integer, matchesSelector, text } from '../tables/index.ts'
 import { type Cluster, isPodFinished, isTerminating, newControllerRef, resourceTypes } from './cluster.ts'
 import { isReady } from './replicas.ts'
 
@@ -12,15 +12,15 @@ export function reconcileService(cluster: Cluster, service: KubeObject): void {
   const { name, namespace = '' } = service.metadata
   const pods = cluster.store
     .list(resourceTypes.pods, namespace)
-    .filter(pod => selects({ matchLabels: selector }, pod) && !isPodFinished(pod))
+    .filter(pod => matchesSelector({ matchLabels: selector }, pod) && !isPodFinished(pod))
     .filter(pod => text(at(pod, 'status', 'podIP')) !== '')
   const [slice] = cluster.store
-    .list(resourceTypes.slices, namespace)
+    .list(resourceTypes.endpointSlices, namespace)
     .filter(({ metadata }) => metadata.labels?.[serviceNameLabel] === name)
   const endpoints = pods.map(toEndpoint)
   if (slice === undefined)
-    cluster.create(resourceTypes.slices, newSlice(cluster, service, pods[0], endpoints))
-  else if (hasChanged(slice, endpoints)) cluster.update(resourceTypes.slices, { ...slice, endpoints })
+    cluster.create(resourceTypes.endpointSlices, newSlice(cluster, service, pods[0], endpoints))
+  else if (hasChanged(slice, endpoints)) cluster.update(resourceTypes.endpointSlices, { ...slice, endpoints })
 }
 
 function toEndpoint(pod: KubeObject): object {

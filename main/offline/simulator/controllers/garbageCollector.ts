@@ -113,7 +113,7 @@ export class GarbageCollector {
   #keepOrDelete(resource: StoredResource, object: KubeObject): void {
     const states = (object.metadata.ownerReferences ?? []).map(({ uid }) => ({
       uid,
-      state: this.#stateOf(uid),
+      state: this.#getOwnerState(uid),
     }))
     if (states.some(({ state }) => state === 'solid')) {
       const staleUids = new Set(states.filter(({ state }) => state !== 'solid').map(({ uid }) => uid))
@@ -131,7 +131,7 @@ export class GarbageCollector {
     this.#cluster.delete(resource, object, { propagationPolicy: policy })
   }
 
-  #stateOf(uid: string): 'solid' | 'gone' | 'waiting' {
+  #getOwnerState(uid: string): 'solid' | 'gone' | 'waiting' {
     const owner = this.#find(uid)
     if (owner === null) return 'gone'
     const isWaiting =

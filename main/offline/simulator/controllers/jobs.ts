@@ -1,7 +1,7 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { hasCondition, integer, text } from '../tables/index.ts'
-import { type Cluster, isTerminating, maxPods, resourceTypes, specNumber } from './cluster.ts'
-import { activePods, isReady, podFromTemplate } from './replicas.ts'
+import { type Cluster, getSpecNumber, isTerminating, maxPods, resourceTypes } from './cluster.ts'
+import { isReady, listActivePods, podFromTemplate } from './replicas.ts'
 
 /**
  * Creates Pods until the Job reaches its completions, unless it is suspended. Simulated Pods always succeed.
@@ -11,11 +11,11 @@ export function reconcileJob(cluster: Cluster, job: KubeObject): void {
   const succeeded = cluster
     .listControlled(resourceTypes.pods, job)
     .filter(pod => at(pod, 'status', 'phase') === 'Succeeded').length
-  const completions = specNumber(job, 'completions', 1)
+  const completions = getSpecNumber(job, 'completions', 1)
   const isSuspended = at(job, 'spec', 'suspend') === true
-  const active = activePods(cluster, job)
+  const active = listActivePods(cluster, job)
   if (isSuspended) for (const pod of active) cluster.delete(resourceTypes.pods, pod)
-  const desired = isSuspended ? 0 : Math.min(specNumber(job, 'parallelism', 1), completions - succeeded)
+  const desired = isSuspended ? 0 : Math.min(getSpecNumber(job, 'parallelism', 1), completions - succeeded)
   for (let index = active.length; index < Math.min(desired, maxPods); index++) addPod(cluster, job)
   updateStatus(cluster, job, succeeded, succeeded >= completions)
 }
@@ -31,7 +31,7 @@ function updateStatus(cluster: Cluster, original: KubeObject, succeeded: number,
   const job = cluster.getLatest(resourceTypes.jobs, original)
   if (job === null) return
   const isSuspended = at(job, 'spec', 'suspend') === true
-  const active = isSuspended ? [] : activePods(cluster, job)
+  const active = isSuspended ? [] : listActivePods(cluster, job)
   const started = text(at(job, 'status', 'startTime'))
   cluster.setStatus(resourceTypes.jobs, job, {
     startTime: isSuspended ? undefined : started === '' ? cluster.timestamp : started,

@@ -57,17 +57,17 @@ export class Kubelet {
     if (Number.isNaN(started)) {
       this.#cluster.setStatus(resourceTypes.pods, pod, {
         startTime: formatTimestamp(now),
-        ...creatingStatus(pod),
+        ...buildCreatingStatus(pod),
       })
       return startupMs
     }
     if (text(at(pod, 'status', 'phase')) === 'Pending') {
       if (now - started < startupMs) return startupMs - (now - started)
-      this.#cluster.setStatus(resourceTypes.pods, pod, runningStatus(pod, now))
+      this.#cluster.setStatus(resourceTypes.pods, pod, buildRunningStatus(pod, now))
     }
     if (controllerOf(pod)?.kind !== 'Job') return null
     if (now - started < jobDurationMs) return jobDurationMs - (now - started)
-    this.#cluster.setStatus(resourceTypes.pods, pod, succeededStatus(pod, now))
+    this.#cluster.setStatus(resourceTypes.pods, pod, buildSucceededStatus(pod, now))
     return null
   }
 
@@ -81,7 +81,7 @@ export class Kubelet {
         lastTransitionTimeIfUnchanged(pod, 'PodScheduled', isScheduled) ?? cluster.timestamp,
       ...(isScheduled ? {} : { reason: 'Unschedulable', message: result.reason }),
     }
-    const status = { ...fieldsOf(pod.status), conditions: [...otherConditions(pod), condition] }
+    const status = { ...fieldsOf(pod.status), conditions: [...getNonSchedulingConditions(pod), condition] }
     const spec = { ...fieldsOf(pod.spec), ...(isScheduled ? { nodeName: result.node } : {}) }
     const wasReported = listAt(pod, 'status', 'conditions').length > 0
     cluster.update(resourceTypes.pods, { ...pod, spec, status })
@@ -123,7 +123,7 @@ const isNew = (pod: KubeObject): boolean =>
 const usesDefaultScheduler = (pod: KubeObject): boolean =>
   text(at(pod, 'spec', 'schedulerName'), 'default-scheduler') === 'default-scheduler'
 
-const otherConditions = (pod: KubeObject): readonly unknown[] =>
+const getNonSchedulingConditions = (pod: KubeObject): readonly unknown[] =>
   listAt(pod, 'status', 'conditions').filter(item => at(item, 'type') !== 'PodScheduled')
 
 function lastTransitionTimeIfUnchanged(pod: KubeObject, type: string, isTrue: boolean): unknown {
@@ -136,7 +136,7 @@ function lastTransitionTimeIfUnchanged(pod: KubeObject, type: string, isTrue: bo
 const hash = (...parts: readonly unknown[]): string =>
   createHash('sha256').update(parts.join('|')).digest('hex')
 
-function containerStatuses(pod: KubeObject, state: object, isReady: boolean, field = 'containers') {
+function buildContainerStatuses(pod: KubeObject, state: object, isReady: boolean, field = 'containers') {
   return listAt(pod, 'spec', field).map(container => {
     const [name, image] = [text(at(container, 'name')), text(at(container, 'image'))]
     const isWaiting = 'waiting' in state
@@ -148,11 +148,13 @@ function containerStatuses(pod: KubeObject, state: object, isReady: boolean, fie
   })
 }
 
-function creatingStatus(pod: KubeObject): object {
-  return { containerStatuses: containerStatuses(pod, { waiting: { reason: 'ContainerCreating' } }, false) }
+function buildCreatingStatus(pod: KubeObject): object {
+  return {
+    containerStatuses: buildContainerStatuses(pod, { waiting: { reason: 'ContainerCreating' } }, false),
+  }
 }
 
-function conditions(pod: KubeObject, isReady: boolean, now: string): readonly object[] {
+function buildConditions(pod: KubeObject, isReady: boolean, now: string): readonly object[] {
   const types = ['PodReadyToStartContainers', 'Initialized', 'Ready', 'ContainersReady', 'PodScheduled']
   return types.map(type => {
     const isTrue = isReady || !type.endsWith('Ready')
@@ -164,24 +166,24 @@ function conditions(pod: KubeObject, isReady: boolean, now: string): readonly ob
   })
 }
 
-function runningStatus(pod: KubeObject, now: number): object {
+function buildRunningStatus(pod: KubeObject, now: number): object {
   const bytes = [2, 4, 6].map(offset => Number.parseInt(hash(pod.metadata.uid).slice(offset, offset + 2), 16))
   const address = `10.244.${(bytes[0] ?? 0) % 3}.${2 + ((bytes[1] ?? 0) % 250)}`
   return {
     phase: 'Running',
-    conditions: conditions(pod, true, formatTimestamp(now)),
+    conditions: buildConditions(pod, true, formatTimestamp(now)),
     podIP: address,
     podIPs: [{ ip: address }],
-    containerStatuses: containerStatuses(pod, { running: { startedAt: formatTimestamp(now) } }, true),
+    containerStatuses: buildContainerStatuses(pod, { running: { startedAt: formatTimestamp(now) } }, true),
   }
 }
 
-function succeededStatus(pod: KubeObject, now: number): object {
+function buildSucceededStatus(pod: KubeObject, now: number): object {
   const startedAt = text(at(pod, 'status', 'startTime'))
   const terminated = { exitCode: 0, reason: 'Completed', startedAt, finishedAt: formatTimestamp(now) }
   return {
     phase: 'Succeeded',
-    conditions: conditions(pod, false, formatTimestamp(now)),
-    containerStatuses: containerStatuses(pod, { terminated }, false),
+    conditions: buildConditions(pod, false, formatTimestamp(now)),
+    containerStatuses: buildContainerStatuses(pod, { terminated }, false),
   }
 }

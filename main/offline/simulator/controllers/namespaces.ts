@@ -4,8 +4,8 @@ import { type Cluster, isTerminating, type ResourceObject, resourceTypes } from 
 
 /** Creates the default ServiceAccount and root CA ConfigMap in a new namespace. */
 export function initializeNamespace(cluster: Cluster, { metadata: { name: namespace } }: KubeObject): void {
-  if (cluster.store.get(resourceTypes.accounts, namespace, 'default') === null)
-    cluster.create(resourceTypes.accounts, {
+  if (cluster.store.get(resourceTypes.serviceAccounts, namespace, 'default') === null)
+    cluster.create(resourceTypes.serviceAccounts, {
       apiVersion: 'v1',
       kind: 'ServiceAccount',
       metadata: { name: 'default', namespace },

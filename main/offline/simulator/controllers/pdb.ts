@@ -1,13 +1,13 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
-import { integer, selects, text } from '../tables/index.ts'
+import { integer, matchesSelector, text } from '../tables/index.ts'
 import {
   type Cluster,
   controllerOf,
+  getSpecNumber,
   isPodFinished,
   isTerminating,
   resourceTypes,
-  specNumber,
 } from './cluster.ts'
 import { resolveIntOrPercent } from './deployments.ts'
 import { isReady } from './replicas.ts'
@@ -16,7 +16,7 @@ import { isReady } from './replicas.ts'
 export function reconcilePdb(cluster: Cluster, pdb: KubeObject): void {
   const pods = cluster.store
     .list(resourceTypes.pods, pdb.metadata.namespace)
-    .filter(pod => selects(at(pdb, 'spec', 'selector'), pod) && !isPodFinished(pod))
+    .filter(pod => matchesSelector(at(pdb, 'spec', 'selector'), pod) && !isPodFinished(pod))
   const expected = expectedPods(cluster, pods)
   const { minAvailable, maxUnavailable } = fieldsOf(pdb.spec)
   const desired =
@@ -56,7 +56,8 @@ function expectedPods({ store }: Cluster, pods: readonly KubeObject[]): number {
         ? null
         : store.get(resource, pod.metadata.namespace ?? '', owner.name)
     if (controller === null) unmanaged++
-    else owners.set(`${controller.kind}/${controller.metadata.name}`, specNumber(controller, 'replicas', 1))
+    else
+      owners.set(`${controller.kind}/${controller.metadata.name}`, getSpecNumber(controller, 'replicas', 1))
   }
   return unmanaged + [...owners.values()].reduce((sum, item) => sum + item, 0)
 }

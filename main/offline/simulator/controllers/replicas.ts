@@ -1,15 +1,15 @@
 import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
-import { hasCondition, selects, text } from '../tables/index.ts'
+import { hasCondition, matchesSelector, text } from '../tables/index.ts'
 import {
   type Cluster,
   controllerOf,
+  getSpecNumber,
   isPodFinished,
   isTerminating,
   maxPods,
   newControllerRef,
   resourceTypes,
-  specNumber,
 } from './cluster.ts'
 
 export const isReady = (pod: KubeObject): boolean => hasCondition(pod, 'Ready') && !isTerminating(pod)
@@ -45,40 +45,53 @@ export function adopt(cluster: Cluster, resource: StoredResource, owner: KubeObj
   if (isTerminating(owner)) return
   for (const object of cluster.store.list(resource, owner.metadata.namespace)) {
     if (isTerminating(object) || controllerOf(object) !== undefined) continue
-    if (!selects(at(owner, 'spec', 'selector'), object)) continue
+    if (!matchesSelector(at(owner, 'spec', 'selector'), object)) continue
     const ownerReferences = [...(object.metadata.ownerReferences ?? []), newControllerRef(owner)]
     cluster.update(resource, { ...object, metadata: { ...object.metadata, ownerReferences } })
   }
 }
 
 /** Scales a ReplicaSet's Pods and updates its status. */
-export function reconcileReplicaSet(cluster: Cluster, set: KubeObject): void {
-  if (isTerminating(set)) return
-  adopt(cluster, resourceTypes.pods, set)
-  const active = activePods(cluster, set)
-  const { name, namespace = '', uid = '' } = set.metadata
-  const replicas = specNumber(set, 'replicas', 1)
+export function reconcileReplicaSet(cluster: Cluster, replicaSet: KubeObject): void {
+  if (isTerminating(replicaSet)) return
+  adopt(cluster, resourceTypes.pods, replicaSet)
+  const active = listActivePods(cluster, replicaSet)
+  const { name, namespace = '', uid = '' } = replicaSet.metadata
+  const replicas = getSpecNumber(replicaSet, 'replicas', 1)
   for (let index = active.length; index < Math.min(replicas, maxPods); index++) {
     const podName = cluster.generateName(resourceTypes.pods, namespace, `${name}-`, uid)
-    const pod = cluster.create(resourceTypes.pods, podFromTemplate(set, at(set, 'spec', 'template'), podName))
-    cluster.recordEvent(set, 'SuccessfulCreate', `Created pod: ${pod.metadata.name}`, 'replicaset-controller')
+    const pod = cluster.create(
+      resourceTypes.pods,
+      podFromTemplate(replicaSet, at(replicaSet, 'spec', 'template'), podName),
+    )
+    cluster.recordEvent(
+      replicaSet,
+      'SuccessfulCreate',
+      `Created pod: ${pod.metadata.name}`,
+      'replicaset-controller',
+    )
   }
   for (const pod of [...active].sort(byDeletionOrder).slice(0, Math.max(0, active.length - replicas))) {
     cluster.delete(resourceTypes.pods, pod)
-    cluster.recordEvent(set, 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`, 'replicaset-controller')
+    cluster.recordEvent(
+      replicaSet,
+      'SuccessfulDelete',
+      `Deleted pod: ${pod.metadata.name}`,
+      'replicaset-controller',
+    )
   }
-  const current = activePods(cluster, set)
+  const current = listActivePods(cluster, replicaSet)
   const ready = current.filter(isReady).length
-  cluster.setStatus(resourceTypes.replicaSets, set, {
+  cluster.setStatus(resourceTypes.replicaSets, replicaSet, {
     replicas: current.length,
     fullyLabeledReplicas: current.length || undefined,
     readyReplicas: ready || undefined,
     availableReplicas: ready || undefined,
-    observedGeneration: set.metadata.generation,
+    observedGeneration: replicaSet.metadata.generation,
   })
 }
 
-export function activePods(cluster: Cluster, owner: KubeObject): readonly KubeObject[] {
+export function listActivePods(cluster: Cluster, owner: KubeObject): readonly KubeObject[] {
   return cluster
     .listControlled(resourceTypes.pods, owner)
     .filter(pod => !isTerminating(pod) && !isPodFinished(pod))

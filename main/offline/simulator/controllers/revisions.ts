@@ -1,6 +1,6 @@
 import { at, fieldsOf, isEqual, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 import { integer, text } from '../tables/index.ts'
-import { type Cluster, newControllerRef, resourceTypes, specNumber } from './cluster.ts'
+import { type Cluster, getSpecNumber, newControllerRef, resourceTypes } from './cluster.ts'
 import { normalizePodTemplate } from './templates.ts'
 
 /** Returns the ControllerRevision for the owner's current template, creating it if needed. */
@@ -54,7 +54,7 @@ function prune(cluster: Cluster, owner: KubeObject): void {
     .listControlled(resourceTypes.revisions, owner)
     .filter(item => !used.has(hashOf(item)) && !used.has(item.metadata.name))
     .sort((a, b) => integer(a.revision) - integer(b.revision))
-  const limit = specNumber(owner, 'revisionHistoryLimit', 10)
+  const limit = getSpecNumber(owner, 'revisionHistoryLimit', 10)
   for (const item of unused.slice(0, Math.max(0, unused.length - limit)))
     cluster.delete(resourceTypes.revisions, item)
 }

@@ -28,7 +28,7 @@ export function applyDeletion(
   options: JsonObject,
   now: number,
 ): Deletion {
-  if (isResource(resource, '', 'namespaces')) return namespaceDeletion(object, now)
+  if (isResource(resource, '', 'namespaces')) return deleteNamespace(object, now)
   const metadata = objectOf(object.metadata)
   const isCrd = isResource(resource, 'apiextensions.k8s.io', 'customresourcedefinitions')
   const finalizers = [
@@ -111,7 +111,7 @@ function computeFinalizers(
 }
 
 /** A namespace enters the Terminating phase and is removed only after its finalizers are cleared. */
-function namespaceDeletion(object: JsonObject, now: number): Deletion {
+function deleteNamespace(object: JsonObject, now: number): Deletion {
   const metadata = objectOf(object.metadata)
   const hasFinalizers = [object.metadata, object.spec].some(part => listAt(part, 'finalizers').length > 0)
   if (text(metadata.deletionTimestamp) !== '') return { object, isRemoved: !hasFinalizers }
@@ -146,19 +146,19 @@ export function isDeletionComplete(object: JsonObject, resource: StoredResource)
 }
 
 /** Resources whose DELETE returns the object (`ReturnDeletedObject` in kubernetes/pkg/registry). */
-const returnsDeletedObject = new Set([
+const resourcesReturningObject = new Set([
   ...['pods', 'services', 'persistentvolumeclaims', 'persistentvolumes', 'resourcequotas', 'serviceaccounts'],
   ...['podtemplates', 'replicationcontrollers'],
 ])
 
 /** Returns the object if it still exists or its kind returns deleted objects, and a Status otherwise. */
-export function deletionResponse(
+export function buildDeleteResponse(
   before: JsonObject,
   { object, isRemoved }: Deletion,
   { group, resource }: StoredResource,
 ): object {
   if (!isRemoved || (group === '' && resource === 'pods')) return object
-  if (group === '' && returnsDeletedObject.has(resource)) return before
+  if (group === '' && resourcesReturningObject.has(resource)) return before
   const metadata = objectOf(object.metadata)
   const details = {
     name: metadata.name,

@@ -1,6 +1,6 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { ServedResource } from '../catalog/served.ts'
-import { type Cell, type ColumnDefinition, rowConditions } from '../tables/index.ts'
+import { type Cell, type ColumnDefinition, getRowConditions } from '../tables/index.ts'
 import { badRequest, StatusError } from './status.ts'
 
 /** The response format: full objects, metadata only, or Table rows. */
@@ -86,7 +86,7 @@ function toTableRow(
   object: KubeObject,
   now: number,
 ): TableRow {
-  const conditions = rowConditions(object)
+  const conditions = getRowConditions(object)
   return {
     cells: resource.print(object, now),
     ...(conditions === undefined ? {} : { conditions }),

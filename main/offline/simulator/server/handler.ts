@@ -5,8 +5,8 @@ import { assertNever } from '#shared/errors/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import type { Catalog } from '../catalog/catalog.ts'
-import { type GroupDiscovery, legacyGroup, legacyResources } from '../catalog/discovery.ts'
-import { openApiDocument, openApiIndex } from '../catalog/openapi.ts'
+import { type GroupDiscovery, toLegacyGroup, toLegacyResourceList } from '../catalog/discovery.ts'
+import { getOpenApiDocument, getOpenApiIndex } from '../catalog/openapi.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import type { SnapshotStore, StoredResource } from '../store/index.ts'
 import { mediaType, readBody } from './body.ts'
@@ -53,7 +53,7 @@ export interface HandlerContext {
   readonly watches: Set<WatchStream>
 }
 
-interface Exchange {
+interface RequestScope {
   readonly context: HandlerContext
   readonly request: IncomingMessage
   readonly response: ServerResponse
@@ -73,7 +73,7 @@ export async function handle(
   const queryStart = url.indexOf('?')
   const path = queryStart < 0 ? url : url.slice(0, queryStart)
   const query = new URLSearchParams(queryStart < 0 ? '' : url.slice(queryStart + 1))
-  const exchange = { context, request, response, query }
+  const requestScope = { context, request, response, query }
   const route = parseRoute(path)
   if (route.kind !== 'resource' && request.method !== 'GET' && request.method !== 'HEAD')
     throw notAllowed(context.readOnlyReason)
@@ -81,29 +81,29 @@ export async function handle(
     case 'version':
       return sendJson(response, context.versionInfo)
     case 'health':
-      return context.hasKind === null ? sendText(response, 'ok') : notFoundPage(response)
+      return context.hasKind === null ? sendText(response, 'ok') : sendNotFound(response)
     case 'discovery':
-      return sendDiscovery(exchange, route.scope)
+      return sendDiscovery(requestScope, route.scope)
     case 'group':
-      return sendGroup(exchange, route.group)
+      return sendGroup(requestScope, route.group)
     case 'groupVersion':
-      return sendGroupVersion(exchange, route.group, route.version)
+      return sendGroupVersion(requestScope, route.group, route.version)
     case 'openApiIndex':
-      return sendJson(response, openApiIndex(context.catalog))
+      return sendJson(response, getOpenApiIndex(context.catalog))
     case 'openApi': {
-      const document = openApiDocument(context.catalog, route.path)
-      return document === null ? notFoundPage(response) : sendDocument(request, response, document)
+      const document = getOpenApiDocument(context.catalog, route.path)
+      return document === null ? sendNotFound(response) : sendDocument(request, response, document)
     }
     case 'resource':
-      return sendResource(exchange, route)
+      return sendResource(requestScope, route)
     case 'unknown':
-      return notFoundPage(response)
+      return sendNotFound(response)
     default:
       return assertNever(route)
   }
 }
 
-function notFoundPage(response: ServerResponse): void {
+function sendNotFound(response: ServerResponse): void {
   sendText(response, '404 page not found\n', 404)
 }
 
@@ -117,7 +117,7 @@ function wantsAggregated(request: IncomingMessage): boolean {
 
 const isCore = (group: GroupDiscovery): boolean => (group.metadata.name ?? '') === ''
 
-function sendDiscovery({ context, request, response }: Exchange, scope: 'core' | 'named'): void {
+function sendDiscovery({ context, request, response }: RequestScope, scope: 'core' | 'named'): void {
   const { catalog } = context
   const groups = catalog.groups.filter(group => isCore(group) === (scope === 'core'))
   if (wantsAggregated(request)) {
@@ -138,7 +138,7 @@ function sendDiscovery({ context, request, response }: Exchange, scope: 'core' |
   } else if (scope === 'core') {
     sendJson(response, { kind: 'APIVersions', versions: ['v1'], serverAddressByClientCIDRs: [] })
   } else {
-    sendJson(response, { kind: 'APIGroupList', apiVersion: 'v1', groups: groups.map(legacyGroup) })
+    sendJson(response, { kind: 'APIGroupList', apiVersion: 'v1', groups: groups.map(toLegacyGroup) })
   }
 }
 
@@ -146,40 +146,44 @@ function findGroup(catalog: Catalog, name: string): GroupDiscovery | undefined {
   return catalog.groups.find(group => (group.metadata.name ?? '') === name)
 }
 
-function sendGroup({ context, response }: Exchange, name: string): void {
+function sendGroup({ context, response }: RequestScope, name: string): void {
   const group = findGroup(context.catalog, name)
-  if (group === undefined) notFoundPage(response)
-  else sendJson(response, { kind: 'APIGroup', apiVersion: 'v1', ...legacyGroup(group) })
+  if (group === undefined) sendNotFound(response)
+  else sendJson(response, { kind: 'APIGroup', apiVersion: 'v1', ...toLegacyGroup(group) })
 }
 
-function sendGroupVersion({ context, response }: Exchange, group: string, version: string): void {
+function sendGroupVersion({ context, response }: RequestScope, group: string, version: string): void {
   const match = findGroup(context.catalog, group)?.versions.find(entry => entry.version === version)
-  if (match === undefined) notFoundPage(response)
-  else sendJson(response, legacyResources(group, match))
+  if (match === undefined) sendNotFound(response)
+  else sendJson(response, toLegacyResourceList(group, match))
 }
 
-async function sendResource(exchange: Exchange, route: ResourceRoute): Promise<void> {
-  const { context, request, response } = exchange
+async function sendResource(requestScope: RequestScope, route: ResourceRoute): Promise<void> {
+  const { context, request, response } = requestScope
   const { group, version, namespace } = route
   const versions = findGroup(context.catalog, group)?.versions ?? []
-  if (!versions.some(entry => entry.version === version)) return notFoundPage(response)
+  if (!versions.some(entry => entry.version === version)) return sendNotFound(response)
   const resource = context.catalog.find(group, version, route.resource)
   if (resource === null) throw unknownResource()
-  if (request.method !== 'GET' && request.method !== 'HEAD') return write(exchange, resource, route)
+  if (request.method !== 'GET' && request.method !== 'HEAD') return handleWrite(requestScope, resource, route)
   if (connectSubresources.has(route.subresource)) throw cannotConnectToPod(context.hasKind !== null)
   if (namespace !== '' && !resource.namespaced) throw unknownResource()
   if (!resource.verbs.includes('get'))
     throw notAllowed('the server does not allow this method on the requested resource')
-  if (route.name === '') return sendCollection(exchange, resource, namespace)
+  if (route.name === '') return sendCollection(requestScope, resource, namespace)
   if (resource.namespaced && namespace === '') throw unknownResource()
-  return sendObject(exchange, resource, route)
+  return sendObject(requestScope, resource, route)
 }
 
 const connectSubresources = new Set(['attach', 'exec', 'portforward', 'proxy'])
 
 /** Handles POST, PUT, PATCH and DELETE, including requests like SubjectAccessReview that store nothing. */
-async function write(exchange: Exchange, resource: ServedResource, route: ResourceRoute): Promise<void> {
-  const { context, request, response, query } = exchange
+async function handleWrite(
+  requestScope: RequestScope,
+  resource: ServedResource,
+  route: ResourceRoute,
+): Promise<void> {
+  const { context, request, response, query } = requestScope
   const writes = await context.writes?.()
   const cluster = writes?.getClusterState() ?? null
   const user =
@@ -212,7 +216,7 @@ async function write(exchange: Exchange, resource: ServedResource, route: Resour
 }
 
 async function sendObject(
-  { context, request, response, query }: Exchange,
+  { context, request, response, query }: RequestScope,
   resource: ServedResource,
   route: ResourceRoute,
 ): Promise<void> {
@@ -242,11 +246,11 @@ async function sendObject(
 const readableSubresources = new Set(['status', 'scale', 'ephemeralcontainers', 'resize', 'approval'])
 
 async function sendCollection(
-  exchange: Exchange,
+  requestScope: RequestScope,
   resource: ServedResource,
   namespace: string,
 ): Promise<void> {
-  const { context, request, response, query } = exchange
+  const { context, request, response, query } = requestScope
   if (context.hasKind !== null && !context.hasKind(resource)) throw kindNotInSnapshot(resource.kind)
   const isWatch = readFlag(query, 'watch')
   const format = negotiateFormat(request.headers.accept, query.get('includeObject'), !isWatch)

@@ -87,7 +87,7 @@ function startList({ collection, namespace, query, version }: ListRequest): List
   if (requested !== null && requested > version) throw versionTooLarge(requested, version)
   if (match !== 'Exact' || requested === null) return { objects: collection.listStored(namespace), version }
   const objects = collection.listStoredAt(requested, namespace)
-  if (objects === null) throw versionTooOld(requested, collection.history.floor)
+  if (objects === null) throw versionTooOld(requested, collection.history.minVersion)
   return { objects, version: requested }
 }
 

@@ -39,7 +39,7 @@ export async function sendPodLog(
   response: ServerResponse,
   now: number,
 ): Promise<void> {
-  const bounds = readBounds(query, pod, now)
+  const limits = parseLogLimits(query, pod, now)
   const container = selectContainer(pod, query.get('container') ?? '')
   const isPrevious = readFlag(query, 'previous')
   assertHasLog(pod, container, isPrevious)
@@ -49,8 +49,8 @@ export async function sendPodLog(
     pod,
     container,
     isPrevious,
-    tailLines: bounds.tailLines,
-    since: bounds.since,
+    tailLines: limits.tailLines,
+    since: limits.since,
     timestamps: readFlag(query, 'timestamps'),
     follow: readFlag(query, 'follow'),
     signal: disconnected.signal,
@@ -61,7 +61,7 @@ export async function sendPodLog(
   response.writeHead(200, { 'content-type': 'text/plain', date: new Date(now).toUTCString() })
   if (request.method === 'HEAD') response.end()
   else response.flushHeaders()
-  let remainingBytes = bounds.limitBytes ?? Number.POSITIVE_INFINITY
+  let remainingBytes = limits.limitBytes ?? Number.POSITIVE_INFINITY
   while (next.done !== true && remainingBytes > 0 && !disconnected.signal.aborted) {
     const bytes = Buffer.from(next.value).subarray(0, remainingBytes)
     remainingBytes -= bytes.length
@@ -73,14 +73,14 @@ export async function sendPodLog(
   response.end()
 }
 
-interface Bounds {
+interface LogLimits {
   readonly tailLines: number | null
   readonly since: number | null
   readonly limitBytes: number | null
 }
 
 /** @throws StatusError 400 for malformed options, or 422 for invalid ones */
-function readBounds(query: URLSearchParams, pod: KubeObject, now: number): Bounds {
+function parseLogLimits(query: URLSearchParams, pod: KubeObject, now: number): LogLimits {
   const tailLines = readCount(query, 'tailLines')
   const limitBytes = readCount(query, 'limitBytes')
   const seconds = readCount(query, 'sinceSeconds')
@@ -88,14 +88,19 @@ function readBounds(query: URLSearchParams, pod: KubeObject, now: number): Bound
   // The API server truncates the time to whole seconds.
   const time = sinceTime === '' ? null : Math.floor(Date.parse(sinceTime) / 1000) * 1000
   if (Number.isNaN(time)) throw badRequest(`parsing time ${quoteGo(sinceTime)}: not an RFC 3339 time`)
-  if (limitBytes === 0) throw invalid(pod, 'limitBytes', 'Invalid value: 0: must be greater than 0')
-  if (seconds === 0) throw invalid(pod, 'sinceSeconds', 'Invalid value: 0: must be greater than 0')
+  if (limitBytes === 0)
+    throw invalidOptionError(pod, 'limitBytes', 'Invalid value: 0: must be greater than 0')
+  if (seconds === 0) throw invalidOptionError(pod, 'sinceSeconds', 'Invalid value: 0: must be greater than 0')
   if (seconds !== null && time !== null)
-    throw invalid(pod, '', 'Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified')
+    throw invalidOptionError(
+      pod,
+      '',
+      'Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified',
+    )
   return { tailLines, limitBytes, since: seconds === null ? time : now - seconds * 1000 }
 }
 
-function invalid({ metadata }: KubeObject, field: string, message: string): StatusError {
+function invalidOptionError({ metadata }: KubeObject, field: string, message: string): StatusError {
   const fieldPath = field === '' ? '<nil>' : field
   return new StatusError(
     422,
@@ -116,9 +121,9 @@ function selectContainer({ metadata, spec }: KubeObject, requested: string): str
   if (requested === '') {
     const [only] = names
     if (names.length === 1 && only !== undefined) return only
-    const choice = names.length === 0 ? '' : `, choose one of: [${names.join(' ')}]`
-    const orInit = initNames.length === 0 ? '' : ` or one of the init containers: [${initNames.join(' ')}]`
-    throw badRequest(`a container name must be specified for pod ${metadata.name}${choice}${orInit}`)
+    const containerHint = names.length === 0 ? '' : `, choose one of: [${names.join(' ')}]`
+    const initHint = initNames.length === 0 ? '' : ` or one of the init containers: [${initNames.join(' ')}]`
+    throw badRequest(`a container name must be specified for pod ${metadata.name}${containerHint}${initHint}`)
   }
   if ([...names, ...initNames, ...containerNames(ephemeralContainers)].includes(requested)) return requested
   throw badRequest(`container ${requested} is not valid for pod ${metadata.name}`)
@@ -137,11 +142,11 @@ export function containerStatusOf({ status }: KubeObject, container: string): Fi
 function assertHasLog(pod: KubeObject, container: string, isPrevious: boolean): void {
   const status = containerStatusOf(pod, container)
   const { running, terminated, waiting } = fieldsOf(status.state)
-  const hasLast = isMapping(fieldsOf(status.lastState).terminated)
+  const hasPreviousRun = isMapping(fieldsOf(status.lastState).terminated)
   const subject = `container ${quoteGo(container)} in pod ${quoteGo(pod.metadata.name)}`
   if (isPrevious) {
-    if (!hasLast) throw badRequest(`previous terminated ${subject} not found`)
-  } else if (!isMapping(running) && !isMapping(terminated) && !hasLast && isMapping(waiting))
+    if (!hasPreviousRun) throw badRequest(`previous terminated ${subject} not found`)
+  } else if (!isMapping(running) && !isMapping(terminated) && !hasPreviousRun && isMapping(waiting))
     throw badRequest(`${subject} is waiting to start: ${describeWaitingReason(String(waiting.reason ?? ''))}`)
 }
 

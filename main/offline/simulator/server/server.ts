@@ -80,7 +80,14 @@ export function createSnapshotServer(
       if (!isClosed) controllers = new loaded.Controllers({ store, catalog, clock, seed: options.seed ?? 1 })
     }
     const onWrite: WriteListener = (resource, before, after) => controllers?.onWrite(resource, before, after)
-    return new writes.WriteHandler({ store, catalog, clock, webhooks, minor: builtInMinor(), onWrite })
+    return new writes.WriteHandler({
+      store,
+      catalog,
+      clock,
+      webhooks,
+      minor: getBundledMinorVersion(),
+      onWrite,
+    })
   }
   const context: HandlerContext = {
     store,
@@ -141,6 +148,6 @@ function getVersionInfo(suffix: string): object {
 }
 
 /** Kubernetes minor version of the bundled schemas. */
-function builtInMinor(): number {
+function getBundledMinorVersion(): number {
   return Number(/^v1\.(\d+)/.exec(readVersionFile().gitVersion)?.[1])
 }

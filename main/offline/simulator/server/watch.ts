@@ -100,7 +100,7 @@ export class WatchStream {
     if (readFlag(query, 'sendInitialEvents')) return 'objects'
     if (version === null || version === 0) return sendInitialEvents === null ? 'objects' : 'now'
     const since = collection.history.since(version)
-    return since === null ? { error: versionTooOld(version, collection.history.floor) } : { since }
+    return since === null ? { error: versionTooOld(version, collection.history.minVersion) } : { since }
   }
 
   async #sendObjects(): Promise<void> {

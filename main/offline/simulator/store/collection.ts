@@ -34,8 +34,8 @@ export class Collection {
   #added: Entry[] = []
   #hasDeletions = false
 
-  constructor(historyLimit: number, floor: number) {
-    this.history = new History(historyLimit, floor)
+  constructor(historyLimit: number, minVersion: number) {
+    this.history = new History(historyLimit, minVersion)
   }
 
   get size(): number {

@@ -15,16 +15,16 @@ export class History {
   #changes: Change[] = []
   /** Index of the oldest change in the ring once it is full. */
   #oldest = 0
-  #floor: number
+  #minVersion: number
 
-  constructor(limit: number, floor: number) {
+  constructor(limit: number, minVersion: number) {
     this.#limit = limit
-    this.#floor = floor
+    this.#minVersion = minVersion
   }
 
   /** The oldest version that a watch can start from. */
-  get floor(): number {
-    return this.#floor
+  get minVersion(): number {
+    return this.#minVersion
   }
 
   push(change: Change): void {
@@ -32,14 +32,14 @@ export class History {
       this.#changes.push(change)
       return
     }
-    this.#floor = this.#changes[this.#oldest]?.version ?? this.#floor
+    this.#minVersion = this.#changes[this.#oldest]?.version ?? this.#minVersion
     this.#changes[this.#oldest] = change
     this.#oldest = (this.#oldest + 1) % this.#limit
   }
 
   /** Returns the changes after `version`, oldest first, or null if any have been discarded. */
   since(version: number): Change[] | null {
-    if (version < this.#floor) return null
+    if (version < this.#minVersion) return null
     const length = this.#changes.length
     const first = bisect(length, index => (this.#at(index)?.version ?? 0) > version)
     const changes: Change[] = []
@@ -52,9 +52,9 @@ export class History {
 
   /** Discards all changes up to and including `version`. */
   compact(version: number): void {
-    this.#changes = this.since(Math.max(version, this.#floor)) ?? []
+    this.#changes = this.since(Math.max(version, this.#minVersion)) ?? []
     this.#oldest = 0
-    this.#floor = Math.max(version, this.#floor)
+    this.#minVersion = Math.max(version, this.#minVersion)
   }
 
   #at(index: number): Change | undefined {

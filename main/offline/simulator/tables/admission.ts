@@ -17,7 +17,7 @@ const printPolicy =
   }
 
 /** The API server prints selectors in Go syntax. */
-function parameterCell(reference: unknown): string {
+function formatParamRef(reference: unknown): string {
   if (reference === undefined) return '<unset>'
   const name = text(at(reference, 'name'))
   return name === ''
@@ -39,26 +39,26 @@ function formatGoSelector(selector: unknown): string {
 
 const printBinding: Printer = (object, now) => [
   text(at(object, 'spec', 'policyName')),
-  parameterCell(at(object, 'spec', 'paramRef')),
+  formatParamRef(at(object, 'spec', 'paramRef')),
   age(object, now),
 ]
 
 /** Returns the Users, Groups and ServiceAccounts cells. */
-function subjectCells(object: KubeObject): readonly string[] {
-  const namesByKind = (kind: string): readonly string[] =>
+function formatSubjects(object: KubeObject): readonly string[] {
+  const getNames = (kind: string): readonly string[] =>
     listAt(object, 'subjects')
       .filter(subject => at(subject, 'kind') === kind)
       .map(subject => {
         const name = text(at(subject, 'name'))
         return kind === 'ServiceAccount' ? `${text(at(subject, 'namespace'))}/${name}` : name
       })
-  return ['User', 'Group', 'ServiceAccount'].map(kind => namesByKind(kind).join(', '))
+  return ['User', 'Group', 'ServiceAccount'].map(kind => getNames(kind).join(', '))
 }
 
 const printRoleBinding: Printer = (object, now) => [
   `${text(at(object, 'roleRef', 'kind'))}/${text(at(object, 'roleRef', 'name'))}`,
   age(object, now),
-  ...subjectCells(object),
+  ...formatSubjects(object),
 ]
 
 const printCreation: Printer = object => [createdAt(object)]

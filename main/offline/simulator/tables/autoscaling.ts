@@ -4,45 +4,45 @@ import { ageCell } from './duration.ts'
 import type { Printer } from './print.ts'
 
 /** Formats up to two metrics, like `cpu: 45%/80%`. */
-function metricsCell(specs: readonly unknown[], statuses: readonly unknown[]): string {
+function formatMetrics(specs: readonly unknown[], statuses: readonly unknown[]): string {
   if (specs.length === 0) return '<none>'
   return joinTruncated(
-    specs.map((spec, index) => metricCell(spec, statuses[index])),
+    specs.map((spec, index) => formatMetric(spec, statuses[index])),
     2,
     ', ',
   )
 }
 
-function metricCell(spec: unknown, status: unknown): string {
+function formatMetric(spec: unknown, status: unknown): string {
   switch (at(spec, 'type')) {
     case 'Resource':
-      return resourceMetric(at(spec, 'resource'), at(status, 'resource'))
+      return formatResourceMetric(at(spec, 'resource'), at(status, 'resource'))
     case 'ContainerResource':
-      return resourceMetric(at(spec, 'containerResource'), at(status, 'containerResource'))
+      return formatResourceMetric(at(spec, 'containerResource'), at(status, 'containerResource'))
     case 'Pods':
-      return averageOrValue(at(spec, 'pods'), at(status, 'pods'))
+      return formatValueMetric(at(spec, 'pods'), at(status, 'pods'))
     case 'Object':
-      return averageOrValue(at(spec, 'object'), at(status, 'object'))
+      return formatValueMetric(at(spec, 'object'), at(status, 'object'))
     case 'External':
-      return averageOrValue(at(spec, 'external'), at(status, 'external'))
+      return formatValueMetric(at(spec, 'external'), at(status, 'external'))
     default:
       return '<unknown type>'
   }
 }
 
-function resourceMetric(spec: unknown, status: unknown): string {
+function formatResourceMetric(spec: unknown, status: unknown): string {
   const name = text(at(spec, 'name'))
   const average = at(spec, 'target', 'averageValue')
   if (average !== undefined)
     return `${name}: ${text(at(status, 'current', 'averageValue'), '<unknown>')}/${text(average)}`
   const current = at(status, 'current', 'averageUtilization')
   const target = at(spec, 'target', 'averageUtilization')
-  const percent = (value: unknown, fallback: string): string =>
+  const formatPercent = (value: unknown, fallback: string): string =>
     typeof value === 'number' ? `${value}%` : fallback
-  return `${name}: ${percent(current, '<unknown>')}/${percent(target, '<auto>')}`
+  return `${name}: ${formatPercent(current, '<unknown>')}/${formatPercent(target, '<auto>')}`
 }
 
-function averageOrValue(spec: unknown, status: unknown): string {
+function formatValueMetric(spec: unknown, status: unknown): string {
   const average = at(spec, 'target', 'averageValue')
   if (average !== undefined)
     return `${text(at(status, 'current', 'averageValue'), '<unknown>')}/${text(average)} (avg)`
@@ -51,7 +51,7 @@ function averageOrValue(spec: unknown, status: unknown): string {
 
 const printAutoscaler: Printer = (object, now) => [
   `${text(at(object, 'spec', 'scaleTargetRef', 'kind'))}/${text(at(object, 'spec', 'scaleTargetRef', 'name'))}`,
-  metricsCell(listAt(object, 'spec', 'metrics'), listAt(object, 'status', 'currentMetrics')),
+  formatMetrics(listAt(object, 'spec', 'metrics'), listAt(object, 'status', 'currentMetrics')),
   text(at(object, 'spec', 'minReplicas'), '<unset>'),
   integer(at(object, 'spec', 'maxReplicas')),
   integer(at(object, 'status', 'currentReplicas')),

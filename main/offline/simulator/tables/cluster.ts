@@ -11,7 +11,7 @@ import { countKeys, integer, text } from './cells.ts'
 import { age, ageCell } from './duration.ts'
 import { accessModesCell, createdAt, type Printer } from './print.ts'
 
-function nodeStatus(node: KubeObject): string {
+function formatNodeStatus(node: KubeObject): string {
   const ready = findCondition(node, 'Ready')
   const states = [
     ready === undefined ? 'Unknown' : at(ready, 'status') === 'True' ? 'Ready' : 'NotReady',
@@ -20,7 +20,7 @@ function nodeStatus(node: KubeObject): string {
   return states.join(',')
 }
 
-function nodeRoles(node: KubeObject): string {
+function formatNodeRoles(node: KubeObject): string {
   const prefix = 'node-role.kubernetes.io/'
   const roles = new Set<string>()
   for (const [key, value] of Object.entries(fieldsOf(node.metadata.labels))) {
@@ -37,8 +37,8 @@ const printNode: Printer = (node, now) => {
   const architecture = text(at(node, 'status', 'nodeInfo', 'architecture'))
   const nodeInfo = (name: string): string => text(at(node, 'status', 'nodeInfo', name), '<unknown>')
   return [
-    nodeStatus(node),
-    nodeRoles(node),
+    formatNodeStatus(node),
+    formatNodeRoles(node),
     age(node, now),
     text(at(node, 'status', 'nodeInfo', 'kubeletVersion')),
     address('InternalIP'),
@@ -52,7 +52,7 @@ const printNode: Printer = (node, now) => {
 const phaseOf = (object: KubeObject): string =>
   object.metadata.deletionTimestamp === undefined ? text(at(object, 'status', 'phase')) : 'Terminating'
 
-const printVolume: Printer = (object, now) => {
+const printPersistentVolume: Printer = (object, now) => {
   const claim = at(object, 'spec', 'claimRef')
   return [
     text(at(object, 'spec', 'capacity', 'storage'), '0'),
@@ -68,7 +68,7 @@ const printVolume: Printer = (object, now) => {
   ]
 }
 
-const printClaim: Printer = (object, now) => {
+const printPvc: Printer = (object, now) => {
   const isBound = text(at(object, 'spec', 'volumeName')) !== ''
   return [
     phaseOf(object),
@@ -90,7 +90,7 @@ const printStorageClass: Printer = (object, now) => [
   age(object, now),
 ]
 
-function quotaCells(quota: KubeObject): readonly [string, string] {
+function formatQuota(quota: KubeObject): readonly [string, string] {
   const used = fieldsOf(at(quota, 'status', 'used'))
   const hard = fieldsOf(at(quota, 'status', 'hard'))
   const cell = (isLimit: boolean): string =>
@@ -179,9 +179,9 @@ export const clusterPrinters: Readonly<Record<string, Printer>> = {
   '/serviceaccounts': (object, now) => [age(object, now)],
   '/namespaces': (object, now) => [text(at(object, 'status', 'phase')), age(object, now)],
   '/nodes': printNode,
-  '/persistentvolumes': printVolume,
-  '/persistentvolumeclaims': printClaim,
-  '/resourcequotas': (object, now) => [...quotaCells(object), age(object, now)],
+  '/persistentvolumes': printPersistentVolume,
+  '/persistentvolumeclaims': printPvc,
+  '/resourcequotas': (object, now) => [...formatQuota(object), age(object, now)],
   '/limitranges': object => [createdAt(object)],
   'storage.k8s.io/storageclasses': printStorageClass,
   'coordination.k8s.io/leases': (object, now) => [

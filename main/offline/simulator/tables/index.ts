@@ -41,7 +41,7 @@ function nameCell({ kind, metadata }: KubeObject): string {
 }
 
 /** Returns the row conditions that mark completed Pods. */
-export function rowConditions(object: KubeObject): readonly Fields[] | undefined {
+export function getRowConditions(object: KubeObject): readonly Fields[] | undefined {
   if (object.kind !== 'Pod') return undefined
   const phase = at(object, 'status', 'phase')
   if (phase === 'Succeeded') return [completedCondition('Succeeded', 'The pod has completed successfully.')]
@@ -56,7 +56,7 @@ const completedCondition = (reason: string, message: string): Fields => ({
 })
 
 /** Returns a printer for full rows, including the name. Falls back to name and age for other kinds. */
-export function rowPrinter(
+export function createRowPrinter(
   group: string,
   resource: string,
   columns: readonly ColumnDefinition[],
@@ -78,4 +78,4 @@ function genericCell(column: string, object: KubeObject, now: number): Cell {
   return column === 'Created At' ? createdAt(object) : ''
 }
 
-export { selects } from './selects.ts'
+export { matchesSelector } from './selects.ts'

@@ -3,20 +3,20 @@ import { integer, joinTruncated, text } from './cells.ts'
 import { age } from './duration.ts'
 import { labelsCell, type Printer, selectorCell } from './print.ts'
 
-function loadBalancerAddresses(object: KubeObject): string[] {
+function getLoadBalancerAddresses(object: KubeObject): string[] {
   const addresses = listAt(object, 'status', 'loadBalancer', 'ingress').map(ingress =>
     text(at(ingress, 'ip'), text(at(ingress, 'hostname'))),
   )
   return [...new Set(addresses.filter(address => address !== ''))].sort()
 }
 
-function externalAddress(service: KubeObject): string {
+function formatExternalIps(service: KubeObject): string {
   const external = listAt(service, 'spec', 'externalIPs').map(address => text(address))
   switch (at(service, 'spec', 'type')) {
     case 'ExternalName':
       return text(at(service, 'spec', 'externalName'))
     case 'LoadBalancer': {
-      const all = [...loadBalancerAddresses(service), ...external]
+      const all = [...getLoadBalancerAddresses(service), ...external]
       return all.length > 0 ? all.join(',') : '<pending>'
     }
     case 'ClusterIP':
@@ -27,7 +27,7 @@ function externalAddress(service: KubeObject): string {
   }
 }
 
-function servicePorts(service: KubeObject): string {
+function formatServicePorts(service: KubeObject): string {
   const ports = listAt(service, 'spec', 'ports').map(port => {
     const nodePort = integer(at(port, 'nodePort'))
     const numbers = nodePort > 0 ? `${text(at(port, 'port'))}:${nodePort}` : text(at(port, 'port'))
@@ -39,8 +39,8 @@ function servicePorts(service: KubeObject): string {
 const printService: Printer = (object, now) => [
   text(at(object, 'spec', 'type')),
   text(listAt(object, 'spec', 'clusterIPs')[0], '<none>'),
-  externalAddress(object),
-  servicePorts(object),
+  formatExternalIps(object),
+  formatServicePorts(object),
   age(object, now),
   labelsCell(at(object, 'spec', 'selector')),
 ]
@@ -74,7 +74,7 @@ const printIngress: Printer = (object, now) => {
   return [
     text(at(object, 'spec', 'ingressClassName'), '<none>'),
     hosts.length === 0 ? '*' : joinTruncated(hosts, 3, ',', rules.length),
-    loadBalancerAddresses(object).join(','),
+    getLoadBalancerAddresses(object).join(','),
     listAt(object, 'spec', 'tls').length > 0 ? '80, 443' : '80',
     age(object, now),
   ]
@@ -98,7 +98,7 @@ const printNetworkPolicy: Printer = (object, now) => [
 ]
 
 /** `resource.group/namespace/name`, without the parts that are empty. */
-function parentCell(reference: unknown): string {
+function formatParentRef(reference: unknown): string {
   const group = text(at(reference, 'group'))
   const resource = `${text(at(reference, 'resource'))}${group === '' ? '' : `.${group}`}`
   return [resource, text(at(reference, 'namespace')), text(at(reference, 'name'))]
@@ -115,7 +115,7 @@ export const networkPrinters: Readonly<Record<string, Printer>> = {
   'networking.k8s.io/networkpolicies': printNetworkPolicy,
   // The API server also returns an age cell here, although there is no Age column.
   'networking.k8s.io/ipaddresses': (object, now) => [
-    parentCell(at(object, 'spec', 'parentRef')),
+    formatParentRef(at(object, 'spec', 'parentRef')),
     age(object, now),
   ],
   'networking.k8s.io/servicecidrs': (object, now) => [

@@ -6,7 +6,7 @@ import {
 } from '#shared/kube/index.ts'
 
 /** A missing or invalid selector matches nothing. */
-export function selects(selector: unknown, object: KubeObject): boolean {
+export function matchesSelector(selector: unknown, object: KubeObject): boolean {
   if (typeof selector !== 'object' || selector === null) return false
   const parsed = toLabelSelector(selector as LabelSelectorObject)
   return parsed.ok && matchesLabels(parsed.selector, object.metadata.labels)

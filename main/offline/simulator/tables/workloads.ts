@@ -4,54 +4,54 @@ import { integer, text } from './cells.ts'
 import { age, ageCell } from './duration.ts'
 import { booleanCell, containerCells, labelsCell, type Printer, selectorCell } from './print.ts'
 
-const template = (object: KubeObject): unknown => at(object, 'spec', 'template')
-const status = (object: KubeObject, field: string): number => integer(at(object, 'status', field))
+const getTemplate = (object: KubeObject): unknown => at(object, 'spec', 'template')
+const getStatusCount = (object: KubeObject, field: string): number => integer(at(object, 'status', field))
 
 const printDeployment: Printer = (object, now) => [
-  `${status(object, 'readyReplicas')}/${integer(at(object, 'spec', 'replicas'))}`,
-  status(object, 'updatedReplicas'),
-  status(object, 'availableReplicas'),
+  `${getStatusCount(object, 'readyReplicas')}/${integer(at(object, 'spec', 'replicas'))}`,
+  getStatusCount(object, 'updatedReplicas'),
+  getStatusCount(object, 'availableReplicas'),
   age(object, now),
-  ...containerCells(template(object)),
+  ...containerCells(getTemplate(object)),
   selectorCell(at(object, 'spec', 'selector')),
 ]
 
 const printReplicaSet: Printer = (object, now) => [
   integer(at(object, 'spec', 'replicas')),
-  status(object, 'replicas'),
-  status(object, 'readyReplicas'),
+  getStatusCount(object, 'replicas'),
+  getStatusCount(object, 'readyReplicas'),
   age(object, now),
-  ...containerCells(template(object)),
+  ...containerCells(getTemplate(object)),
   selectorCell(at(object, 'spec', 'selector')),
 ]
 
 const printStatefulSet: Printer = (object, now) => [
-  `${status(object, 'readyReplicas')}/${integer(at(object, 'spec', 'replicas'))}`,
+  `${getStatusCount(object, 'readyReplicas')}/${integer(at(object, 'spec', 'replicas'))}`,
   age(object, now),
-  ...containerCells(template(object)),
+  ...containerCells(getTemplate(object)),
 ]
 
 const printDaemonSet: Printer = (object, now) => [
-  status(object, 'desiredNumberScheduled'),
-  status(object, 'currentNumberScheduled'),
-  status(object, 'numberReady'),
-  status(object, 'updatedNumberScheduled'),
-  status(object, 'numberAvailable'),
-  labelsCell(at(template(object), 'spec', 'nodeSelector')),
+  getStatusCount(object, 'desiredNumberScheduled'),
+  getStatusCount(object, 'currentNumberScheduled'),
+  getStatusCount(object, 'numberReady'),
+  getStatusCount(object, 'updatedNumberScheduled'),
+  getStatusCount(object, 'numberAvailable'),
+  labelsCell(at(getTemplate(object), 'spec', 'nodeSelector')),
   age(object, now),
-  ...containerCells(template(object)),
+  ...containerCells(getTemplate(object)),
   selectorCell(at(object, 'spec', 'selector')),
 ]
 
-function jobCompletions(job: KubeObject): string {
-  const succeeded = status(job, 'succeeded')
+function formatJobCompletions(job: KubeObject): string {
+  const succeeded = getStatusCount(job, 'succeeded')
   const completions = at(job, 'spec', 'completions')
   if (typeof completions === 'number') return `${succeeded}/${completions}`
   const parallelism = integer(at(job, 'spec', 'parallelism'))
   return parallelism > 1 ? `${succeeded}/1 of ${parallelism}` : `${succeeded}/1`
 }
 
-function jobDuration(job: KubeObject, now: number): string {
+function formatJobDuration(job: KubeObject, now: number): string {
   const started = Date.parse(text(at(job, 'status', 'startTime')))
   if (Number.isNaN(started)) return ''
   const completed = Date.parse(text(at(job, 'status', 'completionTime')))
@@ -60,10 +60,10 @@ function jobDuration(job: KubeObject, now: number): string {
 
 const printJob: Printer = (object, now) => [
   jobStatus(object),
-  jobCompletions(object),
-  jobDuration(object, now),
+  formatJobCompletions(object),
+  formatJobDuration(object, now),
   age(object, now),
-  ...containerCells(template(object)),
+  ...containerCells(getTemplate(object)),
   selectorCell(at(object, 'spec', 'selector')),
 ]
 
@@ -97,7 +97,7 @@ const intOrStringCell = (value: unknown): string => text(value, 'N/A')
 const printDisruptionBudget: Printer = (object, now) => [
   intOrStringCell(at(object, 'spec', 'minAvailable')),
   intOrStringCell(at(object, 'spec', 'maxUnavailable')),
-  status(object, 'disruptionsAllowed'),
+  getStatusCount(object, 'disruptionsAllowed'),
   age(object, now),
 ]
 

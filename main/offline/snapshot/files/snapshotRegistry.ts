@@ -125,11 +125,11 @@ export class SnapshotRegistry {
         message: 'This snapshot was removed from the list. Open its files again.',
       })
     const existing = this.#openSnapshots.get(context)
-    const open = existing ?? this.#openSnapshot(snapshot)
+    const openSnapshot = existing ?? this.#openSnapshot(snapshot)
     return {
-      socketPath: await open.socketPath(),
-      ready: () => open.ready(),
-      getLoadError: () => (open.isDamaged ? corruptionError : undefined),
+      socketPath: await openSnapshot.socketPath(),
+      ready: () => openSnapshot.ready(),
+      getLoadError: () => (openSnapshot.isDamaged ? corruptionError : undefined),
     }
   }
 
@@ -149,10 +149,10 @@ export class SnapshotRegistry {
 
   /** Stops loading or serving the snapshot immediately. */
   close(context: ContextId): void {
-    const open = this.#openSnapshots.get(context)
-    if (open === undefined) return
+    const openSnapshot = this.#openSnapshots.get(context)
+    if (openSnapshot === undefined) return
     this.#openSnapshots.delete(context)
-    const closing = open.close()
+    const closing = openSnapshot.close()
     this.#pendingCloses.add(closing)
     void closing.finally(() => this.#pendingCloses.delete(closing))
     this.#publishList()
@@ -166,7 +166,7 @@ export class SnapshotRegistry {
 
   #openSnapshot(snapshot: SavedSnapshot): OpenSnapshot {
     const { log, folder, workerUrl } = this.#options
-    const open = new OpenSnapshot({
+    const openSnapshot = new OpenSnapshot({
       context: snapshot.id,
       name: this.list.get().find(({ context }) => context === snapshot.id)?.name ?? '',
       paths: snapshot.paths,
@@ -175,8 +175,8 @@ export class SnapshotRegistry {
       onChange: () => this.#publishList(),
       ...omitUndefined({ folder, workerUrl }),
     })
-    this.#openSnapshots.set(snapshot.id, open)
-    return open
+    this.#openSnapshots.set(snapshot.id, openSnapshot)
+    return openSnapshot
   }
 
   #all(): readonly SavedSnapshot[] {

@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers'
 import { describe, expect, it } from 'vitest'
 import { createTar, createZip } from '#test/support/snapshotReader.ts'
-import { ForwardReader, tarHeaders, zipHeaders } from './archiveHeaders.ts'
+import { ForwardReader, readTarHeaders, readZipHeaders } from './archiveHeaders.ts'
 import { isHiddenEntry } from './classifyFile.ts'
 
 /** The names need plain, prefixed and pax headers, and the zip's directory is larger than one read. */
@@ -21,7 +21,7 @@ function createReader(bytes: Buffer, chunkSize = bytes.length) {
 
 const directoryOf = (zip: Buffer) => zip.subarray(zip.indexOf('PK\x01\x02'))
 
-async function collectSizes(batches: ReturnType<typeof zipHeaders>) {
+async function collectSizes(batches: ReturnType<typeof readZipHeaders>) {
   const sizes = []
   for await (const batch of batches) sizes.push(...batch.map(({ name, size }) => [name, size]))
   return sizes
@@ -31,16 +31,16 @@ describe.each([333, 512, 70_001, 10_000_000])('in chunks of %i bytes', chunkSize
   it('finds the name and content of each file in a tar', async () => {
     const reader = createReader(await createTar(files), chunkSize)
     const entries = []
-    for await (const batch of tarHeaders(reader))
+    for await (const batch of readTarHeaders(reader))
       for (const { name, size, offset, isFile } of batch)
         if (isFile) entries.push([name, await text(reader.range(offset, size))])
     expect(entries).toEqual(Object.entries(files))
   })
 
   it('finds the name and size of each file in a zip', async () => {
-    expect(await collectSizes(zipHeaders(createReader(directoryOf(createZip(files)), chunkSize)))).toEqual(
-      Object.entries(files).map(([name, content]) => [name, content.length]),
-    )
+    expect(
+      await collectSizes(readZipHeaders(createReader(directoryOf(createZip(files)), chunkSize))),
+    ).toEqual(Object.entries(files).map(([name, content]) => [name, content.length]))
   })
 })
 
@@ -53,7 +53,7 @@ it.each([
 ])('reads the tar size field %j', async (field, expected) => {
   const tar = await createTar({ a: '' })
   tar.write(field, 124, 'latin1')
-  expect(await collectSizes(tarHeaders(createReader(tar)))).toEqual(expected)
+  expect(await collectSizes(readTarHeaders(createReader(tar)))).toEqual(expected)
 })
 
 it('finds a zip64 size after another extra field', async () => {
@@ -61,7 +61,7 @@ it('finds a zip64 size after another extra field', async () => {
   const entry = Buffer.concat([directoryOf(createZip({ a: '' })).subarray(0, -22), extra])
   entry.writeUInt32LE(0xffffffff, 24)
   entry.writeUInt16LE(extra.length, 30)
-  expect(await collectSizes(zipHeaders(createReader(entry)))).toEqual([['a', 5 * 2 ** 32 + 7]])
+  expect(await collectSizes(readZipHeaders(createReader(entry)))).toEqual([['a', 5 * 2 ** 32 + 7]])
 })
 
 it('recognizes hidden entries by any segment of their path', () => {

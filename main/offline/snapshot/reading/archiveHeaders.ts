@@ -53,7 +53,7 @@ export class ForwardReader {
 }
 
 /** Yields tar headers until the first invalid block. Read entry content before the next batch. */
-export async function* tarHeaders(reader: ForwardReader): AsyncGenerator<readonly TarHeader[]> {
+export async function* readTarHeaders(reader: ForwardReader): AsyncGenerator<readonly TarHeader[]> {
   const batch: TarHeader[] = []
   let extended: { readonly name?: string | undefined; readonly size?: string | undefined } | undefined
   for (let offset = 512; ; offset += 512) {
@@ -62,11 +62,11 @@ export async function* tarHeaders(reader: ForwardReader): AsyncGenerator<readonl
       if (!(await reader.load(offset - 512, 512))) return
     }
     const { buffer } = reader
-    const header = offset - 512 - reader.start
-    const size = Number(extended?.size ?? tarSize(buffer, header + 124))
-    if (buffer.readUIntBE(header + 257, 5) !== tarMagic || !(size >= 0)) break
-    const type = String.fromCharCode(buffer[header + 156] || 0x30)
-    const name = type === '0' ? (extended?.name ?? tarName(buffer, header)) : ''
+    const headerOffset = offset - 512 - reader.start
+    const size = Number(extended?.size ?? parseTarSize(buffer, headerOffset + 124))
+    if (buffer.readUIntBE(headerOffset + 257, 5) !== tarMagic || !(size >= 0)) break
+    const type = String.fromCharCode(buffer[headerOffset + 156] || 0x30)
+    const name = type === '0' ? (extended?.name ?? parseTarName(buffer, headerOffset)) : ''
     extended = undefined
     batch.push({ name, size, offset, isFile: type === '0' && !name.endsWith('/') })
     if (type === 'L' || type === 'x') {
@@ -75,7 +75,7 @@ export async function* tarHeaders(reader: ForwardReader): AsyncGenerator<readonl
         yield batch.splice(0)
         if (!(await reader.load(offset, size))) return
       }
-      const text = textAt(reader.buffer, offset - reader.start, size)
+      const text = readCString(reader.buffer, offset - reader.start, size)
       if (type === 'L') extended = { name: text }
       else if (/ (?:path|size)=/.test(text))
         extended = { name: /^\d+ path=(.*)/m.exec(text)?.[1], size: /^\d+ size=(\d+)$/m.exec(text)?.[1] }
@@ -87,13 +87,13 @@ export async function* tarHeaders(reader: ForwardReader): AsyncGenerator<readonl
 
 const tarMagic = Buffer.from('ustar').readUIntBE(0, 5)
 
-function tarName(bytes: Buffer, header: number): string {
-  const prefix = bytes[header + 262] === 0 ? textAt(bytes, header + 345, 155) : ''
-  return (prefix && `${prefix}/`) + textAt(bytes, header, 100)
+function parseTarName(bytes: Buffer, headerOffset: number): string {
+  const prefix = bytes[headerOffset + 262] === 0 ? readCString(bytes, headerOffset + 345, 155) : ''
+  return (prefix && `${prefix}/`) + readCString(bytes, headerOffset, 100)
 }
 
 /** Parses a size field: padded octal text, or binary for 8 GB and more. Returns NaN if invalid. */
-function tarSize(bytes: Buffer, start: number): number {
+function parseTarSize(bytes: Buffer, start: number): number {
   if (bytes[start] === 0x80 && bytes.readUIntBE(start, 6) === 0x8000_0000_0000)
     return bytes.readUIntBE(start + 6, 6)
   let size = 0
@@ -109,36 +109,36 @@ function tarSize(bytes: Buffer, start: number): number {
 const maxZipHeaderBytes = 46 + 2 * 0xffff
 
 /** Yields the unencrypted files of the central directory at which `reader` starts. */
-export async function* zipHeaders(reader: ForwardReader): AsyncGenerator<readonly Header[]> {
+export async function* readZipHeaders(reader: ForwardReader): AsyncGenerator<readonly Header[]> {
   const batch: Header[] = []
   let hasMore = true
   for (let offset = 0; ; ) {
     if (hasMore && !reader.has(offset, maxZipHeaderBytes))
       hasMore = await reader.load(offset, maxZipHeaderBytes)
     const { buffer } = reader
-    const header = offset - reader.start
-    if (!reader.has(offset, 46) || buffer.readUInt32LE(header) !== 0x02014b50) break
-    const nameEnd = header + 46 + buffer.readUInt16LE(header + 28)
-    const end = nameEnd + buffer.readUInt16LE(header + 30)
-    offset += end - header + buffer.readUInt16LE(header + 32)
-    const name = buffer.toString('utf8', header + 46, nameEnd)
-    let size = buffer.readUInt32LE(header + 24)
-    if (size === 0xffffffff) size = zip64Size(buffer, nameEnd, end) ?? size
-    if (!name.endsWith('/') && (buffer.readUInt16LE(header + 8) & 1) === 0) batch.push({ name, size })
+    const headerOffset = offset - reader.start
+    if (!reader.has(offset, 46) || buffer.readUInt32LE(headerOffset) !== 0x02014b50) break
+    const nameEnd = headerOffset + 46 + buffer.readUInt16LE(headerOffset + 28)
+    const end = nameEnd + buffer.readUInt16LE(headerOffset + 30)
+    offset += end - headerOffset + buffer.readUInt16LE(headerOffset + 32)
+    const name = buffer.toString('utf8', headerOffset + 46, nameEnd)
+    let size = buffer.readUInt32LE(headerOffset + 24)
+    if (size === 0xffffffff) size = parseZip64Size(buffer, nameEnd, end) ?? size
+    if (!name.endsWith('/') && (buffer.readUInt16LE(headerOffset + 8) & 1) === 0) batch.push({ name, size })
     if (batch.length === 256) yield batch.splice(0)
   }
   yield batch
 }
 
 /** Reads a size of 4 GB or more from the Zip64 extra field (ID 1). */
-function zip64Size(bytes: Buffer, start: number, end: number): number | undefined {
+function parseZip64Size(bytes: Buffer, start: number, end: number): number | undefined {
   for (let offset = start; offset + 12 <= end; offset += 4 + bytes.readUInt16LE(offset + 2))
     if (bytes.readUInt16LE(offset) === 1)
       return bytes.readUInt32LE(offset + 4) + bytes.readUInt32LE(offset + 8) * 2 ** 32
   return undefined
 }
 
-function textAt(bytes: Buffer, start: number, maxLength: number): string {
+function readCString(bytes: Buffer, start: number, maxLength: number): string {
   let end = start
   while (end < start + maxLength && bytes[end]) end++
   return end === start ? '' : bytes.toString('latin1', start, end)

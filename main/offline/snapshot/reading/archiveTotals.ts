@@ -1,12 +1,12 @@
 import { createReadStream } from 'node:fs'
-import { ForwardReader, tarHeaders, zipHeaders } from './archiveHeaders.ts'
+import { ForwardReader, readTarHeaders, readZipHeaders } from './archiveHeaders.ts'
 import {
-  archiveType,
   DecompressionLimiter,
   decompressGzip,
+  detectArchiveType,
   openZip,
   readInnerZip,
-  zipEntries,
+  readZipEntries,
 } from './archives.ts'
 import { peek } from './bytes.ts'
 import { classifyFile, isHiddenEntry } from './classifyFile.ts'
@@ -64,7 +64,7 @@ class ArchiveTotals {
     try {
       if (this.error !== undefined || depth > this.#limits.nesting) return
       const { head, bytes } = await peek(source, 512)
-      const type = archiveType(head, '')
+      const type = detectArchiveType(head, '')
       if (type === 'gzip')
         await this.add(decompressGzip(bytes, this.#limiter), { size, depth: depth + 1, compression: 'gzip' })
       else if (type === 'tar') await this.#addTar(new ForwardReader(bytes), archive)
@@ -78,7 +78,7 @@ class ArchiveTotals {
 
   async #addTar(reader: ForwardReader, { size: storedSize, depth, compression }: Archive): Promise<void> {
     if (compression === 'gzip' && storedSize > this.#limits.expandedBytes) this.#count(0, storedSize)
-    for await (const batch of tarHeaders(reader))
+    for await (const batch of readTarHeaders(reader))
       for (const { name, size, offset, isFile } of batch) {
         if (isFile) {
           // In an uncompressed tar, count only YAML and JSON bytes, because those are loaded into memory.
@@ -104,14 +104,14 @@ class ArchiveTotals {
     try {
       if (zip.entryCount > this.#limits.files) return this.#count(zip.entryCount, 0)
       let hasArchives = false
-      for await (const batch of zipHeaders(new ForwardReader(directory)))
+      for await (const batch of readZipHeaders(new ForwardReader(directory)))
         for (const { name, size } of batch) {
           this.#count(1, this.#isExpanded(name) ? size : 0)
           if (this.error !== undefined) return
           hasArchives ||= isPossibleArchive(name, size) && !isHiddenEntry(name)
         }
       if (!hasArchives || zip.entryCount > maxSearchedZipEntries) return
-      for await (const { name, size, open } of zipEntries(zip, this.#limiter))
+      for await (const { name, size, open } of readZipEntries(zip, this.#limiter))
         if (isPossibleArchive(name, size) && !isHiddenEntry(name))
           await this.add(open(), { size, depth: depth + 1, compression: 'zip' })
     } finally {

@@ -52,7 +52,7 @@ export class DecompressionLimiter {
   }
 }
 
-export function archiveType(head: Buffer, name: string): 'gzip' | 'zip' | 'tar' | null {
+export function detectArchiveType(head: Buffer, name: string): 'gzip' | 'zip' | 'tar' | null {
   if (head[0] === 0x1f && head[1] === 0x8b) return 'gzip'
   if (['PK\x03\x04', 'PK\x05\x06'].includes(head.toString('latin1', 0, 4))) return 'zip'
   const isTar = head.toString('latin1', 257, 262) === 'ustar' || (/\.tar$/i.test(name) && head.length >= 512)
@@ -82,7 +82,7 @@ export async function* decompressGzip(
 const tarBlockBytes = 512
 
 /** Yields the files in a tar. Advancing discards any unread content of the current entry. */
-export async function* tarEntries(source: AsyncIterable<Uint8Array>): AsyncGenerator<ArchiveEntry> {
+export async function* readTarEntries(source: AsyncIterable<Uint8Array>): AsyncGenerator<ArchiveEntry> {
   const extractor = extract()
   let trailingZeros = 0
   const input = Readable.from(source, { objectMode: false })
@@ -163,7 +163,7 @@ export interface ZipEntry {
 }
 
 /** Yields the files in a zip, then closes it. */
-export async function* zipEntries(zip: ZipFile, limiter: DecompressionLimiter): AsyncGenerator<ZipEntry> {
+export async function* readZipEntries(zip: ZipFile, limiter: DecompressionLimiter): AsyncGenerator<ZipEntry> {
   try {
     for (;;) {
       const entry = await nextEntry(zip)

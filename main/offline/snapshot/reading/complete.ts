@@ -1,5 +1,9 @@
 import { PackedObject, type SnapshotStore } from '#main/offline/simulator/store/index.ts'
-import { bareNamespace, defaultServiceAccount, reconciled } from '#shared/admission/trace/reconciled.ts'
+import {
+  createDefaultNamespace,
+  createDefaultServiceAccount,
+  withControlPlaneFields,
+} from '#shared/admission/trace/reconciled.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { notInSnapshot } from '#shared/errors/index.ts'
 import { type KubeObject, objectOf, textAt } from '#shared/kube/index.ts'
@@ -27,11 +31,13 @@ export function completeStore(store: SnapshotStore): void {
     put(
       '',
       'namespaces',
-      isInferred ? { ...bareNamespace(name), status: namespace.status } : reconciled(namespace),
+      isInferred
+        ? { ...createDefaultNamespace(name), status: namespace.status }
+        : withControlPlaneFields(namespace),
     )
-    add('', 'serviceaccounts', defaultServiceAccount(name))
+    add('', 'serviceaccounts', createDefaultServiceAccount(name))
   }
-  for (const quota of list('resourcequotas')) put('', 'resourcequotas', reconciled(quota))
+  for (const quota of list('resourcequotas')) put('', 'resourcequotas', withControlPlaneFields(quota))
   for (const range of list('limitranges')) {
     const { object } = withDefaults({ group: '', version: 'v1', kind: 'LimitRange' }, objectOf(range))
     put('', 'limitranges', object as unknown as KubeObject)

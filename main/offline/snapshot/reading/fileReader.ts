@@ -2,13 +2,13 @@ import { createReadStream } from 'node:fs'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import {
   type ArchiveEntry,
-  archiveType,
   DecompressionLimiter,
   decompressGzip,
+  detectArchiveType,
   openZip,
   readInnerZip,
-  tarEntries,
-  zipEntries,
+  readTarEntries,
+  readZipEntries,
 } from './archives.ts'
 import { detectEncoding, isBinary, type PeekResult, peek, toUtf8 } from './bytes.ts'
 import {
@@ -105,75 +105,73 @@ export class FileReader {
     }
   }
 
-  async #readBytes(source: AsyncIterable<Uint8Array>, origin: Source): Promise<void> {
+  async #readBytes(source: AsyncIterable<Uint8Array>, file: Source): Promise<void> {
     const peeked = await peek(source, headBytes)
-    const type = archiveType(peeked.head, origin.name)
+    const type = detectArchiveType(peeked.head, file.name)
     const { archiveError } = this.#options
-    if (type === 'gzip') await this.#readGzip(peeked, origin)
+    if (type === 'gzip') await this.#readGzip(peeked, file)
     else if (type !== null && archiveError !== undefined) {
       await source[Symbol.asyncIterator]().return?.()
       throw archiveError
-    } else if (type === 'zip') await this.#readZip(peeked, origin)
-    else if (type === 'tar') await this.#readTar(peeked, origin)
-    else await this.#readText(peeked, origin)
+    } else if (type === 'zip') await this.#readZip(peeked, file)
+    else if (type === 'tar') await this.#readTar(peeked, file)
+    else await this.#readText(peeked, file)
   }
 
-  #nestedSource(origin: Source, label: string): Source {
-    const depth = origin.depth + 1
+  #createNestedSource(file: Source, label: string): Source {
+    const depth = file.depth + 1
     if (depth > this.#options.limits.nesting + 1)
       throw new LimitExceededError('Archives are nested too deeply. Extract the archive first.')
     return { label, name: label, isExplicit: false, depth, diskPath: null }
   }
 
-  async #readGzip({ bytes }: PeekResult, origin: Source): Promise<void> {
-    const name = origin.name.replace(/\.tgz$/i, '.tar').replace(/\.gz$/i, '')
-    const inner = { ...this.#nestedSource(origin, origin.label), name, isExplicit: origin.isExplicit }
+  async #readGzip({ bytes }: PeekResult, file: Source): Promise<void> {
+    const name = file.name.replace(/\.tgz$/i, '.tar').replace(/\.gz$/i, '')
+    const inner = { ...this.#createNestedSource(file, file.label), name, isExplicit: file.isExplicit }
     await this.#readBytes(decompressGzip(bytes, this.#limiter), inner)
   }
 
-  async #readTar({ bytes }: PeekResult, origin: Source): Promise<void> {
-    for await (const entry of tarEntries(bytes)) await this.#readEntry(entry, origin)
+  async #readTar({ bytes }: PeekResult, file: Source): Promise<void> {
+    for await (const entry of readTarEntries(bytes)) await this.#readEntry(entry, file)
   }
 
-  async #readZip({ bytes }: PeekResult, origin: Source): Promise<void> {
+  async #readZip({ bytes }: PeekResult, file: Source): Promise<void> {
     const { stats, limits, problems } = this.#options
-    const zip = await openZip(
-      origin.diskPath ?? (await readInnerZip(bytes, origin.size, limits.innerZipBytes)),
-    )
+    const zip = await openZip(file.diskPath ?? (await readInnerZip(bytes, file.size, limits.innerZipBytes)))
     await bytes.return(undefined)
     if (zip.entryCount > limits.files) {
       zip.close()
       throw tooManyFiles(limits)
     }
-    for await (const entry of zipEntries(zip, this.#limiter)) {
-      if (origin.diskPath !== null) stats.bytes += entry.compressedBytes
-      const label = `${origin.label} » ${entry.name}`
+    for await (const entry of readZipEntries(zip, this.#limiter)) {
+      if (file.diskPath !== null) stats.bytes += entry.compressedBytes
+      const label = `${file.label} » ${entry.name}`
       if (entry.isEncrypted) problems.add(label, 0, 'The file is encrypted. Extract the archive first.')
       else if (!entry.hasSupportedCompression)
         problems.add(label, 0, 'The file uses an unsupported compression method. Extract the archive first.')
-      else await this.#readEntry({ name: entry.name, size: entry.size, bytes: entry.open() }, origin)
+      else await this.#readEntry({ name: entry.name, size: entry.size, bytes: entry.open() }, file)
     }
   }
 
-  async #readEntry({ name, size, bytes }: ArchiveEntry, origin: Source): Promise<void> {
+  async #readEntry({ name, size, bytes }: ArchiveEntry, file: Source): Promise<void> {
     const { stats, limits } = this.#options
     if (++stats.archiveEntries > limits.files) throw tooManyFiles(limits)
     if (isHiddenEntry(name)) return
     if (classifyFile(`/${name}`) === 'log') {
-      await this.#recordErrors(`${origin.label} » ${name}`, async () => {
+      await this.#recordErrors(`${file.label} » ${name}`, async () => {
         if (!(await this.#options.logs.addFromArchive(name, bytes))) stats.skippedLogs++
       })
       return
     }
-    const label = `${origin.label} » ${name}`
+    const label = `${file.label} » ${name}`
     await this.#recordErrors(label, () =>
-      this.#readBytes(bytes, { ...this.#nestedSource(origin, label), size }),
+      this.#readBytes(bytes, { ...this.#createNestedSource(file, label), size }),
     )
   }
 
-  async #readText({ head, bytes }: PeekResult, origin: Source): Promise<void> {
+  async #readText({ head, bytes }: PeekResult, file: Source): Promise<void> {
     const { stats, problems, collector, limits, onProgress } = this.#options
-    const { label, name, isExplicit } = origin
+    const { label, name, isExplicit } = file
     const { encoding, bomLength } = detectEncoding(head)
     const category = classifyFile(name)
     const shouldRead =
@@ -183,7 +181,7 @@ export class FileReader {
       await bytes.return(undefined)
       if (compression !== '')
         problems.add(label, 0, `${compression} compression is not supported. Extract the file first.`)
-      else if (head.length === 0) this.#handleEmptyFile(origin, category === 'objects')
+      else if (head.length === 0) this.#handleEmptyFile(file, category === 'objects')
       else if (shouldRead) problems.add(label, 0, 'Not a text file: it contains null bytes.')
       else stats.skippedFiles++
       return
@@ -200,7 +198,7 @@ export class FileReader {
       onLog: () => stats.skippedLogs++,
       onProgress,
     })
-    const start = await peek(bytes, Math.min(maxWholeBytes(format, name), limits.objectBytes))
+    const start = await peek(bytes, Math.min(getWholeFileLimit(format, name), limits.objectBytes))
     if (start.isComplete && reader.tryWholeFile(decodeText(start.head).text)) return
     const splitter =
       format === 'json'
@@ -227,7 +225,7 @@ export class FileReader {
 }
 
 /** Smaller files are parsed whole. Larger or damaged ones are split into objects first, which takes less memory. */
-function maxWholeBytes(format: 'json' | 'yaml', name: string): number {
+function getWholeFileLimit(format: 'json' | 'yaml', name: string): number {
   if (format === 'yaml') return 64 * 1024
   // Without a .json extension, a file that starts like JSON may be YAML, so try parsing it whole.
   return /\.json$/i.test(name) ? 0 : chunkBytes

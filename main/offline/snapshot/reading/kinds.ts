@@ -1,4 +1,4 @@
-import { builtInGroups } from '#main/offline/simulator/catalog/catalog.ts'
+import { readBuiltInGroups } from '#main/offline/simulator/catalog/catalog.ts'
 
 export interface KnownKind {
   readonly group: string
@@ -16,7 +16,7 @@ export class BuiltInKinds {
   readonly #canonicalNames = new Map<string, string>()
 
   constructor() {
-    for (const { metadata, versions } of builtInGroups())
+    for (const { metadata, versions } of readBuiltInGroups())
       for (const { version, resources } of versions)
         for (const { resource, responseKind, scope } of resources) {
           const group = metadata.name ?? ''

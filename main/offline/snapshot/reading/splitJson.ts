@@ -19,13 +19,13 @@ for (const byte of [quote, backslash, newline, hash, openBrace, closeBrace, open
   isSignificant[byte] = 1
 
 /** The index of the next byte that matters inside a nested value, or of the last byte. */
-function nextSignificant(chunk: Buffer, from: number): number {
+function findNextSignificant(chunk: Buffer, from: number): number {
   let index = from
   while (index < chunk.length - 1 && isSignificant[chunk[index] ?? 0] === 0) index++
   return index
 }
 
-const emptyHead = Buffer.from('{}')
+const emptyObject = Buffer.from('{}')
 const notCapturing = -1
 
 /**
@@ -36,7 +36,7 @@ const notCapturing = -1
 export class JsonSplitter implements Splitter {
   readonly #sink: SplitSink
   readonly #limit: number
-  readonly #stray: StrayTextScanner
+  readonly #strayTextScanner: StrayTextScanner
   #line = 1
   #depth = 0
   #inString = false
@@ -50,8 +50,8 @@ export class JsonSplitter implements Splitter {
   #captureLine = 0
   #isTooLarge = false
   /** First line of the top-level value, and its text up to the opening bracket of `items`. */
-  #headLine = 0
-  #head: Buffer[] = []
+  #valueLine = 0
+  #listPrefix: Buffer[] = []
   /** Depth of the array being split, or 0 outside it. */
   #itemDepth = 0
   #hadItems = false
@@ -63,17 +63,17 @@ export class JsonSplitter implements Splitter {
   constructor(sink: SplitSink, limit: number) {
     this.#sink = sink
     this.#limit = limit
-    this.#stray = new StrayTextScanner(sink)
+    this.#strayTextScanner = new StrayTextScanner(sink)
   }
 
   get isInLog(): boolean {
-    return this.#stray.isInLog
+    return this.#strayTextScanner.isInLog
   }
 
   push(chunk: Buffer): void {
     if (this.#captureFrom !== notCapturing) this.#captureFrom = 0
     for (let index = 0; index < chunk.length; index++) {
-      if (this.#depth > 1 && !this.#isEscaped) index = nextSignificant(chunk, index)
+      if (this.#depth > 1 && !this.#isEscaped) index = findNextSignificant(chunk, index)
       const byte = chunk[index] ?? 0
       if (byte === newline) {
         this.#line++
@@ -82,22 +82,22 @@ export class JsonSplitter implements Splitter {
       if (this.#inString) this.#scanString(byte)
       else if (this.#inComment) continue
       else if (this.#depth > 0) this.#scanStructure(chunk, index, byte)
-      else if (this.#stray.isStart(byte, this.#line)) this.#beginValue(byte, index)
+      else if (this.#strayTextScanner.isStart(byte, this.#line)) this.#beginValue(byte, index)
     }
     if (this.#captureFrom !== notCapturing) this.#appendCapture(chunk.subarray(this.#captureFrom))
   }
 
   end(): void {
-    this.#stray.end()
+    this.#strayTextScanner.end()
     if (this.#depth === 0) return
     const isInItem = this.#itemDepth > 0 && this.#depth > this.#itemDepth
-    const line = isInItem ? this.#captureLine : this.#headLine
+    const line = isInItem ? this.#captureLine : this.#valueLine
     this.#sink.onProblem(
       line,
       'The JSON value that starts on this line is incomplete. The file is truncated, or a bracket is missing.',
     )
     // The earlier items are still valid.
-    if (this.#itemDepth > 0 || this.#hadItems) this.#sink.onListEnd(emptyHead, this.#headLine)
+    if (this.#itemDepth > 0 || this.#hadItems) this.#sink.onListEnd(emptyObject, this.#valueLine)
   }
 
   #scanString(byte: number): void {
@@ -109,7 +109,7 @@ export class JsonSplitter implements Splitter {
 
   #beginValue(byte: number, index: number): void {
     this.#depth = 1
-    this.#headLine = this.#line
+    this.#valueLine = this.#line
     this.#hadItems = false
     this.#isKeyItems = false
     this.#itemDepth = byte === openBracket ? 1 : 0
@@ -150,7 +150,7 @@ export class JsonSplitter implements Splitter {
     }
     if (this.#depth === 2 && byte === openBracket && this.#isKeyItems && !this.#hadItems) {
       this.#endCapture(chunk, index)
-      this.#head = this.#captured
+      this.#listPrefix = this.#captured
       this.#gap = { afterLine: this.#line, lines: 0 }
       this.#itemDepth = 2
     }
@@ -161,7 +161,7 @@ export class JsonSplitter implements Splitter {
     if (this.#itemDepth === 0) {
       if (this.#depth > 0) return
       this.#endCapture(chunk, index)
-      const line = this.#headLine
+      const line = this.#valueLine
       this.#emit(
         this.#hadItems
           ? text => this.#sink.onListEnd(text, line, this.#gap)
@@ -179,14 +179,14 @@ export class JsonSplitter implements Splitter {
     this.#hadItems = true
     this.#isKeyItems = false
     if (this.#depth === 0) {
-      this.#sink.onListEnd(emptyHead, this.#headLine)
+      this.#sink.onListEnd(emptyObject, this.#valueLine)
       return
     }
     this.#gap.lines = this.#line - this.#gap.afterLine
-    const head = this.#head
+    const listPrefix = this.#listPrefix
     this.#startCapture(index)
-    this.#captured = head
-    this.#head = []
+    this.#captured = listPrefix
+    this.#listPrefix = []
   }
 
   #startCapture(index: number): void {
@@ -209,7 +209,7 @@ export class JsonSplitter implements Splitter {
       this.#isTooLarge = true
       this.#captured = []
       this.#sink.onProblem(
-        this.#itemDepth > 0 ? this.#captureLine : this.#headLine,
+        this.#itemDepth > 0 ? this.#captureLine : this.#valueLine,
         tooLargeMessage(this.#limit),
       )
     }

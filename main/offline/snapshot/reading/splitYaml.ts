@@ -34,7 +34,7 @@ export class YamlSplitter implements Splitter {
    * Whether the previous top-level key sorts before `apiVersion`, like `addressType`. kubectl sorts keys, so
    * an `apiVersion` line after such a key is not the start of an object.
    */
-  #isAfterEarlyKey = false
+  #isBeforeApiVersion = false
   /** The item lines that were removed from the document's text. */
   #gap = { afterLine: 0, lines: 0 }
   #hadItems = false
@@ -54,7 +54,7 @@ export class YamlSplitter implements Splitter {
 
   push(chunk: Buffer): void {
     let from = 0
-    for (let index = lineEnd(chunk, 0); index >= 0; index = lineEnd(chunk, from)) {
+    for (let index = findLineEnd(chunk, 0); index >= 0; index = findLineEnd(chunk, from)) {
       if (this.#partialLine.length === 0) this.#processLine(chunk, from, index + 1)
       else this.#completePartialLine(chunk.subarray(from, index + 1))
       from = index + 1
@@ -101,12 +101,12 @@ export class YamlSplitter implements Splitter {
     // `kubectl get -o yaml >> file` appends an object or a List without a separator.
     if (
       this.#isComplete &&
-      !this.#isAfterEarlyKey &&
+      !this.#isBeforeApiVersion &&
       this.#firstKey &&
       startsWith(chunk, from, this.#firstKey)
     )
       this.#endDocument()
-    if (chunk[from] !== dash) this.#isAfterEarlyKey = chunk[from] === 0x61 && (chunk[from + 1] ?? 0) < 0x70
+    if (chunk[from] !== dash) this.#isBeforeApiVersion = chunk[from] === 0x61 && (chunk[from + 1] ?? 0) < 0x70
     const isItems = startsWith(chunk, from, 'items:') || startsWith(chunk, from, '"items":')
     this.#isComplete ||= isItems || startsWith(chunk, from, 'metadata:')
     if (this.#firstKey !== null && !isItems) return
@@ -195,7 +195,7 @@ export class YamlSplitter implements Splitter {
 }
 
 /** Position of the next line feed, or -1. For a short line, a loop is much faster than `indexOf`. */
-function lineEnd(chunk: Buffer, from: number): number {
+function findLineEnd(chunk: Buffer, from: number): number {
   const scanEnd = Math.min(from + 16, chunk.length)
   for (let index = from; index < scanEnd; index++) if (chunk[index] === newline) return index
   return chunk.indexOf(newline, scanEnd)

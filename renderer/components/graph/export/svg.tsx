@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { Tone } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { drawnEdges, edgeLabels } from '../flowNodes.tsx'
+import { getEdgeLabels, routeGroupEdges } from '../flowNodes.tsx'
 import { type GroupLayout, nodeBox, type Size } from '../layout/geometry.ts'
 import type { PositionedGraph } from '../layout/useLayout.ts'
 import type { GraphGroup, GraphHeader, GraphNode, GraphStatus, Point } from '../model.ts'
@@ -61,7 +61,7 @@ function Group({
   readonly groupLayout: GroupLayout
 }): ReactNode {
   const { width, height } = groupLayout.box
-  const edges = drawnEdges(group, groupLayout, null)
+  const edges = routeGroupEdges(group, groupLayout, null)
   const fill = group.isExpanded ? 'none' : 'var(--surface)'
   return (
     <>
@@ -86,7 +86,7 @@ function Group({
             </g>
           )
         })}
-        {edgeLabels(edges).map(({ text, x, y }) => {
+        {getEdgeLabels(edges).map(({ text, x, y }) => {
           const left = x - measure(text, `10px ${fontFamily}`)
           return <Line key={`${x} ${y}`} x={left} y={y} width={width} spans={[small(text, 10)]} />
         })}

@@ -6,7 +6,7 @@ import { type Arrangement, edgeKey, type GroupShape, gap, type Size } from './ge
 type Shape = Pick<GroupShape, 'nodes' | 'edges'>
 
 /** The distance from one node to the next. */
-const pitchOf = ({ width, height }: Size): Point => ({ x: width + gap.x, y: height + gap.y })
+const getGridStep = ({ width, height }: Size): Point => ({ x: width + gap.x, y: height + gap.y })
 
 /** Lays out each connected component from left to right. Components with an `important` node come first. */
 export function arrangeComponents(
@@ -43,7 +43,7 @@ export function arrangeComponents(
 }
 
 function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
-  const pitch = pitchOf(nodeSize)
+  const gridStep = getGridStep(nodeSize)
   const wrapped = wrapLeaves(edges)
   // Dagre keys plain objects by node ID, so it gets indexes instead of untrusted names.
   const names = new Map(nodes.map((id, index) => [id, `n${index}`]))
@@ -58,17 +58,17 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
   for (const id of nodes) graph.setNode(name(id), { ...nodeSize })
   for (const [from, to] of edges) graph.setEdge(name(wrapped.get(to)?.at(-1) ?? from), name(to), {})
   layout(graph)
-  const columnOf = (center: number) => Math.round((center - nodeSize.width / 2) / pitch.x) * pitch.x
+  const snapToColumn = (center: number) => Math.round((center - nodeSize.width / 2) / gridStep.x) * gridStep.x
   const positions = new Map<string, Point>()
   for (const id of nodes) {
     const { x, y } = graph.node(name(id)) as Point
-    positions.set(id, { x: columnOf(x), y: Math.round(y - nodeSize.height / 2) })
+    positions.set(id, { x: snapToColumn(x), y: Math.round(y - nodeSize.height / 2) })
   }
-  const lanes = new Map<string, readonly Point[]>()
+  const waypoints = new Map<string, readonly Point[]>()
   for (const [from, to] of edges) {
     const crossedNodes = wrapped.get(to)?.flatMap(id => positions.get(id) ?? [])
     if (crossedNodes !== undefined) {
-      lanes.set(
+      waypoints.set(
         edgeKey(from, to),
         crossedNodes.map(({ x, y }) => ({ x, y: y + nodeSize.height + gap.y / 2 })),
       )
@@ -78,49 +78,61 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
     // Dagre's points alternate between gaps and columns, after the start point and before the end point.
     const crossings = points.slice(1, -1).filter((_, index) => index % 2 === 1)
     if (crossings.length > 0)
-      lanes.set(
+      waypoints.set(
         edgeKey(from, to),
-        crossings.map(({ x, y }) => ({ x: columnOf(x), y: Math.round(y) })),
+        crossings.map(({ x, y }) => ({ x: snapToColumn(x), y: Math.round(y) })),
       )
   }
-  return createArrangement(positions, lanes, nodeSize)
+  return createArrangement(positions, waypoints, nodeSize)
 }
 
 /** Packs the components into columns like a masonry layout, placing each as high as it fits. */
-export function pack(components: readonly Arrangement[], width: number, nodeSize: Size): Arrangement {
-  const pitch = pitchOf(nodeSize)
-  const spanOf = (extent: number) => Math.max(1, Math.floor((extent - nodeSize.width) / pitch.x) + 1)
-  const columns = Math.max(spanOf(width), ...components.map(component => spanOf(component.width)))
+export function packComponents(
+  components: readonly Arrangement[],
+  width: number,
+  nodeSize: Size,
+): Arrangement {
+  const gridStep = getGridStep(nodeSize)
+  const getColumnSpan = (extent: number) =>
+    Math.max(1, Math.floor((extent - nodeSize.width) / gridStep.x) + 1)
+  const columns = Math.max(
+    getColumnSpan(width),
+    ...components.map(component => getColumnSpan(component.width)),
+  )
   const bottoms = new Array<number>(columns).fill(0)
   const nodes = new Map<string, Point>()
-  const lanes = new Map<string, readonly Point[]>()
+  const waypoints = new Map<string, readonly Point[]>()
   for (const component of components) {
-    const span = spanOf(component.width)
+    const span = getColumnSpan(component.width)
     const tops = bottoms
       .slice(0, columns - span + 1)
       .map((_, start) => Math.max(...bottoms.slice(start, start + span)))
     const top = Math.min(...tops)
     const column = tops.indexOf(top)
     bottoms.fill(top + component.height + gap.y, column, column + span)
-    const translate = ({ x, y }: Point) => ({ x: x + column * pitch.x, y: y + top })
+    const translate = ({ x, y }: Point) => ({ x: x + column * gridStep.x, y: y + top })
     for (const [id, point] of component.nodes) nodes.set(id, translate(point))
-    for (const [key, points] of component.lanes) lanes.set(key, points.map(translate))
+    for (const [key, points] of component.waypoints) waypoints.set(key, points.map(translate))
   }
-  return createArrangement(nodes, lanes, nodeSize)
+  return createArrangement(nodes, waypoints, nodeSize)
 }
 
 /**
  * Keeps the existing nodes where they are, and puts each new node in a free spot next to its neighbors.
  * @param width the width that the group can fill without growing
  */
-export function extend(previous: Arrangement, { nodes, edges }: Shape, width: number): Arrangement {
-  const pitch = pitchOf(previous.nodeSize)
+export function extendArrangement(
+  previous: Arrangement,
+  { nodes, edges }: Shape,
+  width: number,
+): Arrangement {
+  const gridStep = getGridStep(previous.nodeSize)
   const ids = new Set(nodes)
   const placed = new Map([...previous.nodes].filter(([id]) => ids.has(id)))
   const pending = new Set(nodes.filter(id => !placed.has(id)))
   const targets = new Set(edges.filter(([from, to]) => from !== to).map(([, to]) => to))
-  const addNode = (id: string, near: Point) => {
-    placed.set(id, freeSpot([...placed.values()], near, pitch))
+  const addNode = (id: string, preferred: Point) => {
+    placed.set(id, findFreePosition([...placed.values()], preferred, gridStep))
     pending.delete(id)
   }
   while (pending.size > 0) {
@@ -128,18 +140,21 @@ export function extend(previous: Arrangement, { nodes, edges }: Shape, width: nu
     const backward = edges.find(([from, to]) => pending.has(from) && placed.has(to))
     const parent = forward && placed.get(forward[0])
     const child = backward && placed.get(backward[1])
-    if (forward && parent) addNode(forward[1], { x: parent.x + pitch.x, y: parent.y })
-    else if (backward && child) addNode(backward[0], { x: Math.max(0, child.x - pitch.x), y: child.y })
+    if (forward && parent) addNode(forward[1], { x: parent.x + gridStep.x, y: parent.y })
+    else if (backward && child) addNode(backward[0], { x: Math.max(0, child.x - gridStep.x), y: child.y })
     else {
       const root = [...pending].find(id => !targets.has(id)) ?? [...pending][0] ?? ''
       const isConnected = edges.some(([from]) => from === root)
-      addNode(root, isConnected ? newRow(placed, pitch) : findGap(placed, { ...previous, width }))
+      addNode(
+        root,
+        isConnected ? getNewRowPosition(placed, gridStep) : findGap(placed, { ...previous, width }),
+      )
     }
   }
   const keys = new Set(edges.map(([from, to]) => edgeKey(from, to)))
   const next = createArrangement(
     placed,
-    new Map([...previous.lanes].filter(([key]) => keys.has(key))),
+    new Map([...previous.waypoints].filter(([key]) => keys.has(key))),
     previous.nodeSize,
   )
   // Never shrink the group, because the groups below it would move.
@@ -150,32 +165,35 @@ export function extend(previous: Arrangement, { nodes, edges }: Shape, width: nu
   }
 }
 
-function newRow(placed: ReadonlyMap<string, Point>, pitch: Point): Point {
-  return { x: 0, y: Math.max(0, ...[...placed.values()].map(({ y }) => y + pitch.y)) }
+function getNewRowPosition(placed: ReadonlyMap<string, Point>, gridStep: Point): Point {
+  return { x: 0, y: Math.max(0, ...[...placed.values()].map(({ y }) => y + gridStep.y)) }
 }
 
 /** Returns the rightmost free position, which is least likely to overlap an edge, or a new row. */
 function findGap(placed: ReadonlyMap<string, Point>, { width, height, nodeSize }: Arrangement): Point {
-  const pitch = pitchOf(nodeSize)
+  const gridStep = getGridStep(nodeSize)
   const occupied = [...placed.values()]
   const spots: Point[] = []
-  for (let x = 0; x + nodeSize.width <= width; x += pitch.x)
-    spots.push(freeSpot(occupied, { x, y: 0 }, pitch))
-  return spots.findLast(({ y }) => y + nodeSize.height <= height) ?? newRow(placed, pitch)
+  for (let x = 0; x + nodeSize.width <= width; x += gridStep.x)
+    spots.push(findFreePosition(occupied, { x, y: 0 }, gridStep))
+  return spots.findLast(({ y }) => y + nodeSize.height <= height) ?? getNewRowPosition(placed, gridStep)
 }
 
 /** Returns the free position in the same column that is closest to `preferred`. */
-function freeSpot(occupied: readonly Point[], near: Point, pitch: Point): Point {
-  const column = occupied.filter(({ x }) => x === near.x).map(({ y }) => y)
-  const [y = near.y] = [near.y, ...column.flatMap(other => [other + pitch.y, other - pitch.y])]
-    .filter(top => top >= 0 && column.every(other => Math.abs(other - top) >= pitch.y))
-    .sort((a, b) => Math.abs(a - near.y) - Math.abs(b - near.y))
-  return { x: near.x, y }
+function findFreePosition(occupied: readonly Point[], preferred: Point, gridStep: Point): Point {
+  const column = occupied.filter(({ x }) => x === preferred.x).map(({ y }) => y)
+  const [y = preferred.y] = [
+    preferred.y,
+    ...column.flatMap(other => [other + gridStep.y, other - gridStep.y]),
+  ]
+    .filter(top => top >= 0 && column.every(other => Math.abs(other - top) >= gridStep.y))
+    .sort((a, b) => Math.abs(a - preferred.y) - Math.abs(b - preferred.y))
+  return { x: preferred.x, y }
 }
 
 function createArrangement(
   nodes: Arrangement['nodes'],
-  lanes: Arrangement['lanes'],
+  waypoints: Arrangement['waypoints'],
   nodeSize: Size,
 ): Arrangement {
   let width = 0
@@ -184,8 +202,8 @@ function createArrangement(
     width = Math.max(width, x + nodeSize.width)
     height = Math.max(height, y + nodeSize.height)
   }
-  for (const points of lanes.values()) for (const { y } of points) height = Math.max(height, y)
-  return { nodes, lanes, nodeSize, width, height }
+  for (const points of waypoints.values()) for (const { y } of points) height = Math.max(height, y)
+  return { nodes, waypoints, nodeSize, width, height }
 }
 
 const maxRows = 5

@@ -30,7 +30,7 @@ export interface Arrangement extends Size {
   readonly nodeSize: Size
   readonly nodes: ReadonlyMap<string, Point>
   /** The points at which a multi-column edge enters each column, keyed by `edgeKey`. */
-  readonly lanes: ReadonlyMap<string, readonly Point[]>
+  readonly waypoints: ReadonlyMap<string, readonly Point[]>
 }
 
 export interface GroupLayout {
@@ -50,7 +50,7 @@ export interface Layout extends Size {
 }
 
 /** Nodes in a group with a header are taller to fit a summary, and are widened to fill the viewport. */
-export function nodeSizeOf({ hasHeader }: GroupShape, viewportWidth: number): Size {
+export function getNodeSize({ hasHeader }: GroupShape, viewportWidth: number): Size {
   const compact = { width: 184, height: 62 }
   // Use narrower nodes so that four columns fit at the minimum window width.
   if (!hasHeader) return viewportWidth < 820 ? { ...compact, width: 158 } : compact
@@ -76,7 +76,7 @@ export interface EdgeRoute {
 
 /** The route of an edge in its group's content. Null for a loop or an unknown node. */
 export function routeEdge(
-  { nodes, lanes, nodeSize }: Arrangement,
+  { nodes, waypoints, nodeSize }: Arrangement,
   from: string,
   to: string,
 ): EdgeRoute | null {
@@ -94,9 +94,9 @@ export function routeEdge(
   const label = { x: isForward ? end.x - 4 : end.x + gap.x - 4, y: end.y + (isForward ? -6 : 14) }
   let line = `M${start.x} ${start.y}`
   let last = start
-  for (const lane of (isForward && lanes.get(edgeKey(from, to))) || []) {
-    line += `${curve(last, lane)}h${width}`
-    last = { x: lane.x + width, y: lane.y }
+  for (const waypoint of (isForward && waypoints.get(edgeKey(from, to))) || []) {
+    line += `${curve(last, waypoint)}h${width}`
+    last = { x: waypoint.x + width, y: waypoint.y }
   }
   return { line: line + curve(last, end), arrow, label }
 }
@@ -108,7 +108,7 @@ function curve(from: Point, to: Point): string {
 }
 
 /** Breaks a label into lines that fit between two columns. */
-export function labelLines(text: string, end: Point): readonly (Point & { readonly text: string })[] {
+export function wrapLabel(text: string, end: Point): readonly (Point & { readonly text: string })[] {
   const lines = text.match(/\S.{0,8}(?= |$)|\S+/g) ?? []
   return lines.map((line, index) => ({ text: line, x: end.x, y: end.y - 10 * (lines.length - 1 - index) }))
 }

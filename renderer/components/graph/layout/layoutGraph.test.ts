@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { moveTarget, selectableBoxes } from '../navigation.ts'
+import { getNavigationTarget, getSelectableBoxes } from '../navigation.ts'
 import { type Box, type GroupShape, type Layout, routeEdge } from './geometry.ts'
 import { layoutGraph } from './layoutGraph.ts'
 
@@ -20,10 +20,10 @@ function frame(id: string, text: string, layoutKey = ''): GroupShape {
 const card = (id: string): GroupShape => ({ ...frame(id, ''), isExpanded: false, nodes: [] })
 const runLayout = (groups: readonly GroupShape[], previous: Layout | null = null, width = 1200) =>
   layoutGraph({ groups, width, previous })
-const boxOf = (layout: Layout, id: string) => selectableBoxes(layout).get(id) as Box
+const boxOf = (layout: Layout, id: string) => getSelectableBoxes(layout).get(id) as Box
 
 function overlaps(layout: Layout): readonly string[] {
-  const boxes = [...selectableBoxes(layout)]
+  const boxes = [...getSelectableBoxes(layout)]
   return boxes.flatMap(([id, a], index) =>
     boxes
       .slice(index + 1)
@@ -49,7 +49,7 @@ describe('a new layout', () => {
 
   it('packs unconnected nodes into rows', () => {
     const layout = runLayout([frame('g', Array.from({ length: 20 }, (_, index) => `n${index}`).join(' '))])
-    expect(new Set([...selectableBoxes(layout).values()].slice(1).map(({ y }) => y)).size).toBe(4)
+    expect(new Set([...getSelectableBoxes(layout).values()].slice(1).map(({ y }) => y)).size).toBe(4)
     expect(layout.width).toBeLessThanOrEqual(1200)
   })
 
@@ -88,7 +88,7 @@ describe('a new layout', () => {
 
   it('handles cycles, self-loops and node IDs such as __proto__', () => {
     const layout = runLayout([frame('g', '__proto__>constructor constructor>__proto__ x>x toString>x')])
-    expect(selectableBoxes(layout).size).toBe(5)
+    expect(getSelectableBoxes(layout).size).toBe(5)
     expect(overlaps(layout)).toEqual([])
   })
 
@@ -96,7 +96,7 @@ describe('a new layout', () => {
     const content = runLayout([frame('g', 'a>b b>c a>c')]).groups.get('g')?.content
     const crossedNode = content?.nodes.get('b') ?? { x: 0, y: 0 }
     const { nodeSize } = content!
-    const [lane] = content?.lanes.get('a\nc') ?? []
+    const [lane] = content?.waypoints.get('a\nc') ?? []
     expect(lane?.x).toBe(crossedNode.x)
     expect(Math.abs((lane?.y ?? 0) - crossedNode.y - nodeSize.height / 2)).toBeGreaterThan(
       nodeSize.height / 2,
@@ -119,7 +119,7 @@ describe('an update', () => {
       parts = [...parts.filter(() => random(30) > 0), added]
       const group = frame('g', parts.join(' '))
       const next = runLayout([group], layout)
-      const before = selectableBoxes(layout)
+      const before = getSelectableBoxes(layout)
       for (const id of group.nodes) expect(boxOf(next, id)).toEqual(before.get(id) ?? expect.any(Object))
       expect(overlaps(next)).toEqual([])
       layout = next
@@ -149,7 +149,7 @@ describe('an update', () => {
 })
 
 describe('keyboard movement', () => {
-  const boxes = selectableBoxes(runLayout([frame('g', 'a>b b>c'), card('one'), card('two')]))
+  const boxes = getSelectableBoxes(runLayout([frame('g', 'a>b b>c'), card('one'), card('two')]))
 
   it.each([
     [null, 'ArrowRight', 'g'],
@@ -163,6 +163,6 @@ describe('keyboard movement', () => {
     ['b', 'End', 'two'],
     ['b', 'Enter', null],
   ])('from %s, %s selects %s', (from, command, to) => {
-    expect(moveTarget(boxes, from, command)).toBe(to)
+    expect(getNavigationTarget(boxes, from, command)).toBe(to)
   })
 })

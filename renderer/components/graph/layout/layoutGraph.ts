@@ -1,15 +1,15 @@
 /** Lays out expanded groups (frames) one or two per row, and collapsed groups (cards) in a grid. */
-import { arrangeComponents, extend, pack } from './arrange.ts'
+import { arrangeComponents, extendArrangement, packComponents } from './arrange.ts'
 import {
   type Arrangement,
   cardHeight,
   type GroupLayout,
   type GroupShape,
   gap,
+  getNodeSize,
   headerHeight,
   type Layout,
   minCardWidth,
-  nodeSizeOf,
   padding,
 } from './geometry.ts'
 
@@ -37,8 +37,8 @@ export function layoutGraph({
   for (const group of groups.filter(({ isExpanded }) => isExpanded)) {
     const before = previous?.groups.get(group.id)
     if (before?.content && before.layoutKey === group.layoutKey)
-      reused.set(group.id, extend(before.content, group, before.box.width - 2 * padding))
-    else components.set(group.id, arrangeComponents(group, nodeSizeOf(group, width)))
+      reused.set(group.id, extendArrangement(before.content, group, before.box.width - 2 * padding))
+    else components.set(group.id, arrangeComponents(group, getNodeSize(group, width)))
   }
   const widest = Math.max(0, ...[...components.values()].flat().map(component => component.width))
   const ordered = inStableOrder(groups, previous)
@@ -46,7 +46,7 @@ export function layoutGraph({
     const rowWidth = Math.max(minCardWidth, Math.floor(width / zoom) - 2 * padding)
     const arrangeGroup = (group: GroupShape): Arrangement =>
       reused.get(group.id) ??
-      pack(components.get(group.id) ?? [], rowWidth - 2 * padding, nodeSizeOf(group, width))
+      packComponents(components.get(group.id) ?? [], rowWidth - 2 * padding, getNodeSize(group, width))
     return { ...layoutRows(ordered, rowWidth, arrangeGroup, previous), zoom }
   }
   if (previous !== null) return layoutAt(previous.zoom)

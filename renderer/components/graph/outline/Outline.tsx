@@ -5,10 +5,10 @@ import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { stepIndex } from '#renderer/platform/keys/rowKeys.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { type GraphProps, headerLabel, nodeLabel } from '../model.ts'
-import { actOnSelection } from '../navigation.ts'
+import { handleSelectionKey } from '../navigation.ts'
 import { Status } from '../Status.tsx'
 import styles from './Outline.module.css'
-import { type OutlineRow, outlineRows } from './rows.ts'
+import { buildOutlineRows, type OutlineRow } from './rows.ts'
 
 /** The graph as a tree view. Only the visible rows are rendered. */
 export function Outline(props: GraphProps): ReactNode {
@@ -16,7 +16,7 @@ export function Outline(props: GraphProps): ReactNode {
   const id = useId()
   const scroller = useRef<HTMLDivElement>(null)
   const [folded, setFolded] = useState<ReadonlySet<string>>(new Set())
-  const rows = useMemo(() => outlineRows(groups, folded), [groups, folded])
+  const rows = useMemo(() => buildOutlineRows(groups, folded), [groups, folded])
   const activeIndex = rows.findIndex(row => row.id === selected)
   const height = useSettings()?.density === 'comfortable' ? 32 : 26
   const virtualizer = useVirtualizer({
@@ -43,7 +43,7 @@ export function Outline(props: GraphProps): ReactNode {
     else if (command === 'ArrowRight' && row?.isExpanded === false) onToggle?.(row.id)
     else if (command === 'ArrowLeft' && row?.isExpanded === true) onToggle?.(row.id)
     else if (command === 'ArrowLeft' && row !== undefined) onSelect(row.parent ?? row.id)
-    else if (!actOnSelection(event, { ...props, onToggle })) return
+    else if (!handleSelectionKey(event, { ...props, onToggle })) return
     event.preventDefault()
   }
   const items = virtualizer.getVirtualItems()

@@ -1,7 +1,7 @@
 import { Box } from 'lucide-react'
 import { expect, it } from 'vitest'
 import type { GraphGroup } from '../model.ts'
-import { outlineRows } from './rows.ts'
+import { buildOutlineRows } from './rows.ts'
 
 const status = { text: '', tone: null }
 
@@ -22,7 +22,7 @@ function group(text: string, title: string | null = null): GraphGroup {
 }
 
 const lines = (groups: readonly GraphGroup[], folded: readonly string[] = []) =>
-  outlineRows(groups, new Set(folded)).map(
+  buildOutlineRows(groups, new Set(folded)).map(
     row => `${'-'.repeat(row.level - 1)}${row.id} ${row.position}/${row.siblingCount}`,
   )
 
@@ -49,11 +49,15 @@ it.each(['a>a', 'a>b b>a', 'a>b b>c c>a c>d', 'a>b b~a c>d d>c d~a'])(
   'lists each node of the cycle %s once',
   text => {
     const cyclic = group(text)
-    const ids = outlineRows([cyclic], new Set()).map(({ id }) => id)
+    const ids = buildOutlineRows([cyclic], new Set()).map(({ id }) => id)
     expect(ids.sort()).toEqual(cyclic.nodes.map(({ id }) => id).sort())
   },
 )
 
 it('records the parent of each row', () => {
-  expect(outlineRows([group('a>b', 'G')], new Set()).map(({ parent }) => parent)).toEqual([null, 'G', 'a'])
+  expect(buildOutlineRows([group('a>b', 'G')], new Set()).map(({ parent }) => parent)).toEqual([
+    null,
+    'G',
+    'a',
+  ])
 })

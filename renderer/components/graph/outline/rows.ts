@@ -23,7 +23,7 @@ export interface OutlineRow {
 }
 
 /** The visible rows: each group, then a spanning tree of its edges in which every node appears once. */
-export function outlineRows(
+export function buildOutlineRows(
   groups: readonly GraphGroup[],
   folded: ReadonlySet<string>,
 ): readonly OutlineRow[] {
@@ -34,7 +34,7 @@ export function outlineRows(
       const treePosition = { parent: null, level: 1, position: index + 1, siblingCount: groups.length }
       rows.push({ id, content: header, relation: '', ...treePosition, isExpanded, isFoldable: false })
     }
-    const parents = spanningTree(group)
+    const parents = buildSpanningTree(group)
     const sortRank = (node: GraphNode) => Number(parents.get(node.id)?.isDashed ?? false)
     const ordered = group.nodes.toSorted((a, b) => sortRank(a) - sortRank(b))
     const children = Map.groupBy(ordered, node => parents.get(node.id)?.from ?? null)
@@ -63,7 +63,7 @@ export function outlineRows(
 }
 
 /** The edge to each node's parent. Solid edges win, and an edge that would close a cycle is skipped. */
-function spanningTree({ nodes, edges }: GraphGroup): ReadonlyMap<string, GraphEdge> {
+function buildSpanningTree({ nodes, edges }: GraphGroup): ReadonlyMap<string, GraphEdge> {
   const ids = new Set(nodes.map(({ id }) => id))
   const parents = new Map<string, GraphEdge>()
   for (const edge of edges.toSorted((a, b) => Number(a.isDashed) - Number(b.isDashed))) {

@@ -1,11 +1,16 @@
 import type { ReactNode } from 'react'
 import { Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import type { AuditView, ViolationScope } from '#shared/ipc/index.ts'
-import { engineGaps } from '#shared/policy/audit/export.ts'
+import { getEngineGaps } from '#shared/policy/audit/export.ts'
 import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
 import { formatGaps } from '../gaps.ts'
 import styles from './Audit.module.css'
-import { allTotals, draftText, partialText, progressText } from './auditSummary.ts'
+import {
+  describeDraftEffect,
+  formatAuditProgress,
+  formatPartialProgress,
+  getCombinedTotals,
+} from './auditSummary.ts'
 import type { AuditRun } from './runs.ts'
 import { Violations } from './Violations.tsx'
 
@@ -53,28 +58,32 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
 }
 
 function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
-  const engineGapEntries = (view.engines?.gaps ?? []).map(message => ({ kind: 'denied' as const, message }))
-  const gaps = formatGaps([...view.gaps, ...engineGapEntries])
-  const visibleGaps =
-    gaps.length > maxGaps ? [...gaps.slice(0, maxGaps), `${gaps.length - maxGaps} more`] : gaps
-  const omitted = describeOmittedFindings(allTotals(view))
+  const engineErrors = (view.engines?.gaps ?? []).map(message => ({ kind: 'denied' as const, message }))
+  const loadErrors = formatGaps([...view.gaps, ...engineErrors])
+  const visibleErrors =
+    loadErrors.length > maxVisibleErrors
+      ? [...loadErrors.slice(0, maxVisibleErrors), `${loadErrors.length - maxVisibleErrors} more`]
+      : loadErrors
+  const omitted = describeOmittedFindings(getCombinedTotals(view))
   return (
     <>
       {view.error !== undefined && <Banner tone="bad">{`The audit failed: ${view.error.message}`}</Banner>}
       {view.state === 'cancelled' && (
         <Banner tone="unknown">
-          {`The audit was canceled ${partialText(view)}. The results, including saved files, are marked incomplete.`}
+          {`The audit was canceled ${formatPartialProgress(view)}. The results, including saved files, are marked incomplete.`}
         </Banner>
       )}
-      {gaps.length > 0 && (
-        <Banner tone="unknown">The results are incomplete. Could not check: {visibleGaps.join(' · ')}</Banner>
+      {loadErrors.length > 0 && (
+        <Banner tone="unknown">
+          The results are incomplete. Could not check: {visibleErrors.join(' · ')}
+        </Banner>
       )}
       {omitted.length > 0 && <Banner tone="unknown">{omitted.join(' ')}</Banner>}
     </>
   )
 }
 
-const maxGaps = 6
+const maxVisibleErrors = 6
 
 const stateLabels = {
   reading: 'Loading policies and counting objects…',
@@ -95,8 +104,8 @@ interface ProgressProps {
 }
 
 function Progress({ view, isDraft, hasEnded, endedAt }: ProgressProps) {
-  const totals = allTotals(view)
-  const isComplete = view.gaps.length + engineGaps(view.engines).length === 0 && totals.findings > 0
+  const totals = getCombinedTotals(view)
+  const isComplete = view.gaps.length + getEngineGaps(view.engines).length === 0 && totals.findings > 0
   const isRunning = !hasEnded && (view.state === 'reading' || view.state === 'running')
   return (
     <div className={styles.progress}>
@@ -113,12 +122,12 @@ function Progress({ view, isDraft, hasEnded, endedAt }: ProgressProps) {
       )}
       {view.state !== 'reading' && (
         <span className="secondary-text tabular">
-          {progressText(view)}
+          {formatAuditProgress(view)}
           {endedAt !== null && ` · finished at ${timeFormat.format(endedAt)}`}
         </span>
       )}
       {view.state === 'done' && isDraft && isComplete && !totals.byChange.new && !totals.byChange.gone && (
-        <span>{draftText(totals)}</span>
+        <span>{describeDraftEffect(totals)}</span>
       )}
     </div>
   )

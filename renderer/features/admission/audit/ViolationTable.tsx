@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo, useState } from 'react'
-import { ViolationLine, violationRef } from '#renderer/components/problems/ViolationLine.tsx'
+import { resolveViolationRef, ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
 import { VirtualTable } from '#renderer/components/table/index.ts'
 import { ScrollRegion, useMinWidth } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
@@ -47,7 +47,7 @@ export function ViolationTable({ context, view, query, isDraft, onChange }: Viol
     view.rows[snapshot.rows.findIndex(candidate => candidate?.key === row?.key)]
   const open = (row: Row): void => {
     const violation = findViolation(row)
-    const ref = violation && violationRef(discovery, violation.object)
+    const ref = violation && resolveViolationRef(discovery, violation.object)
     if (groupBy !== undefined) onChange({ group: row.key, sort: undefined })
     else if (ref) navigate(addressOf.object(context, ref))
   }

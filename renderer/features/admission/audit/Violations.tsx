@@ -9,7 +9,7 @@ import type { AuditView, ViolationQuery, ViolationScope, ViolationsView } from '
 import { formatViolationCap } from '#shared/policy/audit/labels.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Audit.module.css'
-import { allTotals, changeLabels, changes, draftText, effects } from './auditSummary.ts'
+import { changeLabels, changes, describeDraftEffect, effects, getCombinedTotals } from './auditSummary.ts'
 import { SaveMenu } from './SaveMenu.tsx'
 import { getDefaultSort, ViolationTable } from './ViolationTable.tsx'
 
@@ -43,7 +43,7 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
     <>
       <SourceNotices view={view} />
       {audit?.state === 'done' && Boolean(view.byChange.new || view.byChange.gone) && (
-        <p className={styles.progress}>{draftText(view)}</p>
+        <p className={styles.progress}>{describeDraftEffect(view)}</p>
       )}
       {view.total === 0 ? (
         <NoResults view={view} audit={audit} isDraft={isDraft} />
@@ -80,19 +80,27 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
   )
 }
 
-function SourceNotices({ view: { gaps, caps, run } }: { readonly view: ViolationsView }): ReactNode {
-  const [first, ...others] = caps
-  const capMessages = [
+function SourceNotices({
+  view: { gaps: loadErrors, caps: truncations, run },
+}: {
+  readonly view: ViolationsView
+}): ReactNode {
+  const [first, ...others] = truncations
+  const truncationMessages = [
     first && formatViolationCap(first),
     others.length > 0 && `Results are also incomplete for ${pluralize(others.length, 'more constraint')}.`,
     run === null && 'Run an audit to list all of them.',
   ]
   const more =
-    gaps.length > 3 ? [`${pluralize(gaps.length - 3, 'more kind')} could not be fully loaded.`] : []
+    loadErrors.length > 3
+      ? [`${pluralize(loadErrors.length - 3, 'more kind')} could not be fully loaded.`]
+      : []
   return (
     <>
-      {gaps.length > 0 && <Banner tone="unknown">{[...gaps.slice(0, 3), ...more].join(' ')}</Banner>}
-      {first !== undefined && <Banner tone="unknown">{capMessages.filter(Boolean).join(' ')}</Banner>}
+      {loadErrors.length > 0 && (
+        <Banner tone="unknown">{[...loadErrors.slice(0, 3), ...more].join(' ')}</Banner>
+      )}
+      {first !== undefined && <Banner tone="unknown">{truncationMessages.filter(Boolean).join(' ')}</Banner>}
     </>
   )
 }
@@ -180,12 +188,12 @@ function NoResults({
   if (audit.state === 'cancelled')
     return <EmptyState title="No violations found before the audit was canceled" />
   if (audit.state !== 'done') return null
-  const totals = allTotals(audit)
+  const totals = getCombinedTotals(audit)
   if (totals.findings > 0) return <EmptyState title="No results for the selected policies and namespaces" />
   const policies = audit.policies + (audit.engines?.policies ?? 0)
   const isComplete =
     audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.caps.length === 0
-  const outcome = isDraft ? draftText(totals) : 'No violations found.'
+  const outcome = isDraft ? describeDraftEffect(totals) : 'No violations found.'
   if (policies === 0)
     return isComplete ? (
       <EmptyState

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { AuditTotals, AuditView } from '#shared/ipc/index.ts'
-import { draftText, isAuditRunning, progressText } from './auditSummary.ts'
+import { describeDraftEffect, formatAuditProgress, isAuditRunning } from './auditSummary.ts'
 
 const totals = (overrides: Partial<AuditTotals>): AuditTotals => ({
   objects: 1,
@@ -22,7 +22,7 @@ it.each([
     'With the draft: 2 new violations (1 denied or failed).',
   ],
 ] as const)('summarizes the draft totals %j', (overrides, text) => {
-  expect(draftText(totals(overrides))).toBe(text)
+  expect(describeDraftEffect(totals(overrides))).toBe(text)
 })
 
 it.each([
@@ -31,7 +31,7 @@ it.each([
   [{ state: 'running', done: 7, total: 0 }, '7 objects · 9 policies · 3.2 s'],
 ] as const)('formats the progress %j as %s', (overrides, text) => {
   const view = { policies: 9, durationMs: 3210, ...overrides } as unknown as AuditView
-  expect(progressText(view)).toBe(text)
+  expect(formatAuditProgress(view)).toBe(text)
 })
 
 it.each([

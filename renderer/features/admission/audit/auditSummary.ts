@@ -24,14 +24,21 @@ export const changeLabels: Readonly<Record<AuditChange, string>> = {
 export const changes: readonly AuditChange[] = ['new', 'gone', 'same']
 
 /** Adds the totals of Kyverno and Gatekeeper policies to those of Kubernetes admission policies. */
-export function allTotals({ totals, engines }: AuditView): AuditTotals {
+export function getCombinedTotals({ totals, engines }: AuditView): AuditTotals {
   return engines === undefined ? totals : sumTotals(totals, engines.totals)
 }
 
 const numberFormat = new Intl.NumberFormat('en-US')
 
 /** Formats a run's progress, e.g. `4,500 of 10,231 objects · 9 policies · 3.2 s`. */
-export function progressText({ state, done, total, policies, engines, durationMs }: AuditView): string {
+export function formatAuditProgress({
+  state,
+  done,
+  total,
+  policies,
+  engines,
+  durationMs,
+}: AuditView): string {
   const duration = durationMs < 1000 ? `${Math.round(durationMs)} ms` : `${(durationMs / 1000).toFixed(1)} s`
   const isDone = state === 'done' || total <= done
   const objects = isDone
@@ -41,12 +48,15 @@ export function progressText({ state, done, total, policies, engines, durationMs
 }
 
 /** Describes where a canceled run stopped, e.g. `after 4,500 of 10,231 objects`. */
-export function partialText({ done, total }: Pick<AuditView, 'done' | 'total'>): string {
+export function formatPartialProgress({ done, total }: Pick<AuditView, 'done' | 'total'>): string {
   if (total === 0) return 'before the objects were counted'
   return `after ${numberFormat.format(done)} of ${numberFormat.format(total)} objects`
 }
 
-export function draftText({ byChange, newByEffect }: Pick<AuditTotals, 'byChange' | 'newByEffect'>): string {
+export function describeDraftEffect({
+  byChange,
+  newByEffect,
+}: Pick<AuditTotals, 'byChange' | 'newByEffect'>): string {
   const [added = 0, resolved = 0] = [byChange.new, byChange.gone]
   if (added + resolved === 0) return 'The draft has no effect on existing objects.'
   const parts = [

@@ -1,6 +1,6 @@
 /** The columns and rows of the Violations table. */
 
-import { effectDisplay, sourceLabel } from '#renderer/components/problems/ViolationLine.tsx'
+import { effectDisplay, getSourceLabel } from '#renderer/components/problems/ViolationLine.tsx'
 import type { DisplayColumn, TableSnapshot } from '#renderer/components/table/index.ts'
 import type { Cell, Row, Violation, ViolationGroup, ViolationsView } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -24,7 +24,7 @@ const resultColumn = createColumn(
   0,
   'Result',
   'What the policy does with the object, and the number of results in the row',
-  { showsHealth: true },
+  { isHealthColumn: true },
 )
 const subjectColumns: readonly DisplayColumn[] = [
   createColumn(1, 'Policy', 'The policy and its rule, or the constraint', { maxChars: 21 }),
@@ -75,7 +75,7 @@ const healthByTone = { bad: 'degraded', warning: 'progressing', unknown: 'unknow
 
 const rowDefaults = { uid: '', created: 0, deleting: false, changed: 0 }
 
-function violationRow(context: ContextId, violation: Violation): Row {
+function toViolationRow(context: ContextId, violation: Violation): Row {
   const { effect, object, objects, message: text, time, change, count = 1 } = violation
   const cells: readonly Cell[] = [
     objects === undefined
@@ -83,7 +83,7 @@ function violationRow(context: ContextId, violation: Violation): Row {
       : 'not evaluated',
     ruleLabel(violation),
     object.kind,
-    sourceLabel(violation),
+    getSourceLabel(violation),
     time || null,
     text.slice(0, 300),
     change === undefined ? '' : changeLabels[change],
@@ -103,7 +103,10 @@ function violationRow(context: ContextId, violation: Violation): Row {
   }
 }
 
-function groupRow(context: ContextId, { key, name, engine, violations, others, time }: ViolationGroup): Row {
+function toGroupRow(
+  context: ContextId,
+  { key, name, engine, violations, others, time }: ViolationGroup,
+): Row {
   return {
     ...rowDefaults,
     key,
@@ -120,6 +123,9 @@ export function toTableSnapshot(
 ): TableSnapshot {
   return {
     ...{ start, matching, total, columns: [], sources: [], changesPerSecond: 0, error: null, isLoaded: true },
-    rows: [...rows.map(row => violationRow(context, row)), ...groups.map(group => groupRow(context, group))],
+    rows: [
+      ...rows.map(row => toViolationRow(context, row)),
+      ...groups.map(group => toGroupRow(context, group)),
+    ],
   }
 }

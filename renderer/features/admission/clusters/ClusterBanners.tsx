@@ -2,23 +2,23 @@ import { Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import { useContextLabels } from '#renderer/platform/live/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { describeMissingKinds, isClusterLoading, staleSince } from './sources.ts'
+import { describeMissingKinds, getStaleSince, isClusterLoading } from './sources.ts'
 import type { ClusterInventories } from './useClusterInventories.ts'
 
 const timeFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 
 /** Shows banners for contexts whose data is incomplete or stale. */
-export function ClusterBanners({ members, failures }: ClusterInventories) {
+export function ClusterBanners({ clusters, failures }: ClusterInventories) {
   const getContextName = useContextLabels()
   return (
     <>
-      {members.map(member => {
-        const { context } = member
+      {clusters.map(cluster => {
+        const { context } = cluster
         const name = visibleText(getContextName(context))
         const [error, warning, since] = [
           failures.get(context),
-          describeMissingKinds(member),
-          staleSince(member),
+          describeMissingKinds(cluster),
+          getStaleSince(cluster),
         ]
         return [
           error !== undefined && (
@@ -43,13 +43,13 @@ export function ClusterBanners({ members, failures }: ClusterInventories) {
 }
 
 /** The empty state, which distinguishes loading, load errors and having no policies. */
-export function NoRows({ members, failures }: ClusterInventories) {
+export function NoRows({ clusters, failures }: ClusterInventories) {
   const getContextName = useContextLabels()
-  if (members.some(member => isClusterLoading(member) && !failures.has(member.context)))
+  if (clusters.some(cluster => isClusterLoading(cluster) && !failures.has(cluster.context)))
     return <EmptyState title="Loading policies and webhooks…" />
-  const causes = members.flatMap(member => {
-    const warning = failures.get(member.context)?.message ?? describeMissingKinds(member)
-    return warning === null ? [] : [`${visibleText(getContextName(member.context))}: ${warning}`]
+  const causes = clusters.flatMap(cluster => {
+    const warning = failures.get(cluster.context)?.message ?? describeMissingKinds(cluster)
+    return warning === null ? [] : [`${visibleText(getContextName(cluster.context))}: ${warning}`]
   })
   if (causes.length > 0)
     return (
@@ -63,7 +63,7 @@ export function NoRows({ members, failures }: ClusterInventories) {
   return (
     <EmptyState
       title="No policies or webhooks in any open context"
-      detail={`${pluralize(members.length, 'context')} ${members.length === 1 ? 'is' : 'are'} open.`}
+      detail={`${pluralize(clusters.length, 'context')} ${clusters.length === 1 ? 'is' : 'are'} open.`}
     />
   )
 }

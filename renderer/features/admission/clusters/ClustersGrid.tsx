@@ -17,7 +17,7 @@ import {
 
 export interface ClustersGridProps {
   readonly rows: readonly ComparisonRow[]
-  readonly members: readonly ComparedCluster[]
+  readonly clusters: readonly ComparedCluster[]
   readonly selected: SelectedCell | null
   readonly onSelect: (cell: SelectedCell | null) => void
 }
@@ -35,14 +35,14 @@ const titles: Readonly<Record<RowKind, string>> = {
  * A grid with one row per policy or webhook and one column per context. Arrow keys move the cursor, and Enter
  * opens the comparison.
  */
-export function ClustersGrid({ rows, members, selected, onSelect }: ClustersGridProps) {
+export function ClustersGrid({ rows, clusters, selected, onSelect }: ClustersGridProps) {
   const getContextName = useContextLabels()
   const [cursor, setCursor] = useState({ row: 0, column: 0 })
   const tableRef = useRef<HTMLTableElement>(null)
   const hasMoved = useRef(false)
   const position = {
     row: Math.min(cursor.row, rows.length - 1),
-    column: Math.min(cursor.column, members.length - 1),
+    column: Math.min(cursor.column, clusters.length - 1),
   }
   useEffect(() => {
     if (!hasMoved.current) return
@@ -55,9 +55,9 @@ export function ClustersGrid({ rows, members, selected, onSelect }: ClustersGrid
       tableRef.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
   }, [selected])
   const selectCell = (row: number, column: number) => {
-    const [targetRow, member] = [rows[row], members[column]]
-    if (targetRow !== undefined && member !== undefined)
-      onSelect({ row: targetRow.id, context: member.context })
+    const [targetRow, cluster] = [rows[row], clusters[column]]
+    if (targetRow !== undefined && cluster !== undefined)
+      onSelect({ row: targetRow.id, context: cluster.context })
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
@@ -68,19 +68,19 @@ export function ClustersGrid({ rows, members, selected, onSelect }: ClustersGrid
     else if (row === null && columnDelta === 0) return
     else {
       hasMoved.current = true
-      const column = Math.max(0, Math.min(members.length - 1, position.column + columnDelta))
+      const column = Math.max(0, Math.min(clusters.length - 1, position.column + columnDelta))
       setCursor({ row: row ?? position.row, column })
     }
     event.preventDefault()
     event.stopPropagation()
   }
-  const contextColumns = members.map(({ context }, index) => ({
+  const contextColumns = clusters.map(({ context }, index) => ({
     title: (
       <>
         <span className="break-anywhere" title={findContextEntry(context)?.name}>
           {getContextName(context)}
         </span>
-        {index === 0 && members.length > 1 && <span className={styles.note}>reference</span>}
+        {index === 0 && clusters.length > 1 && <span className={styles.note}>reference</span>}
       </>
     ),
   }))
@@ -100,7 +100,7 @@ export function ClustersGrid({ rows, members, selected, onSelect }: ClustersGrid
           return (
             <tbody key={kind}>
               <tr className={styles.group}>
-                <th colSpan={members.length + 1} scope="colgroup">
+                <th colSpan={clusters.length + 1} scope="colgroup">
                   {titles[kind]}
                 </th>
               </tr>

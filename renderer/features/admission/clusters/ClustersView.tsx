@@ -10,22 +10,22 @@ import { CellDetail } from './CellDetail.tsx'
 import { ClusterBanners, NoRows } from './ClusterBanners.tsx'
 import { ClustersGrid } from './ClustersGrid.tsx'
 import { compareClusters, filterComparisonRows, type SelectedCell } from './matrix.ts'
-import { skippedContexts } from './sources.ts'
+import { describeSkippedContexts } from './sources.ts'
 import { useClusterInventories } from './useClusterInventories.ts'
 
 /** Compares the policies and webhooks of all open contexts, using the current one as the reference. */
 export function ClustersView({ context }: ContextProps) {
   const inventories = useClusterInventories(context)
-  const { members } = inventories
+  const { clusters } = inventories
   const entries = useContextList()?.contexts ?? []
   const sessions = useSessions() ?? []
   const getContextName = useContextLabels()
   const [filter, setFilter] = useState({ text: '', onlyDifferences: false })
   const [selected, setSelected] = useState<SelectedCell | null>(null)
-  const rows = useMemo(() => compareClusters(members), [members])
+  const rows = useMemo(() => compareClusters(clusters), [clusters])
   const visibleRows = filterComparisonRows(rows, filter)
   const row = visibleRows.find(({ id }) => id === selected?.row) ?? null
-  const skipped = skippedContexts(entries, sessions)
+  const skipped = describeSkippedContexts(entries, sessions)
   const differenceCount = rows.filter(({ hasDifferences }) => hasDifferences).length
   if (rows.length === 0) return <NoRows {...inventories} />
   return (
@@ -48,12 +48,12 @@ export function ClustersView({ context }: ContextProps) {
         <span className={viewStyles.hint}>
           {skipped.length > 0
             ? `Not compared: ${skipped.join(', ')}`
-            : `${pluralize(members.length, 'context')}`}
+            : `${pluralize(clusters.length, 'context')}`}
         </span>
         {skipped.length > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
       </div>
       <ClusterBanners {...inventories} />
-      {members.length === 1 && (
+      {clusters.length === 1 && (
         <Banner tone="unknown">
           {`Only ${getContextName(context)} is connected. Open another context to compare policies and webhooks.`}
         </Banner>
@@ -69,7 +69,7 @@ export function ClustersView({ context }: ContextProps) {
           label="Resize comparison pane"
           initialPercent={45}
           first={
-            <ClustersGrid rows={visibleRows} members={members} selected={selected} onSelect={setSelected} />
+            <ClustersGrid rows={visibleRows} clusters={clusters} selected={selected} onSelect={setSelected} />
           }
           second={
             row === null || selected === null ? null : (

@@ -91,7 +91,7 @@ interface RowData {
 }
 
 /** Builds one row per policy or webhook. The reference is the first context that has the object. */
-export function compareClusters(members: readonly ComparedCluster[]): readonly ComparisonRow[] {
+export function compareClusters(clusters: readonly ComparedCluster[]): readonly ComparisonRow[] {
   const rowsById = new Map<string, RowData>()
   const addEntry = (context: ContextId, rowData: Omit<RowData, 'fingerprints'>, fingerprint: Fingerprint) => {
     const id = `${rowData.kind} ${rowData.configuration} ${rowData.name}`
@@ -101,11 +101,11 @@ export function compareClusters(members: readonly ComparedCluster[]): readonly C
   }
   // Skip admission policies that Kyverno or Gatekeeper generated, because their source policies are compared.
   const generated = new Set(
-    members
+    clusters
       .flatMap(({ catalog }) => catalog?.policies ?? [])
       .flatMap(({ aliases = [] }) => aliases.slice(0, 1)),
   )
-  for (const { context, policies, webhooks, catalog } of members) {
+  for (const { context, policies, webhooks, catalog } of clusters) {
     for (const entry of policies?.policies ?? [])
       if (!generated.has(entry.id))
         addEntry(context, identifyPolicy(entry), fingerprintPolicy(entry, policies))
@@ -123,7 +123,7 @@ export function compareClusters(members: readonly ComparedCluster[]): readonly C
     for (const entry of webhooks?.webhooks ?? [])
       addEntry(context, identifyWebhook(entry), fingerprintWebhook(entry))
   }
-  const rows = [...rowsById].map(([id, rowData]) => buildRow(id, rowData, members))
+  const rows = [...rowsById].map(([id, rowData]) => buildRow(id, rowData, clusters))
   return rows.sort(
     (a, b) =>
       rowKinds.indexOf(a.kind) - rowKinds.indexOf(b.kind) ||
@@ -139,17 +139,17 @@ function compareText(a: string, b: string): number {
 function buildRow(
   id: string,
   { kind, name, configuration, engineKind = '', fingerprints }: RowData,
-  members: readonly ComparedCluster[],
+  clusters: readonly ComparedCluster[],
 ): ComparisonRow {
-  const reference = members.find(({ context }) => fingerprints.has(context))?.context
+  const reference = clusters.find(({ context }) => fingerprints.has(context))?.context
   const baseline = reference === undefined ? undefined : fingerprints.get(reference)
-  const cells = members.map((member): ComparisonCell => {
-    const { context } = member
+  const cells = clusters.map((cluster): ComparisonCell => {
+    const { context } = cluster
     const fingerprint = fingerprints.get(context)
     if (fingerprint === undefined)
       return {
         context,
-        state: getMissingState(member, kind, engineKind),
+        state: getMissingState(cluster, kind, engineKind),
         ref: null,
         facts: [],
         differences: [],
@@ -157,9 +157,9 @@ function buildRow(
     const differences =
       context === reference || baseline === undefined ? [] : findDifferences(fingerprint, baseline)
     const state = context === reference ? 'reference' : differences.length === 0 ? 'same' : 'different'
-    const facts = Object.values(fingerprint.facts).filter(fact => fact !== '')
+    const displayValues = Object.values(fingerprint.facts).filter(value => value !== '')
     const { ref, related, hasParameters } = fingerprint
-    return { context, state, ref, related, hasParameters, facts, differences }
+    return { context, state, ref, related, hasParameters, facts: displayValues, differences }
   })
   const hasDifferences = cells.some(({ state }) => state === 'absent' || state === 'different')
   return { id, kind, name, configuration, cells, hasDifferences }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { SourceNote } from '#shared/kube/index.ts'
 import type { ComparedCluster } from './matrix.ts'
-import { describeMissingKinds, isClusterLoading, skippedContexts, staleSince } from './sources.ts'
+import { describeMissingKinds, describeSkippedContexts, getStaleSince, isClusterLoading } from './sources.ts'
 
 const kinds = [
   'ValidatingAdmissionPolicy',
@@ -37,8 +37,8 @@ describe('cluster source status', () => {
   })
 
   it('reports the earliest time that a kind became stale', () => {
-    expect(staleSince(member([{ state: 'stale', since: 7 }, { state: 'stale', since: 5 }, {}]))).toBe(5)
-    expect(staleSince(member([{}]))).toBeNull()
+    expect(getStaleSince(member([{ state: 'stale', since: 7 }, { state: 'stale', since: 5 }, {}]))).toBe(5)
+    expect(getStaleSince(member([{}]))).toBeNull()
   })
 })
 
@@ -48,5 +48,5 @@ it('does not count an unreachable context as closed', () => {
     { context: 'a', phase: 'ready' },
     { context: 'b', phase: 'unreachable' },
   ] as const
-  expect(skippedContexts(entries, sessions)).toEqual(['1 unreachable context', '2 closed contexts'])
+  expect(describeSkippedContexts(entries, sessions)).toEqual(['1 unreachable context', '2 closed contexts'])
 })

@@ -15,14 +15,14 @@ export function getRowSources({ policies, webhooks, catalog }: ComparedCluster):
   ]
 }
 
-export function isClusterLoading(member: ComparedCluster): boolean {
-  const isPending = member.policies === null || member.webhooks === null || member.catalog === null
-  return isPending || getRowSources(member).some(({ state }) => state === 'loading')
+export function isClusterLoading(cluster: ComparedCluster): boolean {
+  const isPending = cluster.policies === null || cluster.webhooks === null || cluster.catalog === null
+  return isPending || getRowSources(cluster).some(({ state }) => state === 'loading')
 }
 
 /** Describes the kinds that could not be listed, or returns null if the data is complete. */
-export function describeMissingKinds(member: ComparedCluster): string | null {
-  const unreadable = getRowSources(member).filter(({ state }) => state === 'unreadable')
+export function describeMissingKinds(cluster: ComparedCluster): string | null {
+  const unreadable = getRowSources(cluster).filter(({ state }) => state === 'unreadable')
   if (unreadable.length === 0) return null
   const kinds = formatNameList(
     unreadable.map(({ kind }) => kind),
@@ -35,15 +35,15 @@ export function describeMissingKinds(member: ComparedCluster): string | null {
 }
 
 /** Returns the time (epoch ms) when the context's data became stale, or null if it is current. */
-export function staleSince(member: ComparedCluster): number | null {
-  const since = getRowSources(member).flatMap(({ state, since = null }) =>
+export function getStaleSince(cluster: ComparedCluster): number | null {
+  const since = getRowSources(cluster).flatMap(({ state, since = null }) =>
     state === 'stale' && since !== null ? [since] : [],
   )
   return since.length === 0 ? null : Math.min(...since)
 }
 
 /** Counts the contexts that cannot be compared, by connection state. */
-export function skippedContexts(
+export function describeSkippedContexts(
   entries: readonly Pick<ContextEntry, 'id'>[],
   sessions: readonly Pick<SessionState, 'context' | 'phase'>[],
 ): readonly string[] {

@@ -6,16 +6,18 @@ import type { ComparedCluster } from './matrix.ts'
 
 export interface ClusterInventories {
   /** The connected contexts, with the reference context first. */
-  readonly members: readonly ComparedCluster[]
+  readonly clusters: readonly ComparedCluster[]
   /** The errors of contexts whose streams have ended. */
   readonly failures: ReadonlyMap<ContextId, AppErrorBody>
 }
 
 /** Watches the policies and webhooks of all open contexts. Closed contexts are not contacted. */
-export function useClusterInventories(base: ContextId): ClusterInventories {
+export function useClusterInventories(referenceContext: ContextId): ClusterInventories {
   const isActive = useIsViewActive()
   const openContexts = useReadyContexts()
-  const ordered = openContexts.toSorted((a, b) => Number(b === base) - Number(a === base))
+  const ordered = openContexts.toSorted(
+    (a, b) => Number(b === referenceContext) - Number(a === referenceContext),
+  )
   const contexts = useStable(JSON.stringify(ordered), ordered)
   const params = contexts.map(context => ({ context }))
   const policies = useStreams('admission.policies', params, isActive)
@@ -24,7 +26,7 @@ export function useClusterInventories(base: ContextId): ClusterInventories {
 
   return useMemo(() => {
     const failures = new Map<ContextId, AppErrorBody>()
-    const members = contexts.map((context, index) => {
+    const clusters = contexts.map((context, index) => {
       const error = policies[index]?.error ?? webhooks[index]?.error ?? catalog[index]?.error
       if (error) failures.set(context, error)
       return {
@@ -34,6 +36,6 @@ export function useClusterInventories(base: ContextId): ClusterInventories {
         catalog: catalog[index]?.value ?? null,
       }
     })
-    return { members, failures }
+    return { clusters, failures }
   }, [contexts, policies, webhooks, catalog])
 }

@@ -17,7 +17,7 @@ interface CoverageListProps extends ContextProps {
 /** Lists the coverage of one namespace. Policies that do not apply are hidden by default. */
 export function CoverageList({ context, rows, namespace, limit = Infinity }: CoverageListProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
-  const [showsOthers, setShowsOthers] = useState(false)
+  const [showOthers, setShowOthers] = useState(false)
   const entries = useMemo(
     () =>
       rows
@@ -27,7 +27,7 @@ export function CoverageList({ context, rows, namespace, limit = Infinity }: Cov
   )
   const applicable = entries.filter(({ state }) => canApply(state))
   const otherCount = entries.length - applicable.length
-  const visibleEntries = showsOthers ? entries : isExpanded ? applicable : applicable.slice(0, limit)
+  const visibleEntries = showOthers ? entries : isExpanded ? applicable : applicable.slice(0, limit)
   return (
     <>
       <ul className="small" aria-label={`Policies in ${namespace.name}`}>
@@ -53,8 +53,8 @@ export function CoverageList({ context, rows, namespace, limit = Infinity }: Cov
           <Button onPress={() => setIsExpanded(true)}>{`Show all ${applicable.length}`}</Button>
         )}
         {otherCount > 0 && (
-          <Button variant="quiet" onPress={() => setShowsOthers(!showsOthers)}>
-            {`${showsOthers ? 'Hide' : 'Show'} ${otherCount} exempt or not applicable`}
+          <Button variant="quiet" onPress={() => setShowOthers(!showOthers)}>
+            {`${showOthers ? 'Hide' : 'Show'} ${otherCount} exempt or not applicable`}
           </Button>
         )}
       </div>

@@ -5,7 +5,7 @@ import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { formatAddress } from '#renderer/routing/index.ts'
 import { notInSnapshot } from '#shared/errors/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
-import { catalogNamespace } from '#shared/policy/catalog/catalog.ts'
+import { toCatalogNamespace } from '#shared/policy/catalog/catalog.ts'
 import { CoverageList } from './CoverageList.tsx'
 import { useCoverage } from './useCoverage.ts'
 
@@ -20,7 +20,7 @@ interface NamespaceCoverageProps extends ContextProps {
 export function NamespaceCoverage({ context, object }: NamespaceCoverageProps): ReactNode {
   const { rows, sources, error } = useCoverage(context)
   const namespace = useMemo(() => {
-    const { name, labels } = catalogNamespace(object)
+    const { name, labels } = toCatalogNamespace(object)
     return { name, labels: textAt(object, 'status', 'phase') === notInSnapshot ? null : labels }
   }, [object])
   const link = (

@@ -32,7 +32,7 @@ function createRow(policy: CatalogPolicy, href: string): CoverageRow {
 }
 
 /** Pod Security, then policies by name, then webhooks in call order. */
-export function coverageRows(
+export function buildCoverageRows(
   context: ContextId,
   catalog: PolicyCatalog,
   { webhooks }: WebhookInventory,

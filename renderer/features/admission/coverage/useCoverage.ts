@@ -4,7 +4,7 @@ import { useStream } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId, SourceNote } from '#shared/kube/index.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
-import { type CoverageRow, coverageRows } from './coverageRows.ts'
+import { buildCoverageRows, type CoverageRow } from './coverageRows.ts'
 
 interface CoverageState {
   /** Null until every kind has loaded or failed. */
@@ -25,7 +25,7 @@ export function useCoverage(context: ContextId): CoverageState {
     const notes = [...catalog.sources, ...webhooks.sources].filter(({ state }) => state !== 'notServed')
     const sources = [...new Map(notes.map(note => [note.kind, note])).values()]
     const isLoading = notes.some(({ kind, state }) => state === 'loading' && kind !== 'Parameter')
-    const rows = isLoading ? null : coverageRows(context, catalog, webhooks, statuses)
+    const rows = isLoading ? null : buildCoverageRows(context, catalog, webhooks, statuses)
     return { rows, namespaces: catalog.namespaces, sources, error }
   }, [context, catalog, webhooks, statuses, error])
 }

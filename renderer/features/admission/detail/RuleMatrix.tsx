@@ -7,7 +7,7 @@ export interface RuleMatrixProps {
   readonly label: string
   readonly rows: readonly MatrixRow[]
   /** Marks matches as exclusions. */
-  readonly excludes?: boolean
+  readonly isExclusion?: boolean
 }
 
 const columns = [
@@ -22,9 +22,9 @@ const marks = {
 }
 
 /** A table of resources by operation, with an explanation below each wildcard pattern. */
-export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
+export function RuleMatrix({ label, rows, isExclusion = false }: RuleMatrixProps) {
   if (rows.length === 0) return <p className="hint-text">No rules are defined, so no requests match.</p>
-  const matchMark = excludes ? marks.excluded : marks.matched
+  const matchMark = isExclusion ? marks.excluded : marks.matched
   return (
     <DataTable className={styles.matrix} aria-label={label} columns={columns}>
       <tbody>

@@ -21,8 +21,8 @@ export interface FindingDetailProps extends ContextProps {
  */
 export function FindingDetail({ context, row, selectedKey }: FindingDetailProps) {
   const finding = row.members.find(({ key }) => key === selectedKey) ?? row
-  const { id, severity, title, evidence, objects, why, fix } = finding
-  const text = Object.hasOwn(checkTexts, id) ? checkTexts[id] : null
+  const { id, severity, title, evidence, objects, why: impact, fix } = finding
+  const checkText = Object.hasOwn(checkTexts, id) ? checkTexts[id] : null
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <article className={styles.detail} aria-label={`Finding: ${title}`} tabIndex={0}>
@@ -64,7 +64,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
       </Section>
       <Section title="Why it matters">
         <p className={styles.paragraph}>
-          <CodeText>{why}</CodeText>
+          <CodeText>{impact}</CodeText>
         </p>
       </Section>
       <Section title="How to fix">
@@ -83,7 +83,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
       >
         <p className={styles.paragraph}>
           <code className="break-anywhere">{id}</code>
-          {text !== null && <CodeText>{` · ${text.title}. ${text.description}`}</CodeText>}
+          {checkText !== null && <CodeText>{` · ${checkText.title}. ${checkText.description}`}</CodeText>}
         </p>
       </Section>
     </article>

@@ -4,13 +4,13 @@ import type { FixDiff } from '#shared/admission/findings/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './FixLines.module.css'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
-import { foldText, formatTextDiff, type TextLine, textDiff } from './textDiff.ts'
+import { computeTextDiff, foldText, formatTextDiff, type TextLine } from './textDiff.ts'
 
 /** Shows a suggested fix as a YAML diff that can be copied. */
 export function FixLines({ context, diff }: { readonly context: ContextId; readonly diff: FixDiff }) {
   const [isExpanded, setIsExpanded] = useState(false)
   const { object, before, after } = diff
-  const lines = useMemo(() => textDiff(before, after), [before, after])
+  const lines = useMemo(() => computeTextDiff(before, after), [before, after])
   const parts = useMemo(
     () => (isExpanded ? [{ type: 'lines' as const, lines }] : foldText(lines)),
     [lines, isExpanded],

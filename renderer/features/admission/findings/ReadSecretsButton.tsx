@@ -9,6 +9,6 @@ export interface ReadSecretsButtonProps extends ContextProps {
 
 /** Opts in to reading the Secrets that contain serving certificates, until the context is closed. */
 export function ReadSecretsButton({ context, view }: ReadSecretsButtonProps) {
-  if (view.readsSecrets || view.webhooks.length === 0) return null
+  if (view.readSecrets || view.webhooks.length === 0) return null
   return <Button onPress={() => readSecretsForFindings(context)}>Read serving certificates</Button>
 }

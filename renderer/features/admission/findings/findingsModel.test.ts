@@ -32,8 +32,8 @@ const finding = (key: string, severity: Finding['severity'], name: string): Find
 })
 
 const view: FindingsView = {
-  readsSecrets: false,
-  probesServers: false,
+  readSecrets: false,
+  probeServers: false,
   findings: [finding('a', 'high', 'kyverno'), finding('b', 'low', 'images'), finding('c', 'high', 'images')],
   omitted: 0,
   sources: [],
@@ -85,7 +85,7 @@ describe('findings', () => {
 
   it('lists the additional checks and reports unavailable metrics', () => {
     const denied = { state: 'unreadable', error: { kind: 'denied', message: 'You may not.' } } as const
-    const text = formatExtraChecks({ ...view, metrics: denied, readsSecrets: true })
+    const text = formatExtraChecks({ ...view, metrics: denied, readSecrets: true })
     expect(text).toMatch(/last hour and serving certificates\. Metrics unavailable: You may not\.$/)
   })
 })

@@ -48,12 +48,12 @@ export function filterFindings(
     if (severity !== null && finding.severity !== severity) return false
     if (engineKeys !== null && !finding.objects.some(({ ref }) => engineKeys.has(keyOf(ref)))) return false
     if (terms.length === 0) return true
-    const haystack = searchText(finding)
+    const haystack = toSearchText(finding)
     return terms.every(word => haystack.includes(word))
   })
 }
 
-function searchText({ id, title, objects, evidence }: Finding): string {
+function toSearchText({ id, title, objects, evidence }: Finding): string {
   const objectTerms = objects.flatMap(({ kind, ref }) => [kind, ref.namespace, ref.name])
   return [id, title, ...objectTerms, ...evidence].join('\n').toLowerCase()
 }
@@ -75,15 +75,20 @@ export function countBySeverity(findings: readonly Finding[]): Readonly<Record<F
 }
 
 /** Describes the work in progress. Returns an empty string when all checks are done. */
-export function formatProgress({ loading, trials }: FindingsView): string {
+export function formatProgress({ loading, trials: expressionTests }: FindingsView): string {
   if (loading > 0) return `Loading ${loading} more ${loading === 1 ? 'resource' : 'resources'}…`
-  return trials.done < trials.total
-    ? `Testing expressions on existing objects: ${trials.done} of ${trials.total}`
+  return expressionTests.done < expressionTests.total
+    ? `Testing expressions on existing objects: ${expressionTests.done} of ${expressionTests.total}`
     : ''
 }
 
 /** Describes the data that was checked in addition to the admission configuration. */
-export function formatExtraChecks({ metrics, sources, trials, ...consent }: FindingsView): string {
+export function formatExtraChecks({
+  metrics,
+  sources,
+  trials: expressionTests,
+  ...options
+}: FindingsView): string {
   const isLoaded = (kind: string): boolean =>
     sources.some(source => source.kind === kind && (source.state === 'live' || source.state === 'stale'))
   const parts = [
@@ -91,8 +96,8 @@ export function formatExtraChecks({ metrics, sources, trials, ...consent }: Find
     ...(isLoaded('APIService') ? ['aggregated APIs'] : []),
     'Warning events from the last hour',
     ...(metrics.state === 'read' ? ['API server metrics'] : []),
-    ...(trials.done > 0 ? ['expressions against existing objects'] : []),
-    ...(consent.readsSecrets || consent.probesServers ? ['serving certificates'] : []),
+    ...(expressionTests.done > 0 ? ['expressions against existing objects'] : []),
+    ...(options.readSecrets || options.probeServers ? ['serving certificates'] : []),
   ]
   const list = formatNameList(parts, Infinity)
   const missing = metrics.state === 'unreadable' ? ` Metrics unavailable: ${metrics.error.message}` : ''

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { foldText, formatTextDiff, textDiff } from './textDiff.ts'
+import { computeTextDiff, foldText, formatTextDiff } from './textDiff.ts'
 
 const compactDiff = (before: string, after: string) =>
-  textDiff(before, after).map(({ kind, text }) => `${kind[0]} ${text}`)
+  computeTextDiff(before, after).map(({ kind, text }) => `${kind[0]} ${text}`)
 
 describe('textDiff', () => {
   it.each([
@@ -19,7 +19,7 @@ describe('textDiff', () => {
   it('diffs long texts in bounded time without losing lines', () => {
     const createLongText = (word: string) =>
       Array.from({ length: 20_000 }, (_, index) => `${word} ${index}`).join('\n')
-    const lines = textDiff(createLongText('a'), createLongText('b'))
+    const lines = computeTextDiff(createLongText('a'), createLongText('b'))
     expect(lines).toHaveLength(40_000)
   })
 })
@@ -27,12 +27,12 @@ describe('textDiff', () => {
 it('collapses unchanged lines that are far from a change', () => {
   const before = Array.from({ length: 20 }, (_, index) => `line ${index}`)
   const after = before.with(10, 'other')
-  const parts = foldText(textDiff(before.join('\n'), after.join('\n')))
+  const parts = foldText(computeTextDiff(before.join('\n'), after.join('\n')))
   expect(parts.map(part => (part.type === 'fold' ? part.count : -part.lines.length))).toEqual([7, -8, 6])
 })
 
 it('formats a diff with patch prefixes', () => {
-  expect(formatTextDiff('Service web', textDiff('a\nb\n', 'a\nc\n'))).toBe(
+  expect(formatTextDiff('Service web', computeTextDiff('a\nb\n', 'a\nc\n'))).toBe(
     '--- Service web\n+++ Service web\n a\n-b\n+c\n',
   )
 })

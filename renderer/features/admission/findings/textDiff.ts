@@ -7,7 +7,7 @@ export interface TextLine {
 const maxLcsLines = 1500
 
 /** Computes a line diff of two texts. */
-export function textDiff(before: string, after: string): readonly TextLine[] {
+export function computeTextDiff(before: string, after: string): readonly TextLine[] {
   const [oldLines, newLines] = [splitLines(before), splitLines(after)]
   const minLength = Math.min(oldLines.length, newLines.length)
   let start = 0

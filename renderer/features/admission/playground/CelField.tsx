@@ -10,7 +10,7 @@ import {
 } from '#shared/ipc/index.ts'
 import { CelEditor, type CursorValue, noOverlay, type Overlay } from './editor.ts'
 import { formatEvaluationError, stripErrorPrefix } from './evaluationErrors.ts'
-import { formatLineHints, getLineHints, issueMarks, valueParts } from './hints.ts'
+import { formatLineHints, getIssueMarks, getLineHints, getValueParts } from './hints.ts'
 import styles from './Playground.module.css'
 
 export interface CelFieldProps {
@@ -132,8 +132,8 @@ function buildOverlay(
     return location === undefined ? [] : [{ expression, location }]
   })
   return {
-    issues: located.flatMap(({ expression, location }) => issueMarks(expression, location)),
-    parts: located.flatMap(({ expression, location }) => valueParts(expression, location)),
+    issues: located.flatMap(({ expression, location }) => getIssueMarks(expression, location)),
+    parts: located.flatMap(({ expression, location }) => getValueParts(expression, location)),
     lines: formatLineHints(
       text,
       located.flatMap(({ expression, location }) => getLineHints(expression, location)),

@@ -3,7 +3,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
 import { toResource } from '#shared/kube/index.ts'
-import { ruleRequests } from '../trace/ruleRequests.ts'
+import { getExampleRequests } from '../trace/ruleRequests.ts'
 
 export interface InputControlsProps extends ContextProps {
   readonly input: PlaygroundParams
@@ -23,7 +23,7 @@ export function InputControls({ context, input, onInputChange, onQueryChange }: 
   const importPolicy = (id: string) => {
     const entry = policies.find(policy => policy.id === id)
     onInputChange({ type: 'policy', text: '', from: id })
-    const [first] = ruleRequests(entry?.policy.match.rules ?? [], discovery, 1)
+    const [first] = getExampleRequests(entry?.policy.match.rules ?? [], discovery, 1)
     if (first === undefined) return
     const { operation, info, subresource } = first
     const resource = toResource(info)

@@ -48,11 +48,11 @@ export function Playground(props: PlaygroundProps) {
   const evaluation = useEvaluation(context, isEmpty ? null : { type: input.type, text }, request)
   const kind = resolved.type === 'question' ? resolved.kind : findResourceInfo(discovery, query.resource)
   const schema = useSchema(context, kind)
-  const params = useParamSchema(context, discovery, input.type === 'policy' ? text : '')
+  const paramSchema = useParamSchema(context, discovery, input.type === 'policy' ? text : '')
   const minor = minorOf(useSession(context)?.serverVersion)
   const { result } = evaluation
   const expressions = result?.state === 'evaluated' ? result.expressions : noExpressions
-  const field = (
+  const editor = (
     <section className="pane" aria-label="Playground">
       <Suspense fallback={null}>
         <CelField
@@ -62,7 +62,7 @@ export function Playground(props: PlaygroundProps) {
           onChange={next => onInputChange({ text: next })}
           expressions={expressions}
           schema={schema}
-          params={params}
+          params={paramSchema}
           minor={minor}
         />
       </Suspense>
@@ -95,11 +95,11 @@ export function Playground(props: PlaygroundProps) {
               direction="rows"
               label="Resize object YAML pane"
               initialPercent={50}
-              first={field}
+              first={editor}
               second={<ObjectEditor query={query} onQueryChange={onQueryChange} result={result} />}
             />
           ) : (
-            field
+            editor
           )
         }
         second={

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { wholeTextLocation } from '#renderer/components/cel/locations.ts'
 import type { EvaluatedExpression } from '#shared/ipc/index.ts'
-import { findPartAt, formatLineHints, getLineHints, issueMarks, valueParts } from './hints.ts'
+import { findPartAt, formatLineHints, getIssueMarks, getLineHints, getValueParts } from './hints.ts'
 
 const source = "object.spec.replicas < 5 &&\n  object.metadata.name != 'x'"
 const part = (snippet: string, text: string) => {
@@ -39,7 +39,7 @@ it('omits line hints for errors and flags the failing subexpression', () => {
   }
   const failingLocation = wholeTextLocation(failing.source)
   expect(getLineHints(failing, failingLocation)).toEqual([])
-  expect(valueParts(failing, failingLocation).map(({ isError }) => isError)).toEqual([true, false])
+  expect(getValueParts(failing, failingLocation).map(({ isError }) => isError)).toEqual([true, false])
 })
 
 describe('value hints', () => {
@@ -55,19 +55,19 @@ describe('value hints', () => {
     ['< 5', 'true'],
     ['&&', 'true'],
   ])('resolves %j to the value of the smallest enclosing subexpression: %s', (snippet, value) => {
-    expect(findPartAt(valueParts(expression, location), source.indexOf(snippet) + 1)?.value).toBe(value)
+    expect(findPartAt(getValueParts(expression, location), source.indexOf(snippet) + 1)?.value).toBe(value)
   })
 
   it('shows no values after the text has changed', () => {
     const changedLocation = wholeTextLocation(`${source} `)
     expect(getLineHints(expression, changedLocation)).toEqual([])
-    expect(valueParts(expression, changedLocation)).toEqual([])
+    expect(getValueParts(expression, changedLocation)).toEqual([])
   })
 })
 
 describe('issue marks', () => {
   const marksAt = (offset: number) =>
-    issueMarks({ ...expression, issues: [{ message: 'no', line: 1, column: 1, offset }] }, location)
+    getIssueMarks({ ...expression, issues: [{ message: 'no', line: 1, column: 1, offset }] }, location)
 
   it("marks from the issue's offset to the end of the token", () => {
     for (const token of ['.replicas', '&&', '!=', '<']) {

@@ -74,7 +74,7 @@ export function formatLineHints(text: string, hints: readonly LineHint[]): Reado
 }
 
 /** Maps each subexpression and its value to a range in the document. */
-export function valueParts(
+export function getValueParts(
   expression: EvaluatedExpression,
   location: ExpressionLocation,
 ): readonly ValuePart[] {
@@ -106,7 +106,7 @@ export interface IssueMark {
   readonly message: string
 }
 
-export function issueMarks(
+export function getIssueMarks(
   expression: EvaluatedExpression,
   location: ExpressionLocation,
 ): readonly IssueMark[] {

@@ -3,7 +3,7 @@ import { GraphView } from '#renderer/components/graph/GraphView.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
-import { bindingGroup } from './bindingGroup.ts'
+import { buildBindingGraph } from './bindingGroup.ts'
 import styles from './Policies.module.css'
 import { getPolicyViolations, type PolicyResults } from './violations.ts'
 
@@ -27,7 +27,7 @@ export function BindingGraph({
   ...selection
 }: BindingGraphProps): ReactNode {
   const groups = useMemo(
-    () => [bindingGroup(policy, namespaces, getPolicyViolations(policy, results))],
+    () => [buildBindingGraph(policy, namespaces, getPolicyViolations(policy, results))],
     [policy, namespaces, results],
   )
   const rows = Math.min(policy.bindings.length, maxRows)

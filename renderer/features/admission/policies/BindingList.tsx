@@ -10,7 +10,7 @@ import styles from '../detail/Detail.module.css'
 import { ProblemChips } from '../detail/ProblemList.tsx'
 import { RuleMatrix } from '../detail/RuleMatrix.tsx'
 import { namespaceRef } from '../namespaceRef.ts'
-import { scopeTitle } from './bindingGroup.ts'
+import { formatBindingScope } from './bindingGroup.ts'
 
 const maxLinks = 12
 const titles: Readonly<Record<string, string>> = { Constraint: 'Constraints', Rule: 'Scopes' }
@@ -40,7 +40,7 @@ export function BindingList({ context, bindings, namespaces, selected }: Binding
               ))}
               <ProblemChips problems={binding.problems} max={2} />
             </div>
-            <DefinitionList items={bindingFacts(context, binding, resolveNames(binding))} />
+            <DefinitionList items={getBindingDetails(context, binding, resolveNames(binding))} />
             <ResourceRules name={binding.name} source={binding} />
           </li>
         ))}
@@ -49,26 +49,26 @@ export function BindingList({ context, bindings, namespaces, selected }: Binding
   )
 }
 
-function bindingFacts(
+function getBindingDetails(
   context: ContextId,
   binding: CatalogBinding,
   names: readonly string[] | null,
 ): Definition[] {
   const { namespaces, parameter, limits } = binding
   const links = (refs: readonly ObjectRef[]) => <Links context={context} refs={refs} />
-  const facts = definitions({
-    Scope: scopeTitle(binding),
+  const details = definitions({
+    Scope: formatBindingScope(binding),
     Namespaces: namespaces?.length && (names === null ? 'Unknown' : links(names.map(namespaceRef))),
     Limits: limits.join(' '),
     Parameter: parameter?.refs.length
       ? links(parameter.refs)
       : parameter && `${parameter.kind} ${parameter.name} (${parameter.state})`,
   })
-  return [...facts, ...toDefinitions(binding.facts)]
+  return [...details, ...toDefinitions(binding.facts)]
 }
 
-export function toDefinitions(facts: CatalogPolicy['facts']): Definition[] {
-  return facts.map(({ term, text }) => ({ term, description: text }))
+export function toDefinitions(details: CatalogPolicy['facts']): Definition[] {
+  return details.map(({ term, text }) => ({ term, description: text }))
 }
 
 interface LinksProps extends ContextProps {
@@ -109,7 +109,7 @@ export function ResourceRules({ name, source }: ResourceRulesProps): ReactNode {
           <RuleMatrix
             label={`Resources excluded by ${name}`}
             rows={ruleMatrix(source.excludedRules)}
-            excludes
+            isExclusion
           />
         </>
       )}

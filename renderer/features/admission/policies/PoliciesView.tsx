@@ -18,7 +18,7 @@ import { useLinkedSelection } from '../useLinkedSelection.ts'
 import { PolicyDetail } from './PolicyDetail.tsx'
 import { PolicyToolbar } from './PolicyToolbar.tsx'
 import { usePolicyResults } from './PolicyViolations.tsx'
-import { buildPolicyTable, filterRows, noFilter, type PolicyRow, policyRows } from './policyRows.ts'
+import { buildPolicyRows, buildPolicyTable, filterRows, noFilter, type PolicyRow } from './policyRows.ts'
 
 interface PoliciesViewProps extends ContextProps {
   readonly selection?: PolicySelection | undefined
@@ -64,17 +64,20 @@ function limitForbiddenErrors(sources: PolicyCatalog['sources']): PolicyCatalog[
   return sources.filter(source => !repeated.includes(source))
 }
 
-function isLinked({ id, bindings, aliases }: CatalogPolicy, { policy, binding }: PolicySelection): boolean {
+function matchesSelection(
+  { id, bindings, aliases }: CatalogPolicy,
+  { policy, binding }: PolicySelection,
+): boolean {
   if (aliases?.includes(policy || binding)) return true
   return policy === '' ? bindings.some(item => item.id === binding) : id === policy
 }
 
 function findLinkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
-  const linked = rows.filter(({ policy }) => isLinked(policy, selection))
+  const urlSelection = rows.filter(({ policy }) => matchesSelection(policy, selection))
   // Compare case-insensitively: violation links use the template name, which is the lowercased kind.
   return (
-    (linked.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase()) ?? linked[0])?.key ??
-    null
+    (urlSelection.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase()) ?? urlSelection[0])
+      ?.key ?? null
   )
 }
 
@@ -90,9 +93,13 @@ interface PolicyBodyProps extends PoliciesViewProps {
 
 function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps): ReactNode {
   const results = usePolicyResults(context)
-  const allRows = useMemo(() => policyRows(catalog, results, isOutdated), [catalog, results, isOutdated])
-  const linked = selection && findLinkedKey(allRows, selection)
-  const [{ filter, selectedKey }, change] = useLinkedSelection(linked, noFilter, addressOf.policies(context))
+  const allRows = useMemo(() => buildPolicyRows(catalog, results, isOutdated), [catalog, results, isOutdated])
+  const urlSelection = selection && findLinkedKey(allRows, selection)
+  const [{ filter, selectedKey }, updateSelection] = useLinkedSelection(
+    urlSelection,
+    noFilter,
+    addressOf.policies(context),
+  )
   const rows = useMemo(() => filterRows(allRows, filter, catalog.namespaces), [allRows, filter, catalog])
   const isNarrow = !useMinWidth(1200)
   const table = useMemo(() => buildPolicyTable(rows, isNarrow), [rows, isNarrow])
@@ -113,13 +120,13 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
   )
   return (
     <>
-      {selection && linked === null && (
+      {selection && urlSelection === null && (
         <NotFoundBanner subject={formatSelection(selection)} sources={catalog.sources} />
       )}
       <PolicyToolbar
         {...{ context, catalog, filter }}
         count={`${rows.length} of ${allRows.length}`}
-        onChange={next => change({ filter: next })}
+        onChange={next => updateSelection({ filter: next })}
       />
       {filter.namespace !== '' && (
         <HiddenPolicies
@@ -129,7 +136,10 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
         />
       )}
       {selected === undefined ? (
-        <NoMatches title="No policies match the filter" onReset={() => change({ filter: noFilter })} />
+        <NoMatches
+          title="No policies match the filter"
+          onReset={() => updateSelection({ filter: noFilter })}
+        />
       ) : (
         <SplitPane
           isExpandable
@@ -141,7 +151,9 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
               {...{ context, ...table, initialSort: defaultSort, reveal, renderCell }}
               label="Policies"
               onActiveChange={row =>
-                row && (selection === undefined || row.key !== key) && change({ selectedKey: row.key })
+                row &&
+                (selection === undefined || row.key !== key) &&
+                updateSelection({ selectedKey: row.key })
               }
               onOpen={row => openPolicy(context, allRows.find(item => item.key === row.key)?.policy)}
             />
@@ -152,7 +164,7 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
               policy={catalog.policies.find(({ id }) => id === selected.policy.id) ?? selected.policy}
               constraint={key === selected.policy.id ? undefined : selected.policy.bindings[0]}
               namespaces={catalog.namespaces}
-              selection={linked ? selection : undefined}
+              selection={urlSelection ? selection : undefined}
             />
           }
         />

@@ -11,7 +11,7 @@ import { toResource } from '#shared/kube/index.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import detail from '../detail/Detail.module.css'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
-import { ruleRequests } from '../trace/ruleRequests.ts'
+import { getExampleRequests } from '../trace/ruleRequests.ts'
 import { useCanWrite } from '../useCanWrite.ts'
 import { BindingGraph } from './BindingGraph.tsx'
 import { BindingList, ResourceRules, toDefinitions } from './BindingList.tsx'
@@ -129,7 +129,7 @@ function RelatedObjects({ context, policy }: Pick<PolicyDetailProps, 'context' |
 function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
   const { id, name, kind, ref, tools, resourceRules } = policy
   const canEdit = useCanWrite(context, ref, ['patch', 'update'])
-  const [request] = ruleRequests(resourceRules, useDiscovery(context), 1)
+  const [request] = getExampleRequests(resourceRules, useDiscovery(context), 1)
   const query: Partial<AdmissionQuery> = {
     object: { type: 'stored' },
     ...(request && {

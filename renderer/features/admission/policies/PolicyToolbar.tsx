@@ -6,7 +6,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import styles from '#renderer/components/view/View.module.css'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
-import { type PolicyFilter, resourceChoices } from './policyRows.ts'
+import { getResourceChoices, type PolicyFilter } from './policyRows.ts'
 
 interface PolicyToolbarProps extends ContextProps {
   readonly catalog: PolicyCatalog
@@ -30,7 +30,7 @@ export function PolicyToolbar({ context, catalog, filter, count, onChange }: Pol
       />
       <ChoiceFilter
         label="Resource:"
-        choices={resourceChoices(policies)}
+        choices={getResourceChoices(policies)}
         allowsCustomValue
         {...field('resource')}
       />

@@ -10,10 +10,10 @@ import { cancelAudit, startAudit, useAuditRun } from '../audit/runs.ts'
 import styles from '../detail/Detail.module.css'
 import {
   canAudit,
+  formatViolationCount,
   getPolicyViolations,
   type PolicyResults,
   type Violations,
-  violationsText,
 } from './violations.ts'
 
 const query = { start: 0, count: 5 }
@@ -54,7 +54,7 @@ export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
   return (
     <Section
       title="Violations"
-      aside={violations === null ? undefined : violationsText(violations)}
+      aside={violations === null ? undefined : formatViolationCount(violations)}
       actions={canAudit(policy) ? button : undefined}
     >
       {view?.rows.map(violation => (

@@ -12,16 +12,16 @@ import type { Violations } from './violations.ts'
 
 const neutral = (text: string): GraphStatus => ({ text, tone: null })
 
-function problemStatus([worst]: readonly EntryFinding[], fallbackText: string): GraphStatus {
+function getProblemStatus([worst]: readonly EntryFinding[], fallbackText: string): GraphStatus {
   return worst === undefined ? neutral(fallbackText) : { text: worst.label, tone: toneOfFinding(worst) }
 }
 
-export function scopeTitle({ namespaces }: CatalogBinding): string {
+export function formatBindingScope({ namespaces }: CatalogBinding): string {
   if (namespaces === null) return 'Cluster-scoped'
   return [...new Set(namespaces.map(describeCondition))].join(', ') || 'All namespaces'
 }
 
-export function bindingGroup(
+export function buildBindingGraph(
   policy: CatalogPolicy,
   namespaces: PolicyCatalog['namespaces'],
   violations: Violations | null,
@@ -34,7 +34,7 @@ export function bindingGroup(
       icon: ScrollText,
       caption: 'Policy',
       title: policy.name,
-      status: problemStatus(
+      status: getProblemStatus(
         policy.problems,
         isMissing ? 'Not available' : describeRules(policy.resourceRules),
       ),
@@ -58,7 +58,7 @@ export function bindingGroup(
       icon: Link,
       caption: `${role} · ${actions.join(', ')}`,
       title: name,
-      status: problemStatus(binding.problems, parameter === null ? '' : `Parameter: ${parameter.name}`),
+      status: getProblemStatus(binding.problems, parameter === null ? '' : `Parameter: ${parameter.name}`),
     })
     if (isMissing) continue
     const names = resolveNames(binding)
@@ -66,7 +66,7 @@ export function bindingGroup(
       id: `scope ${id}`,
       icon: Folder,
       caption: 'Namespaces',
-      title: scopeTitle(binding),
+      title: formatBindingScope(binding),
       status:
         binding.namespaces === null
           ? neutral('No namespace')
@@ -83,13 +83,13 @@ export function bindingGroup(
       title: describeResources(
         binding.resourceRules.length > 0 ? binding.resourceRules : policy.resourceRules,
       ),
-      status: violationStatus(binding, violations),
+      status: getViolationStatus(binding, violations),
     })
   }
   return { id: 'graph', header: null, isExpanded: true, nodes, edges }
 }
 
-function violationStatus({ name }: CatalogBinding, violations: Violations | null): GraphStatus {
+function getViolationStatus({ name }: CatalogBinding, violations: Violations | null): GraphStatus {
   if (violations === null) return neutral('Not audited')
   const groups = violations.groups.filter(({ binding }) => binding === undefined || binding === name)
   const count = groups.reduce((sum, group) => sum + group.count, 0)

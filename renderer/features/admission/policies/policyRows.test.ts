@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
-import { nativePolicies } from '#shared/policy/catalog/native.ts'
+import { buildNativeCatalog } from '#shared/policy/catalog/native.ts'
 import { binding, known, namespace, policy, served } from '#test/support/admission/cluster.ts'
-import { filterRows, noFilter, policyRows } from './policyRows.ts'
+import { buildPolicyRows, filterRows, noFilter } from './policyRows.ts'
 import type { PolicyResults } from './violations.ts'
 
 const rule = (operation: string, resource: string) => ({
@@ -13,7 +13,7 @@ const rule = (operation: string, resource: string) => ({
 const namespaces = known(namespace('ci'), namespace('shop', { tier: 'prod' }))
 const prod = { matchResources: { namespaceSelector: { matchLabels: { tier: 'prod' } } } }
 const catalog = buildPolicyCatalog(namespaces, [
-  nativePolicies({
+  buildNativeCatalog({
     policies: {
       validating: known(
         policy('all', rule('CREATE', '*')),
@@ -41,12 +41,12 @@ const counts = (count: number, rest: object = {}) => [
 ]
 
 it('lists problems first and counts namespaces', () => {
-  expect(policyRows(catalog, null, false).map(({ name, cells }) => [name, cells[5]])).toEqual([
+  expect(buildPolicyRows(catalog, null, false).map(({ name, cells }) => [name, cells[5]])).toEqual([
     ['unbound', '–'],
     ['all', '1 of 2'],
     ['keep', 'All'],
   ])
-  expect(policyRows(catalog, null, true).map(({ status }) => status.tone)).not.toContain('good')
+  expect(buildPolicyRows(catalog, null, true).map(({ status }) => status.tone)).not.toContain('good')
 })
 
 it.each([
@@ -55,7 +55,11 @@ it.each([
   [{ resource: 'pods' }, ['unbound', 'all']],
   [{ engine: 'Pod Security' }, []],
 ])('filters by %o', (filter, names) => {
-  const rows = filterRows(policyRows(catalog, null, false), { ...noFilter, ...filter }, catalog.namespaces)
+  const rows = filterRows(
+    buildPolicyRows(catalog, null, false),
+    { ...noFilter, ...filter },
+    catalog.namespaces,
+  )
   expect(rows.map(({ name }) => name)).toEqual(names)
 })
 
@@ -71,7 +75,7 @@ it.each([
   ['another policy', createResults({}, { policies: ['keep'] }), 'Not audited'],
   ['an audit older than the policy', createResults({ durationMs: 200 }), 'Not audited'],
 ])('never counts unchecked objects as passed: %s', (_, audit, text) => {
-  expect(policyRows(catalog, audit, false).map(({ cells }) => cells[6])).toEqual([
+  expect(buildPolicyRows(catalog, audit, false).map(({ cells }) => cells[6])).toEqual([
     'Not audited',
     text,
     'Not audited',

@@ -8,7 +8,7 @@ import { actionsOf, getPolicyProblems, getPolicyStatus, toListings } from '#shar
 import { canApply, computeCoverage, createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogPolicy, PolicyCatalog, PolicyStatus } from '#shared/policy/catalog/types.ts'
 import { statusCell } from '../detail/Status.tsx'
-import { getPolicyViolations, type PolicyResults, violationsText } from './violations.ts'
+import { formatViolationCount, getPolicyViolations, type PolicyResults } from './violations.ts'
 
 export interface PolicyRow extends LocalRow {
   readonly policy: CatalogPolicy
@@ -55,7 +55,7 @@ export function buildPolicyTable(
 const collator = new Intl.Collator('en', { numeric: true })
 
 /** Sorted by status, worst first, and then by name. */
-export function policyRows(
+export function buildPolicyRows(
   catalog: PolicyCatalog,
   results: PolicyResults | null,
   isStale: boolean,
@@ -71,10 +71,10 @@ export function policyRows(
       policy.engine,
       actionsOf(policy).join(', ') || '–',
       describeResources(policy.resourceRules) || '–',
-      namespacesText(policy, resolveNames, catalog.namespaces?.length ?? 0),
-      violationsText(getPolicyViolations(policy, results, constraint?.name)),
+      formatNamespaces(policy, resolveNames, catalog.namespaces?.length ?? 0),
+      formatViolationCount(getPolicyViolations(policy, results, constraint?.name)),
     ]
-    const text = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...searchTerms(policy)]
+    const text = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...getSearchTerms(policy)]
       .join('\n')
       .toLowerCase()
     return { key, namespace: '', name, cells, metrics: {}, policy, status, text }
@@ -85,7 +85,7 @@ export function policyRows(
   )
 }
 
-function namespacesText(
+function formatNamespaces(
   policy: CatalogPolicy,
   resolveNames: ReturnType<typeof createNamespaceResolver>,
   total: number,
@@ -102,7 +102,7 @@ function namespacesText(
   return lists.includes(null) ? 'Unknown' : `${new Set(lists.flat()).size} of ${total}`
 }
 
-function searchTerms(policy: CatalogPolicy): readonly string[] {
+function getSearchTerms(policy: CatalogPolicy): readonly string[] {
   return [
     policy.kind,
     policy.check?.label ?? '',
@@ -142,7 +142,7 @@ export function filterRows(
 }
 
 /** Returns the non-wildcard resources that appear in any policy's rules. */
-export function resourceChoices(policies: readonly CatalogPolicy[]): readonly string[] {
+export function getResourceChoices(policies: readonly CatalogPolicy[]): readonly string[] {
   const patterns = policies.flatMap(({ resourceRules }) =>
     resourceRules.flatMap(({ resources }) => resources),
   )

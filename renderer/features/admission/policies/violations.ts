@@ -69,17 +69,20 @@ export function getPolicyViolations(
           isPartial:
             summary.isLoading || summary.gaps.length > 0 || policyCounts.some(({ isCapped }) => isCapped),
         }
-  const { totals, gaps } = policy.kind.endsWith('AdmissionPolicy') ? audit : (audit.engines ?? audit)
-  const gapCount = audit.gaps.length + gaps.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
+  const { totals, gaps: loadErrors } = policy.kind.endsWith('AdmissionPolicy')
+    ? audit
+    : (audit.engines ?? audit)
+  const uncheckedCount =
+    audit.gaps.length + loadErrors.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
   return {
     groups,
     count,
     isAudited: true,
-    isPartial: gapCount > 0 || policyCounts.some(({ isPartial }) => isPartial),
+    isPartial: uncheckedCount > 0 || policyCounts.some(({ isPartial }) => isPartial),
   }
 }
 
-export function violationsText(violations: Violations | null): string {
+export function formatViolationCount(violations: Violations | null): string {
   if (violations === null) return 'Not audited'
   const { count, isPartial } = violations
   return isPartial ? (count === 0 ? 'Unknown' : `${count}+`) : String(count)

@@ -1,7 +1,7 @@
 import { ConfirmDialog, Icon } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useSession } from '#renderer/platform/live/index.ts'
 import styles from './DryRunConsent.module.css'
-import { dryRunSummary } from './dryRunSummary.ts'
+import { describeDryRun } from './dryRunSummary.ts'
 import type { RequestProps } from './useRequest.ts'
 
 /** Asks the user to confirm a dry run in a read-only context. */
@@ -25,7 +25,7 @@ export function DryRunConsent({ context, request: { resolved, state, dryRun } }:
         <span className="hint-text">read-only</span>
       </p>
       <ul className={styles.lines}>
-        {dryRunSummary(resolved.request, { kind, currentUser: userName }).map(line => (
+        {describeDryRun(resolved.request, { kind, currentUser: userName }).map(line => (
           <li key={line}>{line}</li>
         ))}
         {state.traced?.trace.pods && (

@@ -7,8 +7,8 @@ import { Button } from '#renderer/components/ui/index.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { FieldMark } from './fields.ts'
 import styles from './ObjectLines.module.css'
-import { type DiffLine, foldLines, markedLines } from './objectDiff.ts'
-import { isPolicyOrWebhook, stepTitle } from './steps.ts'
+import { type DiffLine, foldLines, getLineMarks } from './objectDiff.ts'
+import { getStepTitle, isPolicyOrWebhook } from './steps.ts'
 
 interface ObjectLinesProps {
   readonly lines: readonly DiffLine[]
@@ -17,30 +17,30 @@ interface ObjectLinesProps {
   readonly steps: readonly TraceStep[]
   readonly marks: readonly FieldMark[]
   /** Highlights default values like other changes. */
-  readonly showsDefaults: boolean
+  readonly showDefaults: boolean
 }
 
 const lineHeight = 20
 const signs = { same: ' ', added: '+', removed: '−' } as const
 
 /** An object as YAML, with its changes and offending fields labeled by step. Other lines are folded. */
-export function ObjectLines({ lines, object, steps, marks, showsDefaults }: ObjectLinesProps) {
+export function ObjectLines({ lines, object, steps, marks, showDefaults }: ObjectLinesProps) {
   const [expandedFolds, setExpandedFolds] = useState<ReadonlySet<number>>(new Set())
   const container = useRef<HTMLDivElement>(null)
-  const marked = useMemo(() => markedLines(lines, object, marks), [lines, object, marks])
+  const marked = useMemo(() => getLineMarks(lines, object, marks), [lines, object, marks])
   const rows = useMemo(() => {
     const isNotable = (line: DiffLine, index: number): boolean => {
       const step = steps[line.step ?? -1]
       if (marked.has(index)) return true
       if (step === undefined) return false
-      return showsDefaults || (marked.size > 0 ? isPolicyOrWebhook(step) : step.phase !== 'schema')
+      return showDefaults || (marked.size > 0 ? isPolicyOrWebhook(step) : step.phase !== 'schema')
     }
     return foldLines(lines, isNotable).flatMap(({ type, from, to }) =>
       type === 'fold' && !expandedFolds.has(from)
         ? [{ index: from, foldedCount: to - from }]
         : Array.from({ length: to - from }, (_, offset) => ({ index: from + offset, foldedCount: 0 })),
     )
-  }, [lines, steps, marked, expandedFolds, showsDefaults])
+  }, [lines, steps, marked, expandedFolds, showDefaults])
   const [firstMark] = marked.keys()
   // biome-ignore lint/correctness/useExhaustiveDependencies: opening a fold must not scroll
   useEffect(() => {
@@ -66,7 +66,7 @@ export function ObjectLines({ lines, object, steps, marks, showsDefaults }: Obje
           const previous = rows[row - 1]?.foldedCount === 0 ? lines[index - 1] : undefined
           const isFirst = previous?.step !== line.step || previous.kind !== line.kind || marked.has(index - 1)
           const mark = marked.get(index)
-          const isDefault = step?.phase === 'schema' && !showsDefaults && line.kind === 'added'
+          const isDefault = step?.phase === 'schema' && !showDefaults && line.kind === 'added'
           const label = mark?.label ?? (step !== undefined && isFirst ? getChangeSource(step, line) : '')
           const variant = mark === undefined ? (isDefault ? 'default' : line.kind) : mark.variant
           return <Line line={line} variant={variant} label={label} />
@@ -78,7 +78,7 @@ export function ObjectLines({ lines, object, steps, marks, showsDefaults }: Obje
 
 function getChangeSource(step: TraceStep, { kind }: DiffLine): string {
   if (step.phase === 'schema') return kind === 'added' ? 'default' : 'schema'
-  return step.change?.among?.join(' or ') ?? stepTitle(step)
+  return step.change?.among?.join(' or ') ?? getStepTitle(step)
 }
 
 interface LineProps {

@@ -5,8 +5,8 @@ import { textAt } from '#shared/kube/index.ts'
 import type { FieldMark } from './fields.ts'
 import { ObjectLines } from './ObjectLines.tsx'
 import styles from './ObjectPane.module.css'
-import { changingSteps, diffStep, diffTrace } from './objectDiff.ts'
-import { stepTitle } from './steps.ts'
+import { diffStep, diffTrace, getMutatingSteps } from './objectDiff.ts'
+import { getStepTitle } from './steps.ts'
 import type { ManifestEditorState } from './useManifestEditor.ts'
 import type { TraceModel } from './useTraceModel.ts'
 
@@ -25,24 +25,24 @@ export function ObjectPane({ model, editor, isKindOnly }: ObjectPaneProps) {
   const { manifest, isEditing, focusCount } = editor
   const trace = isKindOnly ? null : model.activeTrace
   const step = selected === null ? undefined : trace?.steps[selected]
-  const showsEditor = manifest !== null && isEditing
+  const showEditor = manifest !== null && isEditing
   const kind = textAt(trace?.objects.at(-1), 'kind')
   const resultTitle = step?.change
-    ? `Changes by ${stepTitle(step)}`
+    ? `Changes by ${getStepTitle(step)}`
     : kind
       ? `${kind} after mutation`
       : 'Object'
   return (
     <section className="pane" aria-label="Object">
       <div className={styles.header}>
-        <h3 className={styles.title}>{showsEditor ? 'Manifest' : resultTitle}</h3>
+        <h3 className={styles.title}>{showEditor ? 'Manifest' : resultTitle}</h3>
         {manifest !== null && !(isEditing && trace === null) && (
           <Button onPress={() => editor.edit(!isEditing)}>
             {isEditing ? 'Show result' : 'Edit manifest'}
           </Button>
         )}
       </div>
-      {showsEditor ? (
+      {showEditor ? (
         <Suspense fallback={null}>
           <ManifestInput manifest={manifest} mark={manifestMarks[0]} focusCount={focusCount} />
         </Suspense>
@@ -69,7 +69,7 @@ const noMarks: readonly FieldMark[] = []
 
 function Changes({ trace: { objects, steps }, stepIndex, marks }: ChangesProps) {
   const { lines, object } = useMemo(() => {
-    const changes = changingSteps(steps)
+    const changes = getMutatingSteps(steps)
     const change = changes.find(({ index }) => index === stepIndex)
     return change === undefined
       ? { lines: diffTrace(objects, changes), object: objects[changes.at(-1)?.after ?? 0] }
@@ -82,7 +82,7 @@ function Changes({ trace: { objects, steps }, stepIndex, marks }: ChangesProps) 
       object={object}
       steps={steps}
       marks={stepIndex === null ? marks : noMarks}
-      showsDefaults={stepIndex !== null}
+      showDefaults={stepIndex !== null}
     />
   )
 }

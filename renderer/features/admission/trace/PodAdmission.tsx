@@ -2,14 +2,14 @@ import { type ReactNode, useState } from 'react'
 import { Button, Chip } from '#renderer/components/ui/index.ts'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { originType } from '#shared/admission/trace/children.ts'
+import { formatOriginType } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { textAt } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
 import { namespaceRef } from '../namespaceRef.ts'
-import { outcomeLabel, severityOf, stateTones, stepState, stepTitle } from './steps.ts'
+import { getOutcomeLabel, getStepState, getStepTitle, severityOf, stateTones } from './steps.ts'
 import { getStepUrl } from './stepTarget.ts'
-import { matchingSteps, stepIdentity } from './verdict.ts'
+import { getMatchingSteps, stepIdentity } from './verdict.ts'
 
 const maxCollapsedItems = 5
 const request = { operation: 'UPDATE', subresource: '', user: null, assumeWebhooks: 'unknown' } as const
@@ -28,14 +28,15 @@ export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
   const failure = value?.state === 'invalid' ? value.error : error
   if (failure || value?.state !== 'traced')
     return <p className="note-text">{failure?.message ?? 'Loading policies…'}</p>
-  const { steps, gaps } = workloadTrace?.pods ?? value.trace
-  const workloadSteps = matchingSteps(workloadTrace?.steps ?? [])
+  const { steps, gaps: loadErrors } = workloadTrace?.pods ?? value.trace
+  const workloadSteps = getMatchingSteps(workloadTrace?.steps ?? [])
   const workloadPolicies = [...workloadSteps.policies, ...workloadSteps.rules]
-  const { policies, rules, webhooks } = matchingSteps(steps)
-  const podSecurity = steps.filter(step => step.kind === 'PodSecurity' && stepState(step) !== 'notMatched')
+  const { policies, rules, webhooks } = getMatchingSteps(steps)
+  const podSecurity = steps.filter(step => step.kind === 'PodSecurity' && getStepState(step) !== 'notMatched')
   // Unreadable Kyverno or Gatekeeper policies are not load errors. They only make the outcome of the engine's
   // webhook unknown.
-  const isComplete = gaps.length === 0 && !webhooks.some(step => step.children && step.outcome !== 'passed')
+  const isComplete =
+    loadErrors.length === 0 && !webhooks.some(step => step.children && step.outcome !== 'passed')
   const links = { context, discovery: null, namespace: objectRef.namespace }
   const renderList = (label: string, items: readonly TraceStep[]): ReactNode => (
     <div className={styles.links}>
@@ -48,7 +49,7 @@ export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
           <span key={stepIdentity(step)} title={step.reason}>
             <a href={getStepUrl(step, links)}>{formatTitle(step, namespace?.object)}</a>{' '}
             {severityOf(step) >= 0 && (
-              <Chip tone={stateTones[stepState(step)] ?? undefined}>{outcomeLabel(step)}</Chip>
+              <Chip tone={stateTones[getStepState(step)] ?? undefined}>{getOutcomeLabel(step)}</Chip>
             )}
           </span>
         ))}
@@ -64,19 +65,19 @@ export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
       {workloadPolicies.length > 0 && renderList('Workload policies', workloadPolicies)}
       {renderList('Pod policies', [...podSecurity, ...policies, ...rules])}
       {renderList('Pod webhooks', webhooks)}
-      {[...webhooks, ...workloadSteps.webhooks].some(step => stepState(step) === 'notReached') && (
+      {[...webhooks, ...workloadSteps.webhooks].some(step => getStepState(step) === 'notReached') && (
         <p className="note-text">
           A denial comes first, so the policies behind later webhooks are not listed.
         </p>
       )}
-      {gaps[0] && <p className="note-text">{`Incomplete: ${gaps[0].message}`}</p>}
+      {loadErrors[0] && <p className="note-text">{`Incomplete: ${loadErrors[0].message}`}</p>}
     </div>
   )
 }
 
 function formatTitle(step: TraceStep, namespace: unknown): string {
-  if (step.origin?.constraint) return `${stepTitle(step)} (${originType(step.origin)})`
-  if (step.kind !== 'PodSecurity') return stepTitle(step)
+  if (step.origin?.constraint) return `${getStepTitle(step)} (${formatOriginType(step.origin)})`
+  if (step.kind !== 'PodSecurity') return getStepTitle(step)
   const level = textAt(namespace, 'metadata', 'labels', 'pod-security.kubernetes.io/enforce')
   const isKnown = namespace && step.outcome !== 'unknown'
   return isKnown ? `Pod Security (enforce: ${level || 'cluster default'})` : 'Pod Security'

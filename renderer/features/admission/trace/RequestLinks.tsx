@@ -2,7 +2,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { toResource } from '#shared/kube/index.ts'
-import { type RuleShape, ruleRequests } from './ruleRequests.ts'
+import { getExampleRequests, type RuleShape } from './ruleRequests.ts'
 
 export interface RequestLinksProps extends ContextProps {
   readonly rules: readonly RuleShape[]
@@ -12,7 +12,7 @@ const maxLinks = 3
 
 /** Links to the traces of requests that match the rules. */
 export function RequestLinks({ context, rules }: RequestLinksProps) {
-  const requests = ruleRequests(rules, useDiscovery(context), maxLinks)
+  const requests = getExampleRequests(rules, useDiscovery(context), maxLinks)
   if (requests.length === 0) return <a href={addressOf.trace(context)}>Select a kind</a>
   return requests.map(({ operation, info, subresource }, index) => {
     const resource = toResource(info)

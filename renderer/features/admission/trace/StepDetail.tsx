@@ -7,7 +7,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import { Expression } from './Expression.tsx'
 import styles from './StepDetail.module.css'
-import { accessSource, outcomeLabel, statusText } from './steps.ts'
+import { describeAccessSource, getOutcomeLabel, statusText } from './steps.ts'
 import { getStepUrl, type StepLinks } from './stepTarget.ts'
 
 interface StepDetailProps {
@@ -37,7 +37,7 @@ export function StepDetail({ compared: { step, predicted, differs }, links, chil
         <p>
           {predicted === null
             ? 'This result was not predicted.'
-            : `Predicted: ${outcomeLabel(predicted)}. ${predicted.reason}`}
+            : `Predicted: ${getOutcomeLabel(predicted)}. ${predicted.reason}`}
         </p>
       )}
       {renderExpressions(failed.length > 0 ? failed : expressions)}
@@ -65,7 +65,8 @@ function getStepDetails(step: TraceStep, links: StepLinks) {
   const isGenerated = origin !== undefined && origin.kind !== step.kind
   const isFailureRelevant = step.webhook !== undefined || step.outcome === 'error'
   return definitions({
-    Result: step.certainty === 'unknown' ? outcomeLabel(step) : `${outcomeLabel(step)} (${step.certainty})`,
+    Result:
+      step.certainty === 'unknown' ? getOutcomeLabel(step) : `${getOutcomeLabel(step)} (${step.certainty})`,
     Policy: origin && `${origin.kind} ${[origin.namespace, origin.name].filter(Boolean).join('/')}`,
     'Enforced by': isGenerated && `${step.kind} ${step.name} (generated)`,
     Actions: origin && actions.join(', '),
@@ -78,7 +79,7 @@ function getStepDetails(step: TraceStep, links: StepLinks) {
     Parameter: step.param,
     Configuration: step.webhook && step.name,
     User: step.access?.user,
-    Source: accessSource(step),
+    Source: describeAccessSource(step),
     Rule: step.expressions?.some(({ field }) => field === step.field) ? '' : step.field,
     'Matched as': step.matchedAs,
     failurePolicy: isFailureRelevant && step.failurePolicy,

@@ -1,6 +1,6 @@
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { isPolicyOrWebhook, stepTitle } from './steps.ts'
+import { getStepTitle, isPolicyOrWebhook } from './steps.ts'
 import { getStepUrl, type StepLinks } from './stepTarget.ts'
 
 interface StepNameProps {
@@ -12,7 +12,7 @@ interface StepNameProps {
 /** A step's name as a link. A built-in step is followed by a link to its role, quota or namespace. */
 export function StepName({ step, links, tabIndex }: StepNameProps) {
   const href = getStepUrl(step, links)
-  const title = visibleText(stepTitle(step))
+  const title = visibleText(getStepTitle(step))
   if (href === undefined) return title
   const isOwnLink = isPolicyOrWebhook(step)
   return (

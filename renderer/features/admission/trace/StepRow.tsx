@@ -3,7 +3,7 @@ import { Chip, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import styles from './StepList.module.css'
 import { StepName } from './StepName.tsx'
-import { oneLineReason, outcomeLabel, stateTones, stepState, stepTitle } from './steps.ts'
+import { getOutcomeLabel, getStepState, getStepTitle, oneLineReason, stateTones } from './steps.ts'
 import type { StepLinks } from './stepTarget.ts'
 
 interface StepRowProps {
@@ -31,7 +31,7 @@ export const StepRow = memo(function StepRow({
   children,
 }: StepRowProps) {
   const { index, step, differs } = compared
-  const tone = stateTones[stepState(step)]
+  const tone = stateTones[getStepState(step)]
   return (
     <li>
       <div className={styles.row}>
@@ -40,7 +40,7 @@ export const StepRow = memo(function StepRow({
           className={styles.toggle}
           data-row={index}
           tabIndex={isExpanded || isFirst ? 0 : -1}
-          aria-label={`${stepTitle(step)}: ${outcomeLabel(step)}`}
+          aria-label={`${getStepTitle(step)}: ${getOutcomeLabel(step)}`}
           aria-expanded={isExpanded}
           onClick={() => onSelect(isExpanded ? null : index)}
         >

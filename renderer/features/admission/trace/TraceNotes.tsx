@@ -4,7 +4,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { formatGaps } from '../gaps.ts'
 import { Fold } from './Fold.tsx'
 import styles from './StepList.module.css'
-import { stepState } from './steps.ts'
+import { getStepState } from './steps.ts'
 
 interface TraceNotesProps {
   readonly trace: Trace
@@ -38,7 +38,7 @@ export function TraceNotes({ trace, differences }: TraceNotesProps) {
 
 /** How long the matching webhooks can delay the request. Empty if none is called. */
 export function describeMaxDelay(steps: readonly TraceStep[]): string {
-  const called = steps.filter(step => !['notMatched', 'notReached'].includes(stepState(step)))
+  const called = steps.filter(step => !['notMatched', 'notReached'].includes(getStepState(step)))
   const timeouts = (phase: TraceStep['phase']) =>
     called.filter(step => step.phase === phase).map(step => step.timeoutSeconds ?? 10)
   // Mutating webhooks are called in sequence, and validating webhooks in parallel.

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import { resolveRequest } from './resolveRequest.ts'
-import { invalidMessage } from './TraceProblem.tsx'
+import { formatManifestError } from './TraceProblem.tsx'
 
 const resolved = resolveRequest(
   { ...defaultAdmissionQuery, object: { type: 'text', text: 'apiVersion: x.io/v1\nkind: Nope\n' } },
@@ -11,12 +11,12 @@ const invalid = (message: string, line = 2, column = 1) =>
   ({ state: 'invalid', error: { kind: 'invalid', message }, line, column }) as const
 
 it('reports a syntax error before an unknown kind', () => {
-  expect(invalidMessage(resolved, invalid('This is not valid YAML: a [ is not closed.'))).toBe(
+  expect(formatManifestError(resolved, invalid('This is not valid YAML: a [ is not closed.'))).toBe(
     'This is not valid YAML: a [ is not closed. Line 2, column 1.',
   )
 })
 
 it('reports a kind that is not served', () => {
   const view = { ...invalid('The object is x.io/v1 Nope, but the request is for v1 Pod.', 1), field: 'kind' }
-  expect(invalidMessage(resolved, view)).toBe('The API server does not serve Nope in x.io/v1.')
+  expect(formatManifestError(resolved, view)).toBe('The API server does not serve Nope in x.io/v1.')
 })

@@ -13,7 +13,7 @@ export function TraceProblem({ request: { resolved, state } }: { readonly reques
       <EmptyState
         tone="warning"
         title="Invalid request"
-        detail={invalidMessage(resolved, view)}
+        detail={formatManifestError(resolved, view)}
         causes={view.error.causes}
       />
     )
@@ -22,7 +22,7 @@ export function TraceProblem({ request: { resolved, state } }: { readonly reques
 }
 
 /** Formats a manifest error with its position. */
-export function invalidMessage(
+export function formatManifestError(
   resolved: ResolvedRequest,
   { error, field, line, column }: Extract<TraceView, { readonly state: 'invalid' }>,
 ): string {

@@ -7,7 +7,7 @@ import { StageDiagram } from './StageDiagram.tsx'
 import { StepDetail } from './StepDetail.tsx'
 import { StepList } from './StepList.tsx'
 import { TraceNotes } from './TraceNotes.tsx'
-import { invalidMessage, TraceProblem } from './TraceProblem.tsx'
+import { formatManifestError, TraceProblem } from './TraceProblem.tsx'
 import styles from './TraceResult.module.css'
 import { useManifestEditor } from './useManifestEditor.ts'
 import type { RequestProps } from './useRequest.ts'
@@ -62,7 +62,7 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
   return (
     <div className={styles.result}>
       {trace !== null && invalid !== null && (
-        <Banner tone="warning">{`${invalidMessage(resolved, invalid)} Showing the trace for the previous input.`}</Banner>
+        <Banner tone="warning">{`${formatManifestError(resolved, invalid)} Showing the trace for the previous input.`}</Banner>
       )}
       {trace !== null && verdict !== null && (
         <div

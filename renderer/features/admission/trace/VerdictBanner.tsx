@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
 import { StatusIcon } from '#renderer/components/ui/index.ts'
-import { causeOfStep, originType } from '#shared/admission/trace/children.ts'
+import { formatOriginType, getStepCause } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { formatGaps } from '../gaps.ts'
 import { StepName } from './StepName.tsx'
@@ -73,9 +73,9 @@ interface CauseProps {
 }
 
 function Cause({ step: outer, links, isPodCause = false }: CauseProps) {
-  const step = causeOfStep(outer)
+  const step = getStepCause(outer)
   const nativePrefix = isPolicyOrWebhook(step) && (step.webhook === undefined ? 'Policy ' : 'Webhook ')
-  const type = step.origin === undefined ? nativePrefix : `${originType(step.origin)} `
+  const type = step.origin === undefined ? nativePrefix : `${formatOriginType(step.origin)} `
   return (
     <p className={styles.cause}>
       {isPodCause ? 'Pods are denied by ' : type}

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { TraceQuery } from '#shared/ipc/index.ts'
-import { dryRunSummary } from './dryRunSummary.ts'
+import { describeDryRun } from './dryRunSummary.ts'
 
 const request: TraceQuery = {
   operation: 'CREATE',
@@ -27,7 +27,7 @@ it.each<[Partial<TraceQuery>, string, string]>([
     'The request to create Deployment/scale in namespace shop is sent as jane in 2 groups, impersonated by ada.',
   ],
 ])('describes a dry run: %o as %s', (overrides, currentUser, expected) => {
-  const lines = dryRunSummary({ ...request, ...overrides }, { kind: 'Deployment', currentUser })
+  const lines = describeDryRun({ ...request, ...overrides }, { kind: 'Deployment', currentUser })
   expect(lines[0]).toBe(expected)
   expect(lines.join(' ')).toMatch(/Matching webhooks are called.*stores nothing/)
 })

@@ -3,22 +3,22 @@ import { pluralize } from '#shared/text/index.ts'
 import { parseManifestIdentity } from './manifestIdentity.ts'
 
 /** Sentences that describe a dry run and its effects. */
-export function dryRunSummary(
+export function describeDryRun(
   request: TraceQuery,
   { kind, currentUser }: { readonly kind: string; readonly currentUser: string },
 ): readonly string[] {
   return [
-    `The request to ${operationText(request)} ${targetText(request, kind)} is sent as ${userText(request.user, currentUser)}.`,
+    `The request to ${formatOperation(request)} ${formatTarget(request, kind)} is sent as ${formatUser(request.user, currentUser)}.`,
     'Matching webhooks are called and receive the object.',
     'The API server stores nothing.',
   ]
 }
 
-function operationText({ operation }: TraceQuery): string {
+function formatOperation({ operation }: TraceQuery): string {
   return operation.toLowerCase()
 }
 
-function targetText({ object, name, namespace, subresource }: TraceQuery, kind: string): string {
+function formatTarget({ object, name, namespace, subresource }: TraceQuery, kind: string): string {
   const manifestName = object.type === 'text' ? parseManifestIdentity(object.text).name : ''
   const kindLabel = subresource === '' ? kind : `${kind}/${subresource}`
   const objectName = manifestName || name
@@ -26,7 +26,7 @@ function targetText({ object, name, namespace, subresource }: TraceQuery, kind: 
   return namespace === '' ? target : `${target} in namespace ${namespace}`
 }
 
-function userText(user: TraceQuery['user'], currentUser: string): string {
+function formatUser(user: TraceQuery['user'], currentUser: string): string {
   if (user === null) return currentUser === '' ? 'the current user' : currentUser
   const groups = user.groups.length === 0 ? '' : ` in ${pluralize(user.groups.length, 'group')}`
   const impersonator = currentUser === '' ? '' : ` by ${currentUser}`

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { step, trace } from '#test/support/admission/trace.ts'
-import { mapField, offendingFields } from './fields.ts'
-import { diffTrace, foldLines, markedLines } from './objectDiff.ts'
+import { findOffendingFields, mapField } from './fields.ts'
+import { diffTrace, foldLines, getLineMarks } from './objectDiff.ts'
 
 const web = { name: 'web', image: 'web:latest' }
 const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [web] } }
@@ -20,9 +20,9 @@ it('extracts field paths from validation errors, before and after a dry run', ()
   ]
   const predicted = { ...denial, status: { ...status, causes } }
   const path = ['spec', 'containers', 0, 'resources', 'limits', 'nvidia.com/gpu']
-  expect(offendingFields({ step: predicted, predicted: null })).toEqual([path])
-  expect(offendingFields({ step: { ...denial, status }, predicted })).toEqual([path])
-  expect(offendingFields({ step: step(), predicted })).toEqual([])
+  expect(findOffendingFields({ step: predicted, predicted: null })).toEqual([path])
+  expect(findOffendingFields({ step: { ...denial, status }, predicted })).toEqual([path])
+  expect(findOffendingFields({ step: step(), predicted })).toEqual([])
 })
 
 it.each([
@@ -40,7 +40,7 @@ it('marks the line of a field, or the parent of a missing field', () => {
     ['spec', 'containers', 1, 'image'],
     ['metadata', 'labels', 'team'],
   ]
-  const marked = markedLines(
+  const marked = getLineMarks(
     lines,
     mutated,
     paths.map(path => ({ path, step: denial })),

@@ -4,7 +4,7 @@ import { at, type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { ComparedStep } from './comparison.ts'
 
 /** The fields that made a step fail, from its failed expressions or its validation errors. */
-export function offendingFields({
+export function findOffendingFields({
   step,
   predicted,
 }: Omit<ComparedStep, 'index' | 'differs'>): readonly ObjectPath[] {
@@ -30,7 +30,7 @@ function getChild(value: unknown, key: string | number): unknown {
 }
 
 /** The longest prefix of a path that exists in an object. */
-export function existingPrefix(object: unknown, path: ObjectPath): ObjectPath {
+export function getExistingPrefix(object: unknown, path: ObjectPath): ObjectPath {
   let value = object
   const missingIndex = path.findIndex(key => {
     value = getChild(value, key)
@@ -40,7 +40,7 @@ export function existingPrefix(object: unknown, path: ObjectPath): ObjectPath {
 }
 
 /** Translates a path between two versions of an object. Null if it leads into a list item that `to` lacks. */
-function translate(path: ObjectPath, from: unknown, to: unknown): ObjectPath | null {
+function translatePath(path: ObjectPath, from: unknown, to: unknown): ObjectPath | null {
   const [key, ...rest] = path
   if (key === undefined) return []
   const item = getChild(from, key)
@@ -52,7 +52,7 @@ function translate(path: ObjectPath, from: unknown, to: unknown): ObjectPath | n
       target = to.findIndex(candidate => textAt(candidate, 'name') === name)
     if (getChild(to, target) === undefined) return null
   }
-  const tail = translate(rest, item, getChild(to, target))
+  const tail = translatePath(rest, item, getChild(to, target))
   return tail && [target, ...tail]
 }
 
@@ -62,10 +62,10 @@ function translate(path: ObjectPath, from: unknown, to: unknown): ObjectPath | n
  * @param source `trace` or `trace.pods`
  */
 export function mapField(path: ObjectPath, source: Trace, trace: Trace, object: unknown): ObjectPath | null {
-  if (source === trace) return translate(path, source.objects.at(-1), object)
+  if (source === trace) return translatePath(path, source.objects.at(-1), object)
   const template = kindInfo(kindOf(object as KubeObject)).podTemplate
   if (template === undefined || (path[0] !== 'spec' && path[0] !== 'metadata')) return null
-  const inTemplate = translate(path, source.objects.at(-1), at(object, ...template))
+  const inTemplate = translatePath(path, source.objects.at(-1), at(object, ...template))
   return inTemplate && [...template, ...inTemplate]
 }
 

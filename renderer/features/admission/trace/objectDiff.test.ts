@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { changingSteps, type DiffLine, diffStep, diffTrace, foldLines } from './objectDiff.ts'
+import { type DiffLine, diffStep, diffTrace, foldLines, getMutatingSteps } from './objectDiff.ts'
 
 const formatLines = (lines: readonly DiffLine[]) =>
   lines.map(
@@ -86,7 +86,7 @@ it('omits steps that change nothing', () => {
     certainty: 'predicted',
     reason: '',
   } as const
-  expect(changingSteps([step, { ...step, change: { before: 0, after: 1 } }])).toEqual([
+  expect(getMutatingSteps([step, { ...step, change: { before: 0, after: 1 } }])).toEqual([
     { index: 1, before: 0, after: 1 },
   ])
 })

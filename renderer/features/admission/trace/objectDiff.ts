@@ -1,8 +1,8 @@
 import type { ObjectPath, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, type DiffRow, diffLines, type LinePath, yamlLines } from '#shared/diff/index.ts'
 import { formatPath } from '#shared/kube/index.ts'
-import { existingPrefix, type FieldMark } from './fields.ts'
-import { stepTitle } from './steps.ts'
+import { type FieldMark, getExistingPrefix } from './fields.ts'
+import { getStepTitle } from './steps.ts'
 
 /** One line of a unified diff of the traced object. */
 export interface DiffLine {
@@ -17,21 +17,21 @@ export interface DiffLine {
 type Objects = readonly unknown[]
 
 /** A step of the trace that changed the object, with its index. */
-export interface ChangingStep {
+export interface MutatingStep {
   readonly index: number
   readonly before: number
   readonly after: number
 }
 
-export function changingSteps(steps: readonly TraceStep[]): readonly ChangingStep[] {
+export function getMutatingSteps(steps: readonly TraceStep[]): readonly MutatingStep[] {
   return steps.flatMap(({ change }, index) =>
     change === undefined ? [] : [{ index, before: change.before, after: change.after }],
   )
 }
 
 /** The changes that one step made. */
-export function diffStep(objects: Objects, step: ChangingStep): readonly DiffLine[] {
-  const rows = rowsBetween(objects[step.before], objects[step.after])
+export function diffStep(objects: Objects, step: MutatingStep): readonly DiffLine[] {
+  const rows = diffObjects(objects[step.before], objects[step.after])
   return toUnifiedDiff(
     rows,
     () => step.index,
@@ -43,7 +43,7 @@ export function diffStep(objects: Objects, step: ChangingStep): readonly DiffLin
  * The changes from the submitted object to the last one, each with the step that made it.
  * Lines are tracked through the intermediate objects, so a line that moves keeps its step.
  */
-export function diffTrace(objects: Objects, changes: readonly ChangingStep[]): readonly DiffLine[] {
+export function diffTrace(objects: Objects, changes: readonly MutatingStep[]): readonly DiffLine[] {
   const [first] = objects
   const last = objects[changes.at(-1)?.after ?? 0]
   if (changes.length === 0)
@@ -55,22 +55,22 @@ export function diffTrace(objects: Objects, changes: readonly ChangingStep[]): r
           lineNumber: index + 1,
           step: null,
         }))
-  const { addedBy, removedBy } = lineAuthors(objects, changes)
+  const { addedBy, removedBy } = attributeLines(objects, changes)
   return toUnifiedDiff(
-    rowsBetween(first, last),
+    diffObjects(first, last),
     lineNumber => addedBy.get(lineNumber) ?? null,
     lineNumber => removedBy.get(lineNumber) ?? null,
   )
 }
 
-interface LineAuthors {
+interface LineAttribution {
   /** Maps each 1-based line of the last object to the step that added it. */
   readonly addedBy: ReadonlyMap<number, number>
   /** Maps each 1-based line of the first object to the step that removed it. */
   readonly removedBy: ReadonlyMap<number, number>
 }
 
-function lineAuthors(objects: Objects, changes: readonly ChangingStep[]): LineAuthors {
+function attributeLines(objects: Objects, changes: readonly MutatingStep[]): LineAttribution {
   let addedBy = new Map<number, number>()
   const removedBy = new Map<number, number>()
   /** Maps lines of the current object to lines of the first. */
@@ -78,7 +78,7 @@ function lineAuthors(objects: Objects, changes: readonly ChangingStep[]): LineAu
   for (const { index, before, after } of changes) {
     const nextAddedBy = new Map<number, number>()
     const nextOrigin = new Map<number, number>()
-    for (const row of rowsBetween(objects[before], objects[after])) {
+    for (const row of diffObjects(objects[before], objects[after])) {
       const from = row.before?.number
       const to = row.after?.number
       const first = from === undefined ? undefined : origin === null ? from : origin.get(from)
@@ -98,7 +98,7 @@ function lineAuthors(objects: Objects, changes: readonly ChangingStep[]): LineAu
   return { addedBy, removedBy }
 }
 
-function rowsBetween(before: unknown, after: unknown): readonly DiffRow[] {
+function diffObjects(before: unknown, after: unknown): readonly DiffRow[] {
   return diffLines(compare(before ?? {}, after ?? {}))
 }
 
@@ -191,7 +191,7 @@ interface LineMark {
  * Returns the marks keyed by index into `lines`, a diff that results in `object`. A missing field marks its
  * closest parent.
  */
-export function markedLines(
+export function getLineMarks(
   lines: readonly DiffLine[],
   object: unknown,
   marks: readonly FieldMark[],
@@ -200,12 +200,12 @@ export function markedLines(
   if (marks.length === 0) return marked
   const printed = yamlLines(object)
   for (const { path, step } of marks) {
-    const existing = existingPrefix(object, path)
+    const existing = getExistingPrefix(object, path)
     const lineNumber = printed.findIndex(line => startsWith(line.path, existing)) + 1
     const index = lines.findIndex(line => line.lineNumber === lineNumber)
     if (existing.length === 0 || index < 0 || marked.has(index)) continue
     const missingPath = formatPath(path.slice(existing.length))
-    const label = missingPath === '' ? stepTitle(step) : `no ${missingPath} · ${stepTitle(step)}`
+    const label = missingPath === '' ? getStepTitle(step) : `no ${missingPath} · ${getStepTitle(step)}`
     marked.set(index, { variant: step.outcome === 'denied' ? 'denied' : 'warned', label })
   }
   return marked

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Discovery } from '#shared/ipc/index.ts'
-import { ruleRequests } from './ruleRequests.ts'
+import { getExampleRequests } from './ruleRequests.ts'
 
 const discovery = {
   resources: [
@@ -39,7 +39,7 @@ it.each([
     ['CREATE v1/pods', 'CREATE v1/deployments'],
   ],
 ])('derives requests from rules: %s', (_, rules, expected) => {
-  const texts = ruleRequests(rules, discovery, 2).map(
+  const texts = getExampleRequests(rules, discovery, 2).map(
     ({ operation, info, subresource }) =>
       `${operation} ${[info.version, info.resource, subresource].filter(part => part !== '').join('/')}`,
   )

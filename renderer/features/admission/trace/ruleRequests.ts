@@ -17,7 +17,7 @@ export interface RuleRequest {
 }
 
 /** Example requests for rules, one for each kind. Wildcard resources are skipped. */
-export function ruleRequests(
+export function getExampleRequests(
   rules: readonly RuleShape[],
   discovery: Discovery | null,
   limit: number,

@@ -2,7 +2,7 @@ import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { mentionsResource } from '../gaps.ts'
-import { type StepState, stateTones, stepState } from './steps.ts'
+import { getStepState, type StepState, stateTones } from './steps.ts'
 
 interface StageDefinition {
   readonly title: string
@@ -44,15 +44,15 @@ export interface Stage {
 }
 
 /** The stages of admission, in the API server's order. */
-export function buildStages({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>): readonly Stage[] {
-  const validationIndex = validationStart(steps)
+export function buildStages({ steps, gaps: loadErrors }: Pick<Trace, 'steps' | 'gaps'>): readonly Stage[] {
+  const validationIndex = findValidationStart(steps)
   const byStage = Map.groupBy([...steps.entries()], ([index, step]) => stageOf(step, index < validationIndex))
   return (Object.entries(definitions) as [StageId, StageDefinition][]).flatMap(([id, definition]) => {
     const { title, isOptional, resources = [] } = definition
     const stageSteps = byStage.get(id) ?? []
     if (isOptional && stageSteps.length === 0) return []
-    const states = stageSteps.map(([, step]) => stepState(step))
-    const isIncomplete = gaps.some(gap => mentionsResource(gap, resources))
+    const states = stageSteps.map(([, step]) => getStepState(step))
+    const isIncomplete = loadErrors.some(error => mentionsResource(error, resources))
     return [{ id, title, steps: stageSteps.map(([index]) => index), ...summarize(states, isIncomplete) }]
   })
 }
@@ -61,7 +61,7 @@ export function buildStages({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>): rea
  * Returns the index of the first validation step. Schema steps that run before mutation only decode the
  * object, so they do not count.
  */
-function validationStart(steps: readonly TraceStep[]): number {
+function findValidationStart(steps: readonly TraceStep[]): number {
   const mutationIndex = steps.findIndex(({ phase }) => phase === 'builtIn' || phase.startsWith('mutating'))
   if (mutationIndex < 0) return 0
   const start = steps.findIndex(

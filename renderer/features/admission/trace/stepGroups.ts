@@ -1,7 +1,7 @@
 import type { Phase } from '#shared/apiserver/request/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { ComparedStep } from './comparison.ts'
-import { type StepState, stepState } from './steps.ts'
+import { getStepState, type StepState } from './steps.ts'
 
 export interface StepGroup {
   readonly id: string
@@ -51,7 +51,7 @@ export function groupRules(rules: readonly ComparedStep[]): readonly StepGroup[]
 }
 
 function groupOf({ step, differs }: ComparedStep, isKindOnly: boolean): GroupId {
-  const state = stepState(step)
+  const state = getStepState(step)
   if (state === 'denied' || state === 'mayDeny') return state
   if (differs) return 'differs'
   const { phase } = step

@@ -1,5 +1,5 @@
 import { addressOf } from '#renderer/routing/index.ts'
-import { originSelection } from '#shared/admission/trace/children.ts'
+import { toPolicySelection } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, toResource } from '#shared/kube/index.ts'
@@ -15,7 +15,7 @@ export interface StepLinks {
 /** Returns the URL of a step's policy and rule, webhook, role, quota, LimitRange or namespace. */
 export function getStepUrl(step: TraceStep, links: StepLinks): string | undefined {
   const { context } = links
-  if (step.origin !== undefined) return addressOf.policies(context, originSelection(step.origin))
+  if (step.origin !== undefined) return addressOf.policies(context, toPolicySelection(step.origin))
   const { phase, name, webhook, binding } = step
   const type = phase.startsWith('mutating') ? 'mutating' : 'validating'
   if (webhook !== undefined) {

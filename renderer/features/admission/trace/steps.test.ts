@@ -3,7 +3,7 @@ import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import { step, webhook } from '#test/support/admission/trace.ts'
 import { compareSteps } from './comparison.ts'
 import { groupSteps } from './stepGroups.ts'
-import { accessSource, outcomeLabel, stateTones, stepState } from './steps.ts'
+import { describeAccessSource, getOutcomeLabel, getStepState, stateTones } from './steps.ts'
 
 it.each<[Partial<TraceStep>, string | null, string]>([
   [{ outcome: 'denied' }, 'bad', 'denied'],
@@ -13,12 +13,12 @@ it.each<[Partial<TraceStep>, string | null, string]>([
   [{ outcome: 'mutated' }, 'good', 'changed'],
   [{ outcome: 'skipped', isNotReached: true }, null, 'not reached'],
 ])('shows %j as %s, %s', (overrides, tone, label) => {
-  expect([stateTones[stepState(step(overrides))], outcomeLabel(step(overrides))]).toEqual([tone, label])
+  expect([stateTones[getStepState(step(overrides))], getOutcomeLabel(step(overrides))]).toEqual([tone, label])
 })
 
 it('reports the source of an authorization result', () => {
   const source = (overrides: Partial<TraceStep>) =>
-    accessSource(step({ access: { user: 'jane' }, ...overrides }))
+    describeAccessSource(step({ access: { user: 'jane' }, ...overrides }))
   expect(source({ kind: 'SubjectAccessReview' })).toBe('access review')
   expect(source({ kind: 'ClusterRoleBinding' })).toBe('RBAC rules')
   expect(source({ kind: 'RBAC', outcome: 'unknown' })).toBe('RBAC rules unavailable')

@@ -1,5 +1,5 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
-import { causeOfStep, originTitle } from '#shared/admission/trace/children.ts'
+import { formatOriginTitle, getStepCause } from '#shared/admission/trace/children.ts'
 import { templateStepKind } from '#shared/admission/trace/possibleDenial.ts'
 import type { TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 
@@ -14,7 +14,7 @@ export type StepState =
   | 'notReached'
   | 'notMatched'
 
-export function stepState({ outcome, certainty, phase, isNotReached }: TraceStep): StepState {
+export function getStepState({ outcome, certainty, phase, isNotReached }: TraceStep): StepState {
   if (outcome === 'notMatched') return 'notMatched'
   if (isNotReached === true) return 'notReached'
   switch (outcome) {
@@ -38,7 +38,7 @@ export function stepState({ outcome, certainty, phase, isNotReached }: TraceStep
 
 /** Higher is worse. Negative for a step that neither denies nor warns. */
 export const severityOf = (step: TraceStep): number =>
-  ['warned', 'mayDeny', 'denied'].indexOf(stepState(step))
+  ['warned', 'mayDeny', 'denied'].indexOf(getStepState(step))
 
 /** Null for steps that have no effect on the request. */
 export const stateTones: Readonly<Record<StepState, Tone | null>> = {
@@ -65,8 +65,8 @@ const outcomeLabels: Readonly<Record<TraceStep['outcome'], string>> = {
   unknown: 'unknown',
 }
 
-export function outcomeLabel(step: TraceStep): string {
-  const state = stepState(step)
+export function getOutcomeLabel(step: TraceStep): string {
+  const state = getStepState(step)
   if (state === 'notReached') return 'not reached'
   return state === 'mayDeny' ? 'may deny' : outcomeLabels[step.outcome]
 }
@@ -76,34 +76,34 @@ export function isPolicyOrWebhook({ phase }: TraceStep): boolean {
 }
 
 /** The name of the webhook, policy or plugin. */
-export function stepTitle({ phase, webhook, name, kind, origin }: TraceStep): string {
-  if (origin !== undefined) return originTitle(origin)
+export function getStepTitle({ phase, webhook, name, kind, origin }: TraceStep): string {
+  if (origin !== undefined) return formatOriginTitle(origin)
   if (phase === 'authorization') return 'Authorization'
   if (phase === 'schema') return kind === templateStepKind && name !== '' ? 'Pod template' : 'Schema'
   return webhook || (phase === 'builtIn' ? kind : name) || kind || 'API server'
 }
 
 /** How the result of an authorization step was determined. Undefined for other steps. */
-export function accessSource({ access, kind, outcome }: TraceStep): string | undefined {
+export function describeAccessSource({ access, kind, outcome }: TraceStep): string | undefined {
   if (access === undefined) return undefined
   if (kind.endsWith('SubjectAccessReview')) return 'access review'
   return outcome === 'unknown' ? 'RBAC rules unavailable' : 'RBAC rules'
 }
 
 /** The step that denies the request, or else the first that may deny it. An observed denial comes first. */
-export function denyingStep(steps: readonly TraceStep[]): TraceStep | undefined {
-  const denied = steps.filter(step => stepState(step) === 'denied')
+export function findDenyingStep(steps: readonly TraceStep[]): TraceStep | undefined {
+  const denied = steps.filter(step => getStepState(step) === 'denied')
   const observed = denied.find(({ certainty }) => certainty === 'observed')
-  return observed ?? denied[0] ?? steps.find(step => stepState(step) === 'mayDeny')
+  return observed ?? denied[0] ?? steps.find(step => getStepState(step) === 'mayDeny')
 }
 
 /**
  * Like `findDenyingStep`, but for a Kyverno or Gatekeeper webhook, returns the policy rule that denies the
  * request.
  */
-export function denyingRule(steps: readonly TraceStep[]): TraceStep | undefined {
-  const step = denyingStep(steps)
-  return step && causeOfStep(step)
+export function findDenyingRule(steps: readonly TraceStep[]): TraceStep | undefined {
+  const step = findDenyingStep(steps)
+  return step && getStepCause(step)
 }
 
 /** For example `422 Invalid`. Code 0 means that the API server drops the connection. */

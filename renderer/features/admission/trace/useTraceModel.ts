@@ -2,10 +2,10 @@ import { useCallback, useMemo, useState } from 'react'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { type ComparedStep, compareSteps, flattenSteps, stepKey } from './comparison.ts'
-import { type FieldMark, mapField, offendingFields } from './fields.ts'
+import { type FieldMark, findOffendingFields, mapField } from './fields.ts'
 import { buildStages, type StageId } from './stages.ts'
 import { groupSteps, type StepGroup } from './stepGroups.ts'
-import { denyingRule } from './steps.ts'
+import { findDenyingRule } from './steps.ts'
 import type { RequestState } from './useRequest.ts'
 import { getKindVerdict, getVerdict } from './verdict.ts'
 
@@ -43,20 +43,20 @@ export function useTraceModel(
   const predicted = dryRun.result === null || isPod ? null : (dryRun.predicted?.trace.steps ?? null)
   const steps = useMemo(() => compareSteps(activeTrace?.steps ?? [], predicted), [activeTrace, predicted])
   const allSteps = useMemo(() => flattenSteps(steps), [steps])
-  const keys = useMemo(() => uniqueKeys(allSteps), [allSteps])
+  const keys = useMemo(() => getUniqueKeys(allSteps), [allSteps])
   const stages = useMemo(() => (activeTrace === null ? [] : buildStages(activeTrace)), [activeTrace])
   const stage = stages.find(({ id }) => id === selection.stage)
   const groups = useMemo((): readonly StepGroup[] => {
     if (stage === undefined) return groupSteps(steps, isKindOnly)
     return [{ ...stage, isFolded: false, steps: stage.steps.flatMap(index => steps[index] ?? []) }]
   }, [steps, stage, isKindOnly])
-  const denial = denyingRule(activeTrace?.steps ?? [])
+  const denial = findDenyingRule(activeTrace?.steps ?? [])
   const index =
     selection.step === undefined
       ? allSteps.findIndex(({ step }) => step === denial)
       : keys.indexOf(selection.step ?? '')
   const selected = allSteps[index]
-  const marks = useMemo(() => fieldMarks(allSteps, selected), [allSteps, selected])
+  const marks = useMemo(() => getFieldMarks(allSteps, selected), [allSteps, selected])
   const selectStep = useCallback(
     (next: number | null) =>
       setStored(previous => ({
@@ -75,7 +75,7 @@ export function useTraceModel(
   }
 }
 
-function uniqueKeys(steps: readonly ComparedStep[]): readonly string[] {
+function getUniqueKeys(steps: readonly ComparedStep[]): readonly string[] {
   const counts = new Map<string, number>()
   return steps.map(({ step }) => {
     const key = stepKey(step)
@@ -85,10 +85,10 @@ function uniqueKeys(steps: readonly ComparedStep[]): readonly string[] {
 }
 
 /** The offending fields of the selected step, then those of all denying steps. */
-function fieldMarks(steps: readonly ComparedStep[], selected?: ComparedStep): readonly FieldMark[] {
+function getFieldMarks(steps: readonly ComparedStep[], selected?: ComparedStep): readonly FieldMark[] {
   const denied = steps.filter(({ step }) => step.outcome === 'denied')
   return [...new Set(selected === undefined ? denied : [selected, ...denied])].flatMap(compared =>
-    offendingFields(compared).map(path => ({ path, step: compared.step })),
+    findOffendingFields(compared).map(path => ({ path, step: compared.step })),
   )
 }
 
@@ -105,7 +105,7 @@ function mapMarks(activeMarks: readonly FieldMark[], activeTrace: Trace | null, 
     })
   const { pods = trace } = activeTrace
   const podMarks =
-    activeTrace.pods === undefined ? [] : fieldMarks(flattenSteps(compareSteps(pods.steps, null)))
+    activeTrace.pods === undefined ? [] : getFieldMarks(flattenSteps(compareSteps(pods.steps, null)))
   return {
     marks: [...activeMarks, ...map(podMarks, pods, trace.objects.at(-1))],
     manifestMarks: [

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { step, trace, webhook } from '#test/support/admission/trace.ts'
-import { stepTitle } from './steps.ts'
+import { getStepTitle } from './steps.ts'
 import { formatDryRunResult, getKindVerdict, getVerdict, type Verdict } from './verdict.ts'
 
 const denial = step({ outcome: 'denied' })
@@ -9,7 +9,9 @@ const possibleDenial = step({ name: 'maybe', outcome: 'denied', certainty: 'unkn
 const deniedPod = trace({ verdict: 'denied', steps: [denial] })
 const template = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
 const print = ({ tone, headline, cause, dependencies }: Verdict) =>
-  [tone, headline, cause && stepTitle(cause), dependencies.map(stepTitle).join()].filter(Boolean).join(' | ')
+  [tone, headline, cause && getStepTitle(cause), dependencies.map(getStepTitle).join()]
+    .filter(Boolean)
+    .join(' | ')
 
 it.each<[string, Partial<Trace>]>([
   ['good | The Job is allowed', {}],

@@ -1,11 +1,18 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
 import { withChildren } from '#shared/admission/trace/children.ts'
-import { podHeadline, unmodeledKind } from '#shared/admission/trace/headline.ts'
+import { findUnmodeledKind, formatPodHeadline } from '#shared/admission/trace/headline.ts'
 import { findPossibleDenial, templateStepKind } from '#shared/admission/trace/possibleDenial.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunCheckResult } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { denyingStep, isPolicyOrWebhook, severityOf, statusText, stepState, stepTitle } from './steps.ts'
+import {
+  findDenyingStep,
+  getStepState,
+  getStepTitle,
+  isPolicyOrWebhook,
+  severityOf,
+  statusText,
+} from './steps.ts'
 
 export interface Verdict {
   readonly tone: Tone
@@ -28,12 +35,12 @@ export function getVerdict(trace: Trace, subject: string): Verdict {
   const base = getRequestVerdict(trace, subject)
   const { pods } = trace
   if (pods === undefined) return base
-  if (denyingStep(trace.steps) !== undefined) {
+  if (findDenyingStep(trace.steps) !== undefined) {
     if (pods.verdict !== 'denied') return base
     const headline = `The ${subject} may be denied, and its Pods are denied`
-    return { ...base, tone: 'bad', headline, podCause: denyingStep(pods.steps) }
+    return { ...base, tone: 'bad', headline, podCause: findDenyingStep(pods.steps) }
   }
-  const headline = podHeadline(subject, trace.verdict, pods)
+  const headline = formatPodHeadline(subject, trace.verdict, pods)
   const pod = getRequestVerdict(pods, 'Pod')
   if (pods.verdict === 'allowed')
     return { ...(base.tone === 'good' && pod.tone !== 'good' ? pod : base), headline }
@@ -42,45 +49,52 @@ export function getVerdict(trace: Trace, subject: string): Verdict {
   const dependencies = pod.dependencies.flatMap(step =>
     step.kind === templateStepKind ? base.dependencies.filter(isMutating) : [step],
   )
-  if (pod.cause !== undefined && stepState(pod.cause) !== 'warned')
-    return { ...pod, headline, dependencies: distinct(dependencies) }
-  return { ...pod, headline, dependencies: distinct([...base.dependencies, ...dependencies]) }
+  if (pod.cause !== undefined && getStepState(pod.cause) !== 'warned')
+    return { ...pod, headline, dependencies: dedupeSteps(dependencies) }
+  return { ...pod, headline, dependencies: dedupeSteps([...base.dependencies, ...dependencies]) }
 }
 
 /** The verdict of one request, without the Pods of a workload. */
 export function getRequestVerdict(trace: Trace, subject: string): Verdict {
   const { steps, verdict } = trace
-  const denial = denyingStep(steps)
-  const unknown = distinct(steps.filter(step => stepState(step) === 'unknown'))
-  const result = (tone: Tone, headline: string, cause = denial, dependencies = unknown): Verdict => ({
+  const denial = findDenyingStep(steps)
+  const unknownSteps = dedupeSteps(steps.filter(step => getStepState(step) === 'unknown'))
+  const createVerdict = (
+    tone: Tone,
+    headline: string,
+    cause = denial,
+    dependencies = unknownSteps,
+  ): Verdict => ({
     tone,
     headline,
     source: trace,
     cause,
     dependencies,
   })
-  if (verdict === 'denied') return result('bad', deniedHeadline(denial, subject), denial, [])
+  if (verdict === 'denied') return createVerdict('bad', formatDeniedHeadline(denial, subject), denial, [])
   if (verdict === 'allowed') {
-    const warning = steps.find(step => stepState(step) === 'warned')
+    const warning = steps.find(step => getStepState(step) === 'warned')
     const { length } = trace.warnings
     const headline = `The ${subject} is allowed${length === 0 ? '' : ` with ${pluralize(length, 'warning')}`}`
-    if (unmodeledKind(trace) !== null)
-      return result('unknown', `${headline}, but its validation was not checked`, warning, [])
-    return result(length === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])
+    if (findUnmodeledKind(trace) !== null)
+      return createVerdict('unknown', `${headline}, but its validation was not checked`, warning, [])
+    return createVerdict(length === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])
   }
   if (denial !== undefined) {
-    const earlier = unknown.filter(step => isMutating(step) && steps.indexOf(step) < steps.indexOf(denial))
-    return result(
+    const earlier = unknownSteps.filter(
+      step => isMutating(step) && steps.indexOf(step) < steps.indexOf(denial),
+    )
+    return createVerdict(
       'unknown',
       `The ${subject} may be denied`,
       denial,
       findPossibleDenial(trace) === null ? [] : earlier,
     )
   }
-  if (verdict === 'incomplete') return result('unknown', incompleteHeadline(trace))
-  if (unknown.length === 0) return result('unknown', 'The result cannot be predicted')
-  const noun = unknown.every(step => step.webhook !== undefined) ? 'webhook' : 'step'
-  return result('unknown', `Unknown: depends on ${pluralize(unknown.length, noun)}`)
+  if (verdict === 'incomplete') return createVerdict('unknown', formatIncompleteHeadline(trace))
+  if (unknownSteps.length === 0) return createVerdict('unknown', 'The result cannot be predicted')
+  const noun = unknownSteps.every(step => step.webhook !== undefined) ? 'webhook' : 'step'
+  return createVerdict('unknown', `Unknown: depends on ${pluralize(unknownSteps.length, noun)}`)
 }
 
 /**
@@ -91,37 +105,37 @@ export function getKindVerdict(trace: Trace, kind: string): Verdict {
   const base = getRequestVerdict(trace, 'request')
   if (trace.verdict === 'denied') return { ...base, headline: `This request is denied for any ${kind}` }
   if (trace.gaps.length > 0)
-    return { ...base, tone: 'unknown', headline: incompleteHeadline(trace), dependencies: [] }
-  const { policies, rules, webhooks } = matchingSteps(trace.steps)
+    return { ...base, tone: 'unknown', headline: formatIncompleteHeadline(trace), dependencies: [] }
+  const { policies, rules, webhooks } = getMatchingSteps(trace.steps)
   const counts = [
     ...(policies.length > 0 || rules.length === 0 ? [pluralize(policies.length, 'policy', 'policies')] : []),
     ...(rules.length > 0 ? [pluralize(rules.length, 'policy engine rule')] : []),
   ]
   const headline = `${counts.join(', ')} and ${pluralize(webhooks.length, 'webhook')} can match this ${kind} request`
-  const cause = denyingStep(trace.steps)
+  const cause = findDenyingStep(trace.steps)
   return { tone: 'unknown', headline, source: trace, cause, dependencies: cause ? base.dependencies : [] }
 }
 
 /** The worst step of each native policy, engine rule and webhook that matches or may match. */
-export function matchingSteps(
+export function getMatchingSteps(
   steps: readonly TraceStep[],
 ): Record<'policies' | 'rules' | 'webhooks', readonly TraceStep[]> {
   const matching = withChildren(steps)
-    .filter(step => isPolicyOrWebhook(step) && stepState(step) !== 'notMatched')
+    .filter(step => isPolicyOrWebhook(step) && getStepState(step) !== 'notMatched')
     .sort((a, b) => severityOf(b) - severityOf(a))
-  const groups = Object.groupBy(distinct(matching), ({ origin, webhook }) =>
+  const groups = Object.groupBy(dedupeSteps(matching), ({ origin, webhook }) =>
     origin ? 'rules' : webhook === undefined ? 'policies' : 'webhooks',
   )
   return { policies: [], rules: [], webhooks: [], ...groups }
 }
 
-function deniedHeadline(denial: TraceStep | undefined, subject: string): string {
+function formatDeniedHeadline(denial: TraceStep | undefined, subject: string): string {
   if (denial?.phase === 'authorization') return 'The request is forbidden'
   return denial?.phase === 'schema' ? `The ${subject} is invalid` : `The ${subject} is denied`
 }
 
-function incompleteHeadline({ gaps }: Trace): string {
-  return `Incomplete: ${pluralize(gaps.length, 'resource')} not loaded`
+function formatIncompleteHeadline({ gaps: loadErrors }: Trace): string {
+  return `Incomplete: ${pluralize(loadErrors.length, 'resource')} not loaded`
 }
 
 function isMutating({ phase, kind }: TraceStep): boolean {
@@ -133,11 +147,11 @@ function isMutating({ phase, kind }: TraceStep): boolean {
  * generated from it.
  */
 export function stepIdentity(step: TraceStep): string {
-  return JSON.stringify([step.origin?.kind ?? step.phase, (step.origin ?? step).name, stepTitle(step)])
+  return JSON.stringify([step.origin?.kind ?? step.phase, (step.origin ?? step).name, getStepTitle(step)])
 }
 
 /** Deduplicates steps by policy, webhook or plugin. */
-function distinct(steps: readonly TraceStep[]): readonly TraceStep[] {
+function dedupeSteps(steps: readonly TraceStep[]): readonly TraceStep[] {
   const groups = Map.groupBy(steps, stepIdentity)
   return [...groups.values()].flatMap(group => group.slice(0, 1))
 }

@@ -48,26 +48,26 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
 }
 
 function getDetails(context: ContextId, entry: WebhookEntry): readonly Definition[] {
-  const { webhook, reach, covers } = entry
+  const { webhook, reach: scope, covers: matchedResources } = entry
   const emptySelectorNote = ' (empty selector)'
-  const servesPolicies = /^kyverno-resource-|^(validation|mutation)\.gatekeeper\.sh$/m.test(
+  const isPolicyEngineWebhook = /^kyverno-resource-|^(validation|mutation)\.gatekeeper\.sh$/m.test(
     `${webhook.configuration}\n${webhook.name}`,
   )
   return definitions({
-    Policies: servesPolicies && <ServedPolicies context={context} webhook={entry.id} />,
+    Policies: isPolicyEngineWebhook && <ServedPolicies context={context} webhook={entry.id} />,
     Configuration: <ObjectLink context={context} target={entry.ref} />,
     'Failure policy': <SettingValue setting={webhook.failurePolicy} />,
     Timeout: <SettingValue setting={webhook.timeoutSeconds} unit=" s" />,
     'Match policy': <SettingValue setting={webhook.matchPolicy} />,
     Namespaces: `${describeNamespaceSelector(webhook.namespaceSelector)}${isEmptySelector(webhook.namespaceSelector) ? emptySelectorNote : ''}`,
     Objects: `${describeObjectSelector(webhook.objectSelector)}${isEmptySelector(webhook.objectSelector) ? emptySelectorNote : ''}`,
-    'Matching resources': covers.length > 0 && <NameList names={covers} />,
+    'Matching resources': matchedResources.length > 0 && <NameList names={matchedResources} />,
     'Applies to': (
       <>
-        {reach.currentSummary}
-        {reach.namespaces !== null && !reach.everyNamespace && reach.namespaces.length > 0 && (
+        {scope.currentSummary}
+        {scope.namespaces !== null && !scope.everyNamespace && scope.namespaces.length > 0 && (
           <>
-            : <NameList names={reach.namespaces} />
+            : <NameList names={scope.namespaces} />
           </>
         )}
       </>

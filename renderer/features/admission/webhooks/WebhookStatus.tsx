@@ -39,11 +39,11 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
   const health = view?.webhooks.find(({ id }) => id === entry.id)
   if (view === null || health === undefined) return null
   const { tone, label } = getStatusDisplay(health)
-  const facts = definitions({
+  const details = definitions({
     [outcomes[test?.outcome ?? 'unknown']]: test?.message,
     'Dry run': test?.request && `${test.request} · ${test.durationMs}\u00a0ms`,
     'Denied calls': health.counts.denied ? health.counts.denied.toLocaleString('en') : '',
-    'Serving certificate': describeServing(health.serving),
+    'Serving certificate': describeCertificate(health.serving),
     'Latest warning': health.events[0]?.message,
     'Metrics unavailable':
       origin === 'kubeconfig' && view.metrics.state === 'unreadable' && view.metrics.error.message,
@@ -68,13 +68,13 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
         )}
         <ReadSecretsButton context={context} view={view} />
       </div>
-      <div aria-live="polite">{facts.length > 0 && <DefinitionList items={facts} />}</div>
+      <div aria-live="polite">{details.length > 0 && <DefinitionList items={details} />}</div>
       {health.status === 'failing' && cause && <CauseNotice context={context} cause={cause} />}
     </Section>
   )
 }
 
-function describeServing(serving: ServingCertificate): string {
+function describeCertificate(serving: ServingCertificate): string {
   if (serving.state !== 'known') return serving.state === 'unknown' ? serving.reason : ''
   const errors = serving.errors.map(({ text }) => text).join(' ')
   return `${errors || 'Trusted, and the DNS name matches.'} ${serving.foundBy}`

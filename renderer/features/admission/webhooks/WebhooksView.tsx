@@ -30,8 +30,8 @@ import {
   formatTimeoutHint,
   formatWebhookCount,
   formatWildcardHint,
+  getResourceChoices,
   noFilter,
-  resourceChoices,
   severityOf,
   type WebhookFilter,
 } from './webhookFilter.ts'
@@ -175,7 +175,7 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
   const atRiskCount = matching.filter(entry => severityOf(entry, statuses) === 'atRisk').length
   const configurations = new Set(visible.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`))
     .size
-  const resources = useMemo(() => resourceChoices(webhooks), [webhooks])
+  const resources = useMemo(() => getResourceChoices(webhooks), [webhooks])
   const toggle = (only: WebhookFilter['only']) =>
     onChange({ ...filter, only: filter.only === only ? 'all' : only })
   return (

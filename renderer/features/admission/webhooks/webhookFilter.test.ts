@@ -6,8 +6,8 @@ import {
   formatTimeoutHint,
   formatWebhookCount,
   formatWildcardHint,
+  getResourceChoices,
   noFilter,
-  resourceChoices,
 } from './webhookFilter.ts'
 
 const hook = (
@@ -53,7 +53,7 @@ const applyFilter = (overrides: Partial<typeof noFilter>) =>
   filterWebhooks(webhooks, { ...noFilter, ...overrides })
 
 it('offers every resource that a rule names, with its group', () => {
-  expect(resourceChoices(webhooks)).toEqual(
+  expect(getResourceChoices(webhooks)).toEqual(
     expect.arrayContaining(['pods', 'deployments.apps/scale', 'clusterroles.rbac.authorization.k8s.io']),
   )
 })

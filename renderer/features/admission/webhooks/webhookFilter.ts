@@ -20,7 +20,7 @@ export const noFilter: WebhookFilter = { text: '', operation: '', resource: '', 
 const commonResources = ['pods', 'services', 'configmaps', 'secrets', 'namespaces', 'deployments.apps']
 
 /** Returns the common resources and every resource named by a rule, sorted. */
-export function resourceChoices(webhooks: readonly WebhookEntry[]): readonly string[] {
+export function getResourceChoices(webhooks: readonly WebhookEntry[]): readonly string[] {
   const choices = new Set(commonResources)
   for (const { webhook } of webhooks) {
     for (const rule of webhook.rules) {
@@ -58,7 +58,7 @@ export function filterWebhooks(
 ): readonly WebhookEntry[] {
   const terms = splitFilterTerms(filter.text)
   return webhooks.filter(entry => {
-    const text = `${getRowText(entry)} ${wildcardText(entry, webhooks)}`
+    const text = `${getRowText(entry)} ${getWildcardText(entry, webhooks)}`
     return (
       terms.every(term => text.includes(term)) &&
       matchesRequest(entry, filter) &&
@@ -78,12 +78,12 @@ function getRowText(entry: WebhookEntry): string {
 
 // Returns the resources that a webhook matches through wildcards, so that a search finds it. A match-all rule
 // lists no resources in `covers`, so it uses all resource choices.
-function wildcardText({ webhook, covers }: WebhookEntry, webhooks: readonly WebhookEntry[]): string {
+function getWildcardText({ webhook, covers }: WebhookEntry, webhooks: readonly WebhookEntry[]): string {
   const matchesAll = webhook.rules.some(
     rule =>
       rule.resources.some(pattern => pattern === '*' || pattern === '*/*') && rule.apiGroups.includes('*'),
   )
-  return [...covers, ...(matchesAll ? resourceChoices(webhooks) : [])].join(' ').toLowerCase()
+  return [...covers, ...(matchesAll ? getResourceChoices(webhooks) : [])].join(' ').toLowerCase()
 }
 
 /** Reports how many webhooks match the search text only through a wildcard. Empty if none do. */

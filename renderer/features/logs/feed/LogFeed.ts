@@ -89,10 +89,10 @@ export class LogFeed {
     const next = { ...this.#view, ...change }
     // Always resend a window, because its contents shift as old lines are evicted.
     if (change.window === undefined && JSON.stringify(next) === JSON.stringify(this.#view)) return
-    const changesLines =
+    const affectsLines =
       next.isPaused !== this.#view.isPaused ||
       JSON.stringify(next.filter) !== JSON.stringify(this.#view.filter)
-    this.#isChanging ||= changesLines
+    this.#isChanging ||= affectsLines
     this.#isPending = true
     this.#view = next
     this.#stream?.update({ view: next })

@@ -38,7 +38,7 @@ export class GridMetrics {
   }
 
   /** The visible height below the header. */
-  get viewport(): number {
+  get viewportHeight(): number {
     return this.#height
   }
 

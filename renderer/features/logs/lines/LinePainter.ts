@@ -6,7 +6,7 @@ import { LinePool } from './LinePool.ts'
 import type { LineWindow } from './LineWindow.ts'
 import type { PaintedLine } from './PaintedLine.ts'
 import { alignBottom, fromScrollTop, type Position, toScrollTop } from './position.ts'
-import { type IndexRange, rangeAtEnd, rangeFrom } from './range.ts'
+import { getRangeAtEnd, getRangeFrom, type IndexRange } from './range.ts'
 
 /** Display options, plus the height of an unwrapped line in pixels. */
 export interface PaintOptions extends LineRenderOptions {
@@ -82,28 +82,28 @@ export class LinePainter {
 
   /** Renders the end of the log and returns the position of the top edge. */
   paintEnd(highlights: Highlights): Position {
-    const { viewport } = this.metrics
+    const { viewportHeight } = this.metrics
     const { isWrapped, lineHeight } = this.#options
     const { total } = this.#lines
     const firstIndex = this.#getFirstIndex(highlights.cleared)
-    const endRange = rangeAtEnd(viewport, lineHeight, total)
+    const endRange = getRangeAtEnd(viewportHeight, lineHeight, total)
     const range = { first: Math.min(total, Math.max(endRange.first, firstIndex)), last: total }
     this.#draw(range, highlights)
     const count = range.last - range.first
     const height = isWrapped ? this.#elements.rows.offsetHeight : count * lineHeight
-    const fitsViewport = range.first === firstIndex && height <= viewport
+    const fitsViewport = range.first === firstIndex && height <= viewportHeight
     if (isWrapped && count > 0) this.metrics.updateEstimate(height / count)
     const { rowHeight } = this.metrics
     const totalHeight = Math.max(
       total * rowHeight,
-      firstIndex > 0 ? firstIndex * rowHeight + viewport : 0,
+      firstIndex > 0 ? firstIndex * rowHeight + viewportHeight : 0,
       height,
     )
-    const top = this.metrics.scroll(totalHeight, Math.max(0, totalHeight - viewport))
-    this.metrics.setRowsTop(fitsViewport ? (firstIndex > 0 ? top : 0) : top + viewport - height)
+    const top = this.metrics.scroll(totalHeight, Math.max(0, totalHeight - viewportHeight))
+    this.metrics.setRowsTop(fitsViewport ? (firstIndex > 0 ? top : 0) : top + viewportHeight - height)
     return fitsViewport
       ? { index: firstIndex, offset: 0 }
-      : alignBottom(Math.max(0, total - 1), viewport, this.heightAt)
+      : alignBottom(Math.max(0, total - 1), viewportHeight, this.heightAt)
   }
 
   /** Renders lines starting at a position. Returns the clamped position and the rendered range. */
@@ -111,15 +111,18 @@ export class LinePainter {
     requested: Position,
     highlights: Highlights,
   ): { readonly position: Position; readonly range: IndexRange } {
-    const { viewport, rowHeight } = this.metrics
+    const { viewportHeight, rowHeight } = this.metrics
     const { total } = this.#lines
     const lineIndex = Math.max(0, Math.min(requested.index, total - 1))
     const position = lineIndex === requested.index ? requested : { index: lineIndex, offset: 0 }
-    const range = rangeFrom(lineIndex, viewport, this.#options.lineHeight, total)
+    const range = getRangeFrom(lineIndex, viewportHeight, this.#options.lineHeight, total)
     this.#draw(range, highlights)
     if (this.#options.isWrapped) return { position: this.#alignWrapped(position, range), range }
     const totalHeight = total * rowHeight
-    const top = Math.min(Math.max(0, totalHeight - viewport), toScrollTop(position, rowHeight, this.heightAt))
+    const top = Math.min(
+      Math.max(0, totalHeight - viewportHeight),
+      toScrollTop(position, rowHeight, this.heightAt),
+    )
     this.metrics.scroll(totalHeight, top)
     this.metrics.setRowsTop(range.first * rowHeight)
     return { position: fromScrollTop(top, rowHeight, total, this.heightAt), range }
@@ -127,18 +130,18 @@ export class LinePainter {
 
   /** Wrapped lines vary in height, so anchor them at the top line and derive the scroll offset from it. */
   #alignWrapped(requested: Position, range: IndexRange): Position {
-    const { viewport, rowHeight } = this.metrics
+    const { viewportHeight, rowHeight } = this.metrics
     const { total } = this.#lines
     const height = this.#elements.rows.offsetHeight
     let position = requested
     let offsetTop = this.#getOffsetTop(position)
-    if (range.last === total && height - offsetTop < viewport) {
-      position = alignBottom(Math.max(0, total - 1), viewport, this.heightAt)
+    if (range.last === total && height - offsetTop < viewportHeight) {
+      position = alignBottom(Math.max(0, total - 1), viewportHeight, this.heightAt)
       offsetTop = this.#getOffsetTop(position)
     }
     const totalHeight = Math.max(total * rowHeight, height)
-    const end = Math.max(0, totalHeight - viewport)
-    const isEnd = range.last === total && height - offsetTop <= viewport
+    const end = Math.max(0, totalHeight - viewportHeight)
+    const isEnd = range.last === total && height - offsetTop <= viewportHeight
     const top = isEnd ? end : Math.min(end, toScrollTop(position, rowHeight, this.heightAt))
     this.metrics.setRowsTop(this.metrics.scroll(totalHeight, top) - offsetTop)
     return position

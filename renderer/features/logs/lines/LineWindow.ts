@@ -1,7 +1,7 @@
 import type { LogEntry, PodLogFrame } from '#shared/ipc/index.ts'
 import { entryAt, type LogFeed } from '../feed/LogFeed.ts'
 import { type Bounds, initialBounds, locate } from './locate.ts'
-import { type IndexRange, windowAround } from './range.ts'
+import { getWindowAround, type IndexRange } from './range.ts'
 
 /** A line to locate again after the indexes have shifted. */
 interface Anchor {
@@ -127,7 +127,7 @@ export class LineWindow {
     if (this.#anchor !== null || this.#isDetached || this.#frame === null || this.total === 0) return
     const { window } = this.#feed.view
     const current = this.#feed.isPending ? window : { start: this.#frame.start, count: window.count }
-    const next = windowAround(current, range, this.total)
+    const next = getWindowAround(current, range, this.total)
     if (next !== current) this.#feed.updateView({ window: next })
   }
 

@@ -3,13 +3,19 @@ import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { LogEntry } from '#shared/ipc/index.ts'
 import type { LogFeed } from '../feed/LogFeed.ts'
-import { getSelectedRange, keyTarget, type LineCursor, type LineRef, shiftCursor } from './cursor.ts'
+import {
+  getNavigationTarget,
+  getSelectedRange,
+  type LineCursor,
+  type LineRef,
+  shiftCursor,
+} from './cursor.ts'
 import { type FollowEvent, type FollowMode, getNextMode } from './follow.ts'
 import type { GridElements, GridMetrics } from './GridMetrics.ts'
 import { type Highlights, LinePainter, type PaintOptions } from './LinePainter.ts'
 import { type FrameUpdate, LineWindow } from './LineWindow.ts'
 import { alignBottom, fromScrollTop, moveBy, type Position, revealLine, startPosition } from './position.ts'
-import { rangeFrom, windowAround, windowAtEnd } from './range.ts'
+import { getRangeFrom, getWindowAround, getWindowAtEnd } from './range.ts'
 import { formatClockTime } from './times.ts'
 
 /** The active line and the number of selected lines. */
@@ -30,7 +36,7 @@ const tickIntervalMs = 1000
 /** Browsers round scroll offsets, so smaller differences are ignored. */
 const scrollTolerancePx = 1.5
 /** Lines scrolled per wheel step when the delta is reported in lines. */
-const wheelLines = 3
+const linesPerWheelStep = 3
 /** The maximum number of lines that the main process returns for one copy request. */
 const maxCopiedLines = 100_000
 
@@ -51,7 +57,7 @@ export class LogGrid {
   #mode: FollowMode = 'following'
   #position: Position = startPosition
   #cursor: LineCursor | null = null
-  #hit: LineRef | null = null
+  #currentMatch: LineRef | null = null
   #cleared: Highlights['cleared'] = null
   #isEmpty = true
   #lastCursorState: CursorState = { entry: undefined, selected: 0 }
@@ -99,7 +105,7 @@ export class LogGrid {
     if (key === ' ') return this.togglePause()
     if (key === 'Escape') return this.#clearSelection()
     if (key === 'lastRow' || (key === 'End' && !shiftKey)) return this.toEnd()
-    const target = keyTarget(key, this.#getNavigationOrigin(), this.#pageSize, this.#lines.total)
+    const target = getNavigationTarget(key, this.#getNavigationOrigin(), this.#pageSize, this.#lines.total)
     return target !== null && this.#moveTo(target, shiftKey)
   }
 
@@ -178,8 +184,8 @@ export class LogGrid {
     const start = this.#getSearchStart(isBackward)
     const index = start < 0 ? null : await feed.find(start, isBackward)
     if (index === null || this.#props.feed !== feed) return false
-    this.#hit = { index, number: this.#lines.entry(index)?.seq ?? -1 }
-    this.#setCursor(this.#hit, false)
+    this.#currentMatch = { index, number: this.#lines.entry(index)?.seq ?? -1 }
+    this.#setCursor(this.#currentMatch, false)
     this.#scrollIntoView(index)
     return true
   }
@@ -187,15 +193,17 @@ export class LogGrid {
   #getSearchStart(isBackward: boolean): number {
     // The visible lines were evicted from the buffer, so every searchable line comes after them.
     if (this.#lines.isDetached) return isBackward ? -1 : 0
-    const from = this.#hit?.index ?? this.#cursor?.active.index
+    const from = this.#currentMatch?.index ?? this.#cursor?.active.index
     if (from !== undefined) return from + (isBackward ? -1 : 1)
-    const { viewport, rowHeight } = this.#metrics
+    const { viewportHeight, rowHeight } = this.#metrics
     const { index } = this.#position
-    return isBackward ? Math.min(this.#lines.total - 1, index + Math.floor(viewport / rowHeight)) : index
+    return isBackward
+      ? Math.min(this.#lines.total - 1, index + Math.floor(viewportHeight / rowHeight))
+      : index
   }
 
   get #pageSize(): number {
-    return Math.max(1, Math.floor(this.#metrics.viewport / this.#metrics.rowHeight) - 1)
+    return Math.max(1, Math.floor(this.#metrics.viewportHeight / this.#metrics.rowHeight) - 1)
   }
 
   /** Returns the index that keyboard navigation starts from. */
@@ -240,11 +248,12 @@ export class LogGrid {
 
   #applyUpdate({ shift, hasFilterChanged }: FrameUpdate): void {
     if (hasFilterChanged) this.#cursor = null
-    if (hasFilterChanged || this.#lines.frame?.hits == null) this.#hit = null
+    if (hasFilterChanged || this.#lines.frame?.hits == null) this.#currentMatch = null
     if (shift !== 0) {
       this.#position = { ...this.#position, index: Math.max(0, this.#position.index + shift) }
       if (this.#cursor !== null) this.#cursor = shiftCursor(this.#cursor, shift)
-      if (this.#hit !== null) this.#hit = { ...this.#hit, index: this.#hit.index + shift }
+      if (this.#currentMatch !== null)
+        this.#currentMatch = { ...this.#currentMatch, index: this.#currentMatch.index + shift }
     }
     this.#paint()
   }
@@ -269,31 +278,31 @@ export class LogGrid {
   }
 
   #requestEnd(): void {
-    const window = windowAtEnd(this.#metrics.viewport, this.#props.lineHeight)
+    const window = getWindowAtEnd(this.#metrics.viewportHeight, this.#props.lineHeight)
     this.#props.feed.updateView({ window, isPaused: false })
   }
 
   #pauseWindow(): void {
     const { feed } = this.#props
-    const { viewport, rowHeight } = this.#metrics
+    const { viewportHeight, rowHeight } = this.#metrics
     const { index } = this.#position
     const { total } = this.#lines
     this.#lines.anchorAt(index)
-    const range = rangeFrom(index, viewport, rowHeight, total)
-    feed.updateView({ window: windowAround(feed.view.window, range, total), isPaused: true })
+    const range = getRangeFrom(index, viewportHeight, rowHeight, total)
+    feed.updateView({ window: getWindowAround(feed.view.window, range, total), isPaused: true })
   }
 
   readonly #onScroll = (): void => {
     const top = this.#elements.scroller.scrollTop
     const delta = top - this.#metrics.top
     if (Math.abs(delta) < scrollTolerancePx) return
-    const { viewport, rowHeight, end } = this.#metrics
+    const { viewportHeight, rowHeight, end } = this.#metrics
     const { total } = this.#lines
     this.#metrics.top = top
     if (this.#mode === 'following' && delta > 0) return
     const isAtEnd = top >= end - scrollTolerancePx
     this.#position = isAtEnd
-      ? alignBottom(Math.max(0, total - 1), viewport, this.#painter.heightAt)
+      ? alignBottom(Math.max(0, total - 1), viewportHeight, this.#painter.heightAt)
       : fromScrollTop(top, rowHeight, total, this.#painter.heightAt)
     this.stopFollowing()
     if (isAtEnd && delta > 0) this.#transition('reachedEnd')
@@ -306,8 +315,8 @@ export class LogGrid {
     if (ctrlKey || deltaY === 0) return
     if (this.#props.isWrapped) {
       event.preventDefault()
-      const isLines = deltaMode === WheelEvent.DOM_DELTA_LINE
-      this.#scrollBy(isLines ? deltaY * this.#props.lineHeight * wheelLines : deltaY)
+      const isLineDelta = deltaMode === WheelEvent.DOM_DELTA_LINE
+      this.#scrollBy(isLineDelta ? deltaY * this.#props.lineHeight * linesPerWheelStep : deltaY)
     } else if (deltaY < 0 && this.#metrics.top > 0) this.stopFollowing()
   }
 
@@ -317,7 +326,7 @@ export class LogGrid {
     const { heightAt } = this.#painter
     const { total } = this.#lines
     const target = moveBy(this.#position, pixels, total, heightAt)
-    const last = alignBottom(Math.max(0, total - 1), this.#metrics.viewport, heightAt)
+    const last = alignBottom(Math.max(0, total - 1), this.#metrics.viewportHeight, heightAt)
     const isAtEnd = target.index > last.index || (target.index === last.index && target.offset >= last.offset)
     this.#position = isAtEnd ? last : target
     if (isAtEnd && pixels > 0) this.#transition('reachedEnd')
@@ -352,18 +361,18 @@ export class LogGrid {
 
   #resetCursor(): void {
     this.#cursor = null
-    this.#hit = null
+    this.#currentMatch = null
   }
 
   #moveTo(target: number, isExtending: boolean): true {
     const { total } = this.#lines
     // Moving down while already at the end should not stop following.
-    const isBelow = this.#mode === 'following' && this.#cursor === null && target >= total
-    if (total === 0 || isBelow) return true
+    const isPastEnd = this.#mode === 'following' && this.#cursor === null && target >= total
+    if (total === 0 || isPastEnd) return true
     const index = Math.max(0, Math.min(total - 1, target))
     this.stopFollowing()
     this.#setCursor({ index, number: this.#lines.entry(index)?.seq ?? -1 }, isExtending)
-    this.#hit = null
+    this.#currentMatch = null
     this.#scrollIntoView(index)
     return true
   }
@@ -373,16 +382,16 @@ export class LogGrid {
     const isOffscreen = this.#painter.at(index) === undefined
     const middle = { index: Math.max(0, index - Math.floor(this.#pageSize / 3)), offset: 0 }
     const origin = isOffscreen && index > 0 && index < total - 1 ? middle : this.#position
-    this.#position = revealLine(origin, index, this.#metrics.viewport, this.#painter.heightAt)
+    this.#position = revealLine(origin, index, this.#metrics.viewportHeight, this.#painter.heightAt)
     this.#paint()
   }
 
   #paint(): void {
-    if (this.#metrics.viewport === 0) return
+    if (this.#metrics.viewportHeight === 0) return
     const highlights: Highlights = {
       active: this.#cursor?.active.index,
       selected: this.#cursor === null ? null : getSelectedRange(this.#cursor),
-      hit: this.#hit?.index,
+      hit: this.#currentMatch?.index,
       cleared: this.#cleared,
     }
     if (this.#mode === 'following') this.#position = this.#painter.paintEnd(highlights)

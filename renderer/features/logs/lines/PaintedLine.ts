@@ -3,7 +3,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import {
   countHiddenChars,
-  fieldText,
+  getFieldText,
   type LineRenderOptions,
   levelLabels,
   maxRenderedLength,
@@ -142,7 +142,7 @@ export class PaintedLine {
     for (const [index, key] of this.#options.columns.entries()) {
       const field = this.#fields[index]
       if (field === undefined) continue
-      const text = fieldText(entry, key)
+      const text = getFieldText(entry, key)
       const hits = entry.isHit ? (this.#options.findMatches?.(text) ?? []) : []
       setSegments(field, splitSegments(text, [], hits))
     }

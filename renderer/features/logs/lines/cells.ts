@@ -36,7 +36,7 @@ export function truncateText(text: string, maxLength: number): string {
 }
 
 /** Returns a field's text, or an empty string if the line has no such key. */
-export function fieldText(line: PodLogLine, key: string): string {
+export function getFieldText(line: PodLogLine, key: string): string {
   return line.fields === null ? '' : truncateText(ownValue(line.fields, key) ?? '', maxCellLength)
 }
 

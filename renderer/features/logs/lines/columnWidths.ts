@@ -1,5 +1,5 @@
 import type { LogEntry } from '#shared/ipc/index.ts'
-import { fieldText } from './cells.ts'
+import { getFieldText } from './cells.ts'
 
 /** Column width limits, in characters. */
 const minWidth = 6
@@ -18,7 +18,7 @@ export function computeColumnWidths(
   for (const entry of entries) {
     if (entry.type !== 'line' || entry.fields === null) continue
     for (const [index, column] of columns.entries()) {
-      const { length } = fieldText(entry, column)
+      const { length } = getFieldText(entry, column)
       if (length + 2 > (widths[index] ?? 0)) widths[index] = length + 2
     }
   }

@@ -29,7 +29,12 @@ export function shiftCursor(cursor: LineCursor, delta: number): LineCursor {
 }
 
 /** Returns the index that a key moves to, or null if it is not a navigation key. */
-export function keyTarget(key: string, index: number, pageSize: number, total: number): number | null {
+export function getNavigationTarget(
+  key: string,
+  index: number,
+  pageSize: number,
+  total: number,
+): number | null {
   if (key === 'J') return index + 1
   if (key === 'K') return index - 1
   return getTargetIndex(key, index, pageSize, total)

@@ -46,27 +46,27 @@ export function locate(
   const matchOffset = entries.findIndex(entry => entry.seq === lineNumber)
   if (matchOffset >= 0) return { type: 'found', index: start + matchOffset }
   const density = Math.min(1, entries.length / Math.max(1, last.seq - first.seq + 1))
-  const half = Math.floor(entries.length / 2)
+  const halfWindow = Math.floor(entries.length / 2)
   if (lineNumber < first.seq) {
     if (start <= bounds.low) return { type: 'found', index: start }
-    const guess = start - Math.ceil((first.seq - lineNumber) * density) - half
-    return requestWindow(guess, { ...bounds, high: start }, half)
+    const guess = start - Math.ceil((first.seq - lineNumber) * density) - halfWindow
+    return requestWindow(guess, { ...bounds, high: start }, halfWindow)
   }
   if (lineNumber > last.seq) {
     const end = start + entries.length
     if (end >= high) return { type: 'found', index: Math.min(end, total - 1) }
-    const guess = end + Math.floor((lineNumber - last.seq) * density) - half
-    return requestWindow(guess, { ...bounds, low: end, high }, half)
+    const guess = end + Math.floor((lineNumber - last.seq) * density) - halfWindow
+    return requestWindow(guess, { ...bounds, low: end, high }, halfWindow)
   }
   return { type: 'found', index: start + entries.findIndex(entry => entry.seq > lineNumber) }
 }
 
-function requestWindow(guess: number, { low, high, steps }: Bounds, half = 0): LocateResult {
-  const middle = Math.floor((low + high) / 2) - half
+function requestWindow(guess: number, { low, high, steps }: Bounds, halfWindow = 0): LocateResult {
+  const middle = Math.floor((low + high) / 2) - halfWindow
   const start = steps < maxInterpolationSteps ? guess : middle
   return {
     type: 'request',
-    start: Math.max(low - half, 0, Math.min(high - 1, start)),
+    start: Math.max(low - halfWindow, 0, Math.min(high - 1, start)),
     bounds: { low, high, steps: steps + 1 },
   }
 }

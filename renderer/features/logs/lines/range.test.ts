@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { rangeAtEnd, rangeFrom, windowAround, windowAtEnd } from './range.ts'
+import { getRangeAtEnd, getRangeFrom, getWindowAround, getWindowAtEnd } from './range.ts'
 
 it.each([
   [0, 1000, { first: 0, last: 39 }],
@@ -8,29 +8,29 @@ it.each([
   [0, 0, { first: 0, last: 0 }],
   [50, 10, { first: 10, last: 10 }],
 ])('renders the viewport plus overscan from line %d of %d', (index, total, range) => {
-  expect(rangeFrom(index, 600, 20, total)).toEqual(range)
+  expect(getRangeFrom(index, 600, 20, total)).toEqual(range)
 })
 
 it('renders the last lines at the end', () => {
-  expect(rangeAtEnd(600, 20, 1000)).toEqual({ first: 961, last: 1000 })
-  expect(rangeAtEnd(600, 20, 5)).toEqual({ first: 0, last: 5 })
+  expect(getRangeAtEnd(600, 20, 1000)).toEqual({ first: 961, last: 1000 })
+  expect(getRangeAtEnd(600, 20, 5)).toEqual({ first: 0, last: 5 })
 })
 
 it('requests a new window only when the range nears its edge', () => {
-  const first = windowAround(windowAtEnd(600, 20), { first: 492, last: 539 }, 10_000)
+  const first = getWindowAround(getWindowAtEnd(600, 20), { first: 492, last: 539 }, 10_000)
   expect(first).toEqual({ start: 422, count: 188 })
-  expect(windowAround(first, { first: 500, last: 547 }, 10_000)).toBe(first)
-  expect(windowAround(first, { first: 560, last: 607 }, 10_000)).not.toBe(first)
+  expect(getWindowAround(first, { first: 500, last: 547 }, 10_000)).toBe(first)
+  expect(getWindowAround(first, { first: 560, last: 607 }, 10_000)).not.toBe(first)
 })
 
 it('needs no margin at the start or end of the log', () => {
   const atStart = { start: 0, count: 200 }
-  expect(windowAround(atStart, { first: 0, last: 40 }, 10_000)).toBe(atStart)
+  expect(getWindowAround(atStart, { first: 0, last: 40 }, 10_000)).toBe(atStart)
   const atEnd = { start: 800, count: 200 }
-  expect(windowAround(atEnd, { first: 960, last: 1000 }, 1000)).toBe(atEnd)
+  expect(getWindowAround(atEnd, { first: 960, last: 1000 }, 1000)).toBe(atEnd)
 })
 
 it('caps the window at the protocol limit', () => {
-  expect(windowAround({ start: 'end', count: 40 }, { first: 0, last: 400 }, 10_000).count).toBe(500)
-  expect(windowAtEnd(100_000, 20).count).toBe(500)
+  expect(getWindowAround({ start: 'end', count: 40 }, { first: 0, last: 400 }, 10_000).count).toBe(500)
+  expect(getWindowAtEnd(100_000, 20).count).toBe(500)
 })

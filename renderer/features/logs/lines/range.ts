@@ -16,7 +16,7 @@ export const overscan = 8
 const maxWindowSize = 500
 
 /** Returns the range to render when the given line is at the top edge. */
-export function rangeFrom(index: number, viewport: number, rowHeight: number, total: number): IndexRange {
+export function getRangeFrom(index: number, viewport: number, rowHeight: number, total: number): IndexRange {
   const first = Math.max(0, Math.min(total, index - overscan))
   return {
     first,
@@ -25,7 +25,7 @@ export function rangeFrom(index: number, viewport: number, rowHeight: number, to
 }
 
 /** Returns the range to render at the end of the log. */
-export function rangeAtEnd(viewport: number, rowHeight: number, total: number): IndexRange {
+export function getRangeAtEnd(viewport: number, rowHeight: number, total: number): IndexRange {
   return { first: Math.max(0, total - countVisibleLines(viewport, rowHeight) - overscan), last: total }
 }
 
@@ -34,7 +34,7 @@ function countVisibleLines(viewport: number, rowHeight: number): number {
 }
 
 /** Returns the window to request while following. */
-export function windowAtEnd(viewport: number, rowHeight: number): LogWindow {
+export function getWindowAtEnd(viewport: number, rowHeight: number): LogWindow {
   return {
     start: 'end',
     count: Math.min(maxWindowSize, countVisibleLines(viewport, rowHeight) + 2 * overscan),
@@ -45,7 +45,7 @@ export function windowAtEnd(viewport: number, rowHeight: number): LogWindow {
  * Returns the window to request for a rendered range. The current window is kept while it covers the range
  * plus a margin, to avoid a request on every scroll step.
  */
-export function windowAround(current: LogWindow, { first, last }: IndexRange, total: number): LogWindow {
+export function getWindowAround(current: LogWindow, { first, last }: IndexRange, total: number): LogWindow {
   const length = Math.max(1, last - first)
   const margin = Math.ceil(length / 2)
   if (current.start !== 'end') {

@@ -86,7 +86,7 @@ function LevelChips({ params, stats, onChange }: LevelChipsProps) {
           <Button key={level} isPressed={filter.levels.includes(level)} onPress={() => toggle(level)}>
             {tone !== undefined && <StatusIcon tone={tone} />}
             {levelLabels[level]}
-            <span className="secondary-text tabular">{shortCount(count)}</span>
+            <span className="secondary-text tabular">{abbreviateCount(count)}</span>
           </Button>
         )
       })}
@@ -95,7 +95,7 @@ function LevelChips({ params, stats, onChange }: LevelChipsProps) {
 }
 
 /** Abbreviates large counts, whose last digits change too fast to read. */
-function shortCount(count: number): string {
+function abbreviateCount(count: number): string {
   if (count < 10_000) return count.toLocaleString('en')
   return count < 1_000_000 ? `${Math.floor(count / 1000)}k` : `${(count / 1_000_000).toFixed(1)}M`
 }

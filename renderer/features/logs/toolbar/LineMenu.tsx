@@ -17,12 +17,12 @@ export interface LineMenuProps extends LogViewerProps {
 
 /** The context menu for a log line or a column. */
 export function LineMenu({ target, onClose, ...viewer }: LineMenuProps) {
-  const entries = 'entry' in target ? lineEntries(target, viewer) : columnEntries(target.column, viewer)
+  const entries = 'entry' in target ? getLineEntries(target, viewer) : getColumnEntries(target.column, viewer)
   const label = 'entry' in target ? 'Log line actions' : `Menu for column ${target.column}`
   return <PopupMenu label={label} position={target.position} entries={entries} onClose={onClose} />
 }
 
-function lineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProps): readonly MenuEntry[] {
+function getLineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProps): readonly MenuEntry[] {
   const { params, actions } = viewer
   const common: readonly MenuEntry[] = [
     { id: 'copy', label: 'Copy selected lines', keys: 'c', run: actions.copySelected },
@@ -32,13 +32,13 @@ function lineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProps):
   const keys = column === null ? params.looks.columns : [column]
   return [
     ...common,
-    ...keys.flatMap(key => fieldEntries(entry, key, actions)),
-    ...sourceEntries(entry, viewer),
+    ...keys.flatMap(key => getFieldEntries(entry, key, actions)),
+    ...getSourceEntries(entry, viewer),
     { id: 'around', label: 'Show surrounding lines', run: actions.clearFilter },
   ]
 }
 
-function fieldEntries({ fields }: PodLogLine, key: string, actions: LogActions): readonly MenuEntry[] {
+function getFieldEntries({ fields }: PodLogLine, key: string, actions: LogActions): readonly MenuEntry[] {
   const value = fields === null ? undefined : ownValue(fields, key)
   if (value === undefined) return []
   return suggestTerms(key, value).map(({ label, term }) => ({
@@ -68,7 +68,7 @@ export function suggestTerms(
   ]
 }
 
-function sourceEntries(
+function getSourceEntries(
   { source }: PodLogLine,
   { logs: { tags }, actions }: LogViewerProps,
 ): readonly MenuEntry[] {
@@ -80,7 +80,7 @@ function sourceEntries(
   ]
 }
 
-function columnEntries(column: string, { params, actions }: LogViewerProps): readonly MenuEntry[] {
+function getColumnEntries(column: string, { params, actions }: LogViewerProps): readonly MenuEntry[] {
   const { columns } = params.looks
   const index = columns.indexOf(column)
   const rest = columns.toSpliced(index, 1)

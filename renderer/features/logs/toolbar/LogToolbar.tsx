@@ -57,7 +57,7 @@ function buildOptions(presets: readonly (readonly [number, string])[], current: 
 function Filter({ params, logs, onChange, actions }: LogViewerProps) {
   const { filter } = params
   const set = (patch: Partial<LogFilterParams>) => onChange({ filter: { ...filter, ...patch } })
-  const toggle = (flag: 'isCaseSensitive' | 'isPattern' | 'isInverted') => ({
+  const getToggleProps = (flag: 'isCaseSensitive' | 'isPattern' | 'isInverted') => ({
     isOn: filter[flag],
     onPress: () => set({ [flag]: !filter[flag] }),
   })
@@ -87,15 +87,15 @@ function Filter({ params, logs, onChange, actions }: LogViewerProps) {
                 onChange={lines => set({ around: Number(lines) })}
               />
             )}
-            <Flag label="Match case in filter" {...toggle('isCaseSensitive')}>
+            <InlineToggle label="Match case in filter" {...getToggleProps('isCaseSensitive')}>
               Aa
-            </Flag>
-            <Flag label="Regex filter" {...toggle('isPattern')}>
+            </InlineToggle>
+            <InlineToggle label="Regex filter" {...getToggleProps('isPattern')}>
               .*
-            </Flag>
-            <Flag label="Invert filter" {...toggle('isInverted')}>
+            </InlineToggle>
+            <InlineToggle label="Invert filter" {...getToggleProps('isInverted')}>
               ≠
-            </Flag>
+            </InlineToggle>
           </>
         }
       />
@@ -108,11 +108,11 @@ function describeContextLines(lines: number): string {
 }
 
 function Search({ params, logs, onChange, actions }: LogViewerProps) {
-  const { looks } = params
-  const { search } = looks
+  const { looks: display } = params
+  const { search } = display
   const set = (patch: Partial<typeof search>) =>
-    onChange({ looks: { ...looks, search: { ...search, ...patch } } })
-  const toggle = (flag: 'isCaseSensitive' | 'isPattern') => ({
+    onChange({ looks: { ...display, search: { ...search, ...patch } } })
+  const getToggleProps = (flag: 'isCaseSensitive' | 'isPattern') => ({
     isOn: search[flag],
     onPress: () => set({ [flag]: !search[flag] }),
   })
@@ -143,20 +143,20 @@ function Search({ params, logs, onChange, actions }: LogViewerProps) {
                 {formatMatchCount(logs.stats?.hits ?? null)}
               </span>
             )}
-            <Flag label="Match case in search" {...toggle('isCaseSensitive')}>
+            <InlineToggle label="Match case in search" {...getToggleProps('isCaseSensitive')}>
               Aa
-            </Flag>
-            <Flag label="Regex search" {...toggle('isPattern')}>
+            </InlineToggle>
+            <InlineToggle label="Regex search" {...getToggleProps('isPattern')}>
               .*
-            </Flag>
+            </InlineToggle>
             {search.text !== '' && (
               <>
-                <Flag label="Previous match (N)" onPress={() => actions.find(true)}>
+                <InlineToggle label="Previous match (N)" onPress={() => actions.find(true)}>
                   <Icon name="arrowUp" />
-                </Flag>
-                <Flag label="Next match (n)" onPress={() => actions.find(false)}>
+                </InlineToggle>
+                <InlineToggle label="Next match (n)" onPress={() => actions.find(false)}>
                   <Icon name="arrowDown" />
-                </Flag>
+                </InlineToggle>
               </>
             )}
           </>
@@ -171,7 +171,7 @@ function formatMatchCount(hits: number | null): string {
   return hits === 1 ? '1 match' : `${hits.toLocaleString('en')} matches`
 }
 
-interface FlagProps {
+interface InlineToggleProps {
   readonly label: string
   readonly isOn?: boolean
   readonly onPress: () => void
@@ -179,7 +179,7 @@ interface FlagProps {
 }
 
 /** A small toggle button inside a text field. */
-function Flag({ label, isOn, onPress, children }: FlagProps) {
+function InlineToggle({ label, isOn, onPress, children }: InlineToggleProps) {
   return (
     <span className={styles.flag}>
       <Button variant="quiet" label={label} isPressed={isOn} onPress={onPress}>

@@ -41,9 +41,9 @@ export function TermChip({ term, onChange, onRemove }: TermChipProps) {
 }
 
 /** Formats a condition, such as `level is error`. */
-export function formatTerm({ key, how, value }: FieldTerm): string {
-  const operatorLabel = operators.find(({ id }) => id === how)?.label ?? how
-  return how === 'exists'
+export function formatTerm({ key, how: operator, value }: FieldTerm): string {
+  const operatorLabel = operators.find(({ id }) => id === operator)?.label ?? operator
+  return operator === 'exists'
     ? `${key} ${operatorLabel}`
     : `${key} ${operatorLabel} ${value === '' ? '“”' : value}`
 }
@@ -66,7 +66,7 @@ function TermFields({ term, onChange, onDone }: TermFieldsProps) {
         label={term.key}
         options={operators}
         value={term.how}
-        onChange={how => onChange({ ...term, how })}
+        onChange={operator => onChange({ ...term, how: operator })}
       />
       {term.how !== 'exists' && (
         <TextField label="Value" isMono value={value} onChange={set} onSubmit={onDone} autoFocus />

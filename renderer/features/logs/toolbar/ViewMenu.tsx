@@ -23,10 +23,10 @@ const timeLabels: Readonly<Record<LogTimeFormat, string>> = {
 
 /** Display options: timestamps, wrapping and columns. */
 export function ViewMenu(props: LogViewerProps) {
-  const { looks } = props.params
+  const { looks: display } = props.params
   return (
     <DialogTrigger>
-      <DropdownButton isPressed={looks.columns.length > 0 || looks.isWrapped ? true : undefined}>
+      <DropdownButton isPressed={display.columns.length > 0 || display.isWrapped ? true : undefined}>
         View
       </DropdownButton>
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom end">
@@ -39,23 +39,23 @@ export function ViewMenu(props: LogViewerProps) {
 }
 
 function DisplayOptions({ params, logs, onChange }: LogViewerProps) {
-  const { looks } = params
-  const setDisplay = (patch: Partial<typeof looks>) => onChange({ looks: { ...looks, ...patch } })
-  const isTabular = looks.columns.length > 0
+  const { looks: display } = params
+  const setDisplay = (patch: Partial<typeof display>) => onChange({ looks: { ...display, ...patch } })
+  const isTabular = display.columns.length > 0
   return (
     <>
       <div className="split-row">
         <RadioGroup
           label="Time"
           options={logTimeFormats.map(time => ({ id: time, label: timeLabels[time] }))}
-          value={looks.time}
+          value={display.time}
           onChange={time => setDisplay({ time })}
         />
         <KeyHint keys="T" />
       </div>
       <div className="split-row">
         <Checkbox
-          isChecked={looks.isWrapped}
+          isChecked={display.isWrapped}
           isDisabled={isTabular}
           onChange={isWrapped => setDisplay({ isWrapped })}
           description={isTabular ? 'Unavailable when columns are shown' : 'Turn off to scroll horizontally'}
@@ -75,7 +75,7 @@ function DisplayOptions({ params, logs, onChange }: LogViewerProps) {
         }
       >
         <Columns
-          selected={looks.columns}
+          selected={display.columns}
           keys={logs.stats?.keys ?? []}
           onChange={columns => setDisplay({ columns })}
         />

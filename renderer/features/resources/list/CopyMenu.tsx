@@ -30,7 +30,7 @@ export function CopyMenu({ params, selected, targetRows, snapshot, yaml, context
           },
           {
             id: 'yaml',
-            label: yamlLabel(targetRows, selected.size),
+            label: getYamlCopyLabel(targetRows, selected.size),
             isDisabled: targetRows.length === 0,
             run: () => yaml.start(targetRows),
           },
@@ -46,7 +46,7 @@ export function CopyMenu({ params, selected, targetRows, snapshot, yaml, context
   )
 }
 
-export function yamlLabel(targetRows: readonly Row[], selected: number): string {
+export function getYamlCopyLabel(targetRows: readonly Row[], selected: number): string {
   const [row] = targetRows
   if (selected > maxYamlObjects) return `YAML (first ${maxYamlObjects} selected)`
   if (selected > 0) return `YAML (${selected} selected)`

@@ -9,7 +9,7 @@ import { usePermissions } from '../permissions.ts'
 import { InspectorUsage } from './InspectorUsage.tsx'
 import type { ListModel } from './listModel.ts'
 import styles from './ResourceList.module.css'
-import { inapplicableToRows } from './rowOperations.ts'
+import { getInapplicableRowActions } from './rowOperations.ts'
 import { getRowStreamActions } from './useListActions.ts'
 
 type InspectorProps = ListModel & { readonly row: Row }
@@ -28,7 +28,7 @@ export function Inspector({
   const { columns } = snapshot
   const isMerged = query.merged.length > 0
   const { health } = row
-  const inapplicable = inapplicableToRows([row], kind, columns)
+  const inapplicable = getInapplicableRowActions([row], kind, columns)
   const streams = getRowStreamActions(row, refOf).filter(({ id }) => id === 'logs' || id === 'shell')
   const isSnapshot = useContextEntry(row.context)?.origin === 'snapshot'
   // Check access once per namespace, and check the individual object only if that is denied.
@@ -50,8 +50,8 @@ export function Inspector({
     <aside className="scroll-page surface" aria-label="Row details">
       <div className="column gap-1">
         {isMerged && (
-          <p className={styles.inspectorContext} data-context-color={contextDisplay.colorOf(row)}>
-            {contextDisplay.nameOf(row)}
+          <p className={styles.inspectorContext} data-context-color={contextDisplay.getRowColor(row)}>
+            {contextDisplay.getRowName(row)}
           </p>
         )}
         <p className="hint-text">{[kind?.kind, row.namespace].filter(Boolean).join(' · ')}</p>

@@ -74,7 +74,7 @@ export function ListNotices({
             `Showing only the namespaces where you can list ${plural}: ${notice.readableNamespaces.join(', ')}.`
           ) : (
             <>
-              <strong>{notice.title}.</strong> {notice.detail} {sourceNames(notice, contextName)}
+              <strong>{notice.title}.</strong> {notice.detail} {formatContextNames(notice, contextName)}
             </>
           )}
         </Banner>
@@ -122,7 +122,7 @@ export function ListEmptyState({
       <EmptyState
         tone={notice.tone}
         title={notice.title}
-        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
+        detail={`${notice.detail} ${formatContextNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
         causes={notice.causes}
         actions={<NoticeActions notice={notice} onChange={onChange} resource={resource} />}
       />
@@ -202,7 +202,7 @@ function contextsOf(notice: Notice): readonly ContextId[] {
   return notice.sources.map(({ context }) => context)
 }
 
-function sourceNames(notice: Notice, contextName: (context: ContextId) => string): string {
+function formatContextNames(notice: Notice, contextName: (context: ContextId) => string): string {
   const names = new Set(notice.sources.map(({ context }) => contextName(context)))
   return names.size > 1 ? `(${[...names].join(', ')})` : ''
 }

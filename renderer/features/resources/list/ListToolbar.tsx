@@ -12,11 +12,11 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useNamespaces } from '#renderer/platform/live/index.ts'
 import { kindKey } from '../kinds.ts'
-import { operationEntries } from '../OperationButtons.tsx'
+import { toMenuEntries } from '../OperationButtons.tsx'
 import { useIsCreateDenied, usePermissions } from '../permissions.ts'
 import { ContextsSelect } from './ContextsSelect.tsx'
 import { CopyMenu } from './CopyMenu.tsx'
-import { filterHint } from './filterHint.ts'
+import { getFilterHint } from './filterHint.ts'
 import type { ListModel } from './listModel.ts'
 import { NamespaceSelect } from './NamespaceSelect.tsx'
 import styles from './ResourceList.module.css'
@@ -27,9 +27,9 @@ import { type ListUsage, usageColumns } from './useListUsage.ts'
 /** The list's context, namespace, filter, selector, column and copy controls. */
 export function ListToolbar(props: ListModel) {
   const { context, kind, plural, query, snapshot, selected, onChange } = props
-  const [showsSelectors, setShowsSelectors] = useState(false)
-  const hasSelectors = showsSelectors || query.labelSelector !== '' || query.fieldSelector !== ''
-  const hint = filterHint(query.filter, snapshot.columns)
+  const [showSelectors, setShowSelectors] = useState(false)
+  const hasSelectors = showSelectors || query.labelSelector !== '' || query.fieldSelector !== ''
+  const hint = getFilterHint(query.filter, snapshot.columns)
   return (
     <div className={styles.toolbar} role="toolbar" aria-label={`${plural} toolbar`}>
       <ContextsSelect primary={context} merged={query.merged} onChange={merged => onChange({ merged })} />
@@ -48,7 +48,7 @@ export function ListToolbar(props: ListModel) {
           onSubmit={focusRows}
         />
       </div>
-      <Button isPressed={hasSelectors} onPress={() => setShowsSelectors(!showsSelectors)}>
+      <Button isPressed={hasSelectors} onPress={() => setShowSelectors(!showSelectors)}>
         Selectors
       </Button>
       <span className="push-right" />
@@ -68,7 +68,7 @@ export function ListToolbar(props: ListModel) {
           {hint}
         </p>
       )}
-      {hasSelectors && <SelectorFields {...props} autoFocus={showsSelectors} />}
+      {hasSelectors && <SelectorFields {...props} autoFocus={showSelectors} />}
     </div>
   )
 }
@@ -80,7 +80,7 @@ function ListOperations({ context, operations, targetRows, snapshot, refOf }: Li
   const ref = row !== undefined && row.key === checkedKey ? refOf(row) : null
   const { allows } = usePermissions(row?.context ?? context, ref, operations)
   if (operations.length === 0) return null
-  const allowed = operationEntries(operations.filter(allows))
+  const allowed = toMenuEntries(operations.filter(allows))
   const noPermissionEntry = {
     id: 'none',
     label: 'No permission to change these objects',
@@ -103,15 +103,15 @@ function ListOperations({ context, operations, targetRows, snapshot, refOf }: Li
 function CreateButton({ context, resource, kind, query }: ListModel) {
   const entry = useContextEntry(context)
   const { names, incomplete } = useNamespaces([context])
-  const isOffered =
+  const supportsCreate =
     kind?.verbs.includes('create') && entry?.origin !== 'snapshot' && query.merged.length === 0
   const defaultNamespace = kind?.namespaced ? query.namespaces[0] || entry?.namespace || 'default' : ''
   const allNamespaces = incomplete.length === 0 ? names : []
   const listNamespaces =
     defaultNamespace === '' ? [''] : query.namespaces.length > 0 ? query.namespaces : allNamespaces
-  const isDefaultDenied = useIsCreateDenied(context, resource, isOffered ? [defaultNamespace] : [])
+  const isDefaultDenied = useIsCreateDenied(context, resource, supportsCreate ? [defaultNamespace] : [])
   const isDenied = useIsCreateDenied(context, resource, isDefaultDenied ? listNamespaces : [])
-  if (kind === null || !isOffered || isDenied) return null
+  if (kind === null || !supportsCreate || isDenied) return null
   return <Button onPress={() => createObject(context, kind, query.namespaces[0])}>Create</Button>
 }
 

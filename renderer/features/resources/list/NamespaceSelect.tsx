@@ -33,13 +33,15 @@ export function NamespaceSelect({ contexts, selected, onChange }: NamespaceSelec
       onChange={select}
       allowsCustomValue
       note={
-        incomplete.length > 0 ? incompleteText(contexts.length, incomplete.map(getContextName)) : undefined
+        incomplete.length > 0
+          ? formatPermissionNote(contexts.length, incomplete.map(getContextName))
+          : undefined
       }
     />
   )
 }
 
-function incompleteText(contextCount: number, incomplete: readonly string[]): string {
+function formatPermissionNote(contextCount: number, incomplete: readonly string[]): string {
   const scope = contextCount === 1 ? 'this cluster' : incomplete.join(', ')
   return `No permission to list namespaces in ${scope}. Showing namespaces from the kubeconfig and settings. Enter a name to add another namespace.`
 }

@@ -22,12 +22,12 @@ import { ListEmptyState, ListNotices } from './ListState.tsx'
 import { ListToolbar } from './ListToolbar.tsx'
 import type { ListModel } from './listModel.ts'
 import { getListOperations } from './listOperations.ts'
-import { objectRefOf, servedResource, viewParams } from './params.ts'
+import { getServedResource, objectRefOf, toViewParams } from './params.ts'
 import styles from './ResourceList.module.css'
 import { type RowActions, RowMenu } from './RowMenu.tsx'
-import { deleteRows, getRowOperations, getTargetRows, inapplicableToRows } from './rowOperations.ts'
+import { deleteRows, getInapplicableRowActions, getRowOperations, getTargetRows } from './rowOperations.ts'
 import { SourceStrip } from './SourceStrip.tsx'
-import { rememberTypedFilters } from './typedFilters.ts'
+import { rememberUserFilters } from './typedFilters.ts'
 import { useColumnPreferences, useWidths } from './useColumnPreferences.ts'
 import { useContextDisplay } from './useContextDisplay.ts'
 import { runRowKey, useListActions } from './useListActions.ts'
@@ -52,7 +52,7 @@ const minInspectorWidth = 1200
 
 /** A live list of one kind across one or more contexts. */
 export function ResourceListView({ context, resource, kind, query }: ResourceListViewProps) {
-  const params = viewParams(context, resource, query)
+  const params = toViewParams(context, resource, query)
   const { snapshot, setWindow } = useTable(params)
   const [focus, setFocus] = useState<Focus>(noFocus)
   const [inspectorOverride, setInspectorOverride] = useState<boolean | null>(null)
@@ -65,7 +65,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const onChange = useCallback(
     (patch: Partial<ListQuery>) => {
       const url = addressOf.list(context, resource, { ...query, ...patch })
-      rememberTypedFilters(url, patch)
+      rememberUserFilters(url, patch)
       navigate(url, { replace: true })
     },
     [context, resource, query],
@@ -74,7 +74,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const contexts = params.sources.map(source => source.context)
   const usage = useListUsage(contexts, resource, query.namespaces)
   usePublishListStats(context, resource, snapshot)
-  const refOf = (row: Row) => objectRefOf(row, servedResource(snapshot.sources, row.context, resource))
+  const refOf = (row: Row) => objectRefOf(row, getServedResource(snapshot.sources, row.context, resource))
   const open = (row: Row, tab?: string) => navigate(addressOf.object(row.context, refOf(row), tab))
   const { row: active, selected } = focus
   const targetRows = useTargetRows(selected, active, snapshot)
@@ -107,7 +107,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
         <RowMenu
           {...menu}
           {...{ refOf, getOperations }}
-          inapplicable={inapplicableToRows([menu.row], kind, snapshot.columns)}
+          inapplicable={getInapplicableRowActions([menu.row], kind, snapshot.columns)}
           onClose={() => setMenu(null)}
         />
       )}
@@ -181,8 +181,8 @@ function ListRows({ list, ...handlers }: ListRowsProps) {
           rowHeight={rowHeight}
           onOpen={list.open}
           onSort={sort => onChange({ sort })}
-          contextName={contextDisplay.cellOf}
-          contextColor={contextDisplay.colorOf}
+          contextName={contextDisplay.getCellText}
+          contextColor={contextDisplay.getRowColor}
           metrics={store ?? undefined}
           widths={widths}
           onResize={resize}

@@ -1,5 +1,9 @@
 import type { Unit } from '#renderer/components/charts/format.ts'
-import { type BoundLabel, sparkPath, toUsageDisplay } from '#renderer/components/charts/usageDisplay.ts'
+import {
+  type BoundLabel,
+  buildSparklinePath,
+  toUsageDisplay,
+} from '#renderer/components/charts/usageDisplay.ts'
 import type { CellMetric, RowMetrics } from '#renderer/components/table/index.ts'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
 import type { MetricsState, ResourceUsage, Row, RowsUsage, RowUsage } from '#shared/ipc/index.ts'
@@ -36,7 +40,7 @@ const units: Readonly<Record<string, Unit>> = { CPU: 'cpu', Memory: 'memory' }
 /** Provides CPU and memory usage for a list, requesting only the visible rows. */
 export class RowUsageStore implements RowMetrics {
   readonly #sources: ReadonlyMap<ContextId, Source>
-  readonly #bound: BoundLabel
+  readonly #boundLabel: BoundLabel
   readonly #onMetrics: (metrics: readonly MetricsState[]) => void
   readonly #listeners = new Set<() => void>()
   readonly #cache = new Map<string, CachedCells>()
@@ -45,7 +49,7 @@ export class RowUsageStore implements RowMetrics {
 
   /** @param onMetrics called whenever a context's metrics state changes */
   constructor(target: UsageTarget, onMetrics: (metrics: readonly MetricsState[]) => void) {
-    this.#bound = target.kind === 'nodes' ? 'allocatable' : 'limit'
+    this.#boundLabel = target.kind === 'nodes' ? 'allocatable' : 'limit'
     this.#onMetrics = onMetrics
     this.#sources = new Map(target.contexts.map(context => [context, this.#open(context, target)]))
   }
@@ -58,7 +62,7 @@ export class RowUsageStore implements RowMetrics {
     if (cached?.usage === usage) return cached.cells.get(column)
     const cells = new Map(
       Object.entries(units).map(
-        ([name, cellUnit]) => [name, toCell(cellUnit, usage[cellUnit], this.#bound)] as const,
+        ([name, cellUnit]) => [name, toCell(cellUnit, usage[cellUnit], this.#boundLabel)] as const,
       ),
     )
     this.#cache.set(row.key, { usage, cells })
@@ -136,9 +140,9 @@ export class RowUsageStore implements RowMetrics {
 function toCell(
   unit: Unit,
   { history, ...usage }: ResourceUsage & { readonly history: readonly (number | null)[] },
-  bound: BoundLabel,
+  boundLabel: BoundLabel,
 ): CellMetric {
-  return { ...toUsageDisplay(unit, usage, bound), path: sparkPath(history) }
+  return { ...toUsageDisplay(unit, usage, boundLabel), path: buildSparklinePath(history) }
 }
 
 function keyOf({ namespace, name }: Row): string {

@@ -7,16 +7,16 @@ import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { type Completion, completeSelector, getFieldTerms, getLabelTerms, type Term } from './completion.ts'
 import type { ListModel } from './listModel.ts'
 import styles from './SelectorFields.module.css'
-import { selectorErrors } from './selectorErrors.ts'
+import { getSelectorErrors } from './selectorErrors.ts'
 
 /** Inputs for the server-side label and field selectors, with autocompletion. */
 export function SelectorFields(props: ListModel & { readonly autoFocus: boolean }) {
   const { context, resource, kind, query, snapshot, onChange, autoFocus } = props
   const serverError = snapshot.error?.kind === 'invalid' ? snapshot.error.message : findInvalidError(snapshot)
-  const errors = selectorErrors(query, serverError)
+  const errors = getSelectorErrors(query, serverError)
   const [labels, loadLabels] = useLabels(context, resource)
-  const fields = () =>
-    getFieldTerms(resource, kind?.namespaced !== false, column => columnValues(snapshot, column))
+  const getFields = () =>
+    getFieldTerms(resource, kind?.namespaced !== false, column => getColumnValues(snapshot, column))
   return (
     <div className={styles.fields}>
       <SelectorField
@@ -34,7 +34,7 @@ export function SelectorFields(props: ListModel & { readonly autoFocus: boolean 
         placeholder="spec.nodeName=node-1"
         value={query.fieldSelector}
         error={errors.field}
-        getTerms={fields}
+        getTerms={getFields}
         onChange={fieldSelector => onChange({ fieldSelector })}
       />
     </div>
@@ -62,7 +62,7 @@ function useLabels(context: ContextId, resource: Resource): readonly [LabelTerms
 }
 
 /** Returns a column's distinct values in the loaded rows. */
-function columnValues({ columns, rows }: TableSnapshot, name: string): readonly string[] {
+function getColumnValues({ columns, rows }: TableSnapshot, name: string): readonly string[] {
   const index = columns.findIndex(column => column.name === name)
   const values = new Set<string>()
   if (index >= 0)

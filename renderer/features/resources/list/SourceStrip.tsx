@@ -4,7 +4,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { type ListQuery, useContextOpener } from '#renderer/routing/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
-import { type ContextListStatus, getContextListStatus, summaryText } from './contextStatus.ts'
+import { type ContextListStatus, formatStatusSummary, getContextListStatus } from './contextStatus.ts'
 import type { ListModel } from './listModel.ts'
 import styles from './SourceStrip.module.css'
 
@@ -44,7 +44,7 @@ export function SourceStrip({ params, snapshot, plural, query, onChange, context
         >
           <Icon name={isOpen ? 'chevronDown' : 'chevronRight'} />
           <StatusIcon tone={unhealthy.length > 0 ? 'warning' : 'good'} />
-          {summaryText(statuses)}
+          {formatStatusSummary(statuses)}
         </button>
         {!isOpen && <InlineContexts statuses={unhealthy} />}
         {pending.length > 0 && <span className="secondary-text">{formatPending(pending)}</span>}

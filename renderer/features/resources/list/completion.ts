@@ -26,27 +26,22 @@ const maxOptions = 12
 /** Completes the key or value at the caret. */
 export function completeSelector(text: string, caret: number, terms: readonly Term[]): Completion | null {
   const before = text.slice(0, caret)
-  const list = /(?:^|,)\s*([^\s,=!()]+)\s+(?:not)?in\s*\(\s*(?:[^(),]*,)*\s*([^(),\s]*)$/.exec(before)
-  if (list !== null) return valueCompletion(caret, list[1] ?? '', list[2] ?? '', terms)
-  if (isInBrackets(before)) return null
+  const setMatch = /(?:^|,)\s*([^\s,=!()]+)\s+(?:not)?in\s*\(\s*(?:[^(),]*,)*\s*([^(),\s]*)$/.exec(before)
+  if (setMatch !== null) return completeValue(caret, setMatch[1] ?? '', setMatch[2] ?? '', terms)
+  if (isInParentheses(before)) return null
   const value = /(?:^|,)\s*([^\s,=!()]+)\s*(?:!=|==|=)\s*([^\s,=!()]*)$/.exec(before)
-  if (value !== null) return valueCompletion(caret, value[1] ?? '', value[2] ?? '', terms)
+  if (value !== null) return completeValue(caret, value[1] ?? '', value[2] ?? '', terms)
   const key = /(?:^|,)\s*!?([^\s,=!()]*)$/.exec(before)
   if (key === null) return null
   const input = key[1] ?? ''
   const options = findMatches(
     terms.map(term => term.key),
     input,
-  ).map(match => ({ text: match, detail: countText(terms, match) }))
+  ).map(match => ({ text: match, detail: formatValueCount(terms, match) }))
   return createCompletion(caret, input, options)
 }
 
-function valueCompletion(
-  caret: number,
-  key: string,
-  input: string,
-  terms: readonly Term[],
-): Completion | null {
+function completeValue(caret: number, key: string, input: string, terms: readonly Term[]): Completion | null {
   const values = terms.find(term => term.key === key)?.values ?? []
   return createCompletion(
     caret,
@@ -73,11 +68,11 @@ function findMatches(texts: readonly string[], input: string): readonly string[]
   return [...matches].sort((a, b) => rank(a) - rank(b))
 }
 
-function isInBrackets(before: string): boolean {
+function isInParentheses(before: string): boolean {
   return before.lastIndexOf('(') > before.lastIndexOf(')')
 }
 
-function countText(terms: readonly Term[], key: string): string {
+function formatValueCount(terms: readonly Term[], key: string): string {
   const values = terms.find(term => term.key === key)?.values.length ?? 0
   return values === 0 ? '' : `${values} ${values === 1 ? 'value' : 'values'}`
 }

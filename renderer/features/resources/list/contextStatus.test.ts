@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ContextEntry, SessionState, SourcePhase } from '#shared/ipc/index.ts'
-import { getContextListStatus, summaryText } from './contextStatus.ts'
+import { formatStatusSummary, getContextListStatus } from './contextStatus.ts'
 
 const entry = { id: 'eu', label: 'eu', server: 'https://eu.example', color: 3 } as ContextEntry
 const error = { kind: 'denied', message: 'No permission to list pods in all namespaces.' } as const
@@ -99,6 +99,6 @@ it('reports the API version if the context serves a different one', () => {
 
 it('counts the live contexts in the summary', () => {
   const live = getStatus(session('ready'), [{ phase: 'live' }])
-  expect(summaryText([live, live])).toBe('Live updates from all 2 contexts')
-  expect(summaryText([live, getStatus(null)])).toBe('Live updates from 1 of 2 contexts')
+  expect(formatStatusSummary([live, live])).toBe('Live updates from all 2 contexts')
+  expect(formatStatusSummary([live, getStatus(null)])).toBe('Live updates from 1 of 2 contexts')
 })

@@ -39,11 +39,11 @@ export function getContextListStatus(input: ContextStatusInput): ContextListStat
   return { context, name: entry?.label ?? context, color: entry?.color ?? 0, ...describeSession(input) }
 }
 
-function settled(tone: Tone, state: string, detail: string, action: Action = null): StatusFields {
+function createStatus(tone: Tone, state: string, detail: string, action: Action = null): StatusFields {
   return { tone, state, detail, action, isPending: false }
 }
 
-function pending(state: string, detail = ''): StatusFields {
+function createPendingStatus(state: string, detail = ''): StatusFields {
   return { tone: undefined, state, detail, action: null, isPending: true }
 }
 
@@ -55,11 +55,11 @@ function describeSession({ entry, session, statuses, plural }: ContextStatusInpu
     : ''
   switch (session.phase) {
     case 'loginNeeded':
-      return settled('warning', 'login required', reason + staleNote, 'retry')
+      return createStatus('warning', 'login required', reason + staleNote, 'retry')
     case 'unreachable':
-      return settled('bad', 'unreachable', reason + staleNote, 'retry')
+      return createStatus('bad', 'unreachable', reason + staleNote, 'retry')
     case 'connecting':
-      return pending('connecting', reason + staleNote)
+      return createPendingStatus('connecting', reason + staleNote)
     case 'ready':
       return relabelSnapshot(entry, pickWorst(statuses.map(status => describeSource(status, plural))))
     default:
@@ -74,9 +74,9 @@ function relabelSnapshot(entry: ContextEntry | null, status: StatusFields): Stat
 
 function describeClosed(entry: ContextEntry | null): StatusFields {
   if (entry === null)
-    return settled('warning', 'context not found', 'The context is no longer in any kubeconfig file.')
-  if (entry.problem !== undefined) return settled('bad', 'cannot open', entry.problem.message)
-  return settled(
+    return createStatus('warning', 'context not found', 'The context is no longer in any kubeconfig file.')
+  if (entry.problem !== undefined) return createStatus('bad', 'cannot open', entry.problem.message)
+  return createStatus(
     'unknown',
     'not open',
     `Gatehouse is not connected to ${entry.server === '' ? 'the API server' : entry.server}.`,
@@ -88,41 +88,46 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
   const namespaceSuffix = namespace === '' ? '' : ` in namespace ${namespace}`
   switch (status.phase) {
     case 'live':
-      if (status.partial) return settled('unknown', 'incomplete', status.partial.message)
-      if (status.fallback === 'unconfirmed') return pending('starting watch')
+      if (status.partial) return createStatus('unknown', 'incomplete', status.partial.message)
+      if (status.fallback === 'unconfirmed') return createPendingStatus('starting watch')
       if (status.fallback === 'polling')
-        return settled('warning', 'polling', 'Changes can take up to 30 seconds to appear.')
-      return settled(
+        return createStatus('warning', 'polling', 'Changes can take up to 30 seconds to appear.')
+      return createStatus(
         'good',
         'live',
         resource ? `Using ${resource.version}, the version that this cluster serves.` : '',
       )
     case 'waiting':
-      return pending('waiting')
+      return createPendingStatus('waiting')
     case 'loading':
-      return pending(`loading ${formatProgress(status.received, status.total)}`)
+      return createPendingStatus(`loading ${formatProgress(status.received, status.total)}`)
     case 'relisting':
-      return settled(
+      return createStatus(
         'warning',
         'reloading',
         `This context's rows are out of date. Loaded ${formatProgress(status.received, status.total)}.`,
       )
     case 'stale':
-      return settled(
+      return createStatus(
         'warning',
         'stale',
         `${status.reason.message} This context's rows are out of date.`,
         'retry',
       )
     case 'denied':
-      return settled('unknown', 'forbidden', deniedText(status.error.message, status.readableNamespaces))
+      return createStatus(
+        'unknown',
+        'forbidden',
+        formatDenial(status.error.message, status.readableNamespaces),
+      )
     case 'loginNeeded':
-      return settled('warning', 'login required', status.error.message, 'retry')
+      return createStatus('warning', 'login required', status.error.message, 'retry')
     case 'kindGone':
-      if (isNotInSnapshot(status.error)) return settled('unknown', 'not in snapshot', status.error.message)
-      return settled('warning', 'kind not served', `This cluster does not serve ${plural}.`)
+      if (isNotInSnapshot(status.error))
+        return createStatus('unknown', 'not in snapshot', status.error.message)
+      return createStatus('warning', 'kind not served', `This cluster does not serve ${plural}.`)
     case 'failed':
-      return settled(
+      return createStatus(
         'bad',
         `failed to load${namespaceSuffix}`,
         status.error.message,
@@ -133,7 +138,7 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
   }
 }
 
-function deniedText(message: string, readable: readonly string[]): string {
+function formatDenial(message: string, readable: readonly string[]): string {
   if (readable.length === 0) return message
   const scope = readable.length === 1 ? `namespace ${readable[0]}` : `namespaces ${readable.join(', ')}`
   return `${message} Showing only ${scope}.`
@@ -143,14 +148,14 @@ const severityOrder: readonly (Tone | undefined)[] = ['bad', 'warning', 'unknown
 
 /** Returns the most severe status among a context's namespaces. */
 function pickWorst(statuses: readonly StatusFields[]): StatusFields {
-  const [first = pending('waiting')] = [...statuses].sort(
+  const [first = createPendingStatus('waiting')] = [...statuses].sort(
     (a, b) => severityOrder.indexOf(a.tone) - severityOrder.indexOf(b.tone),
   )
   return first
 }
 
 /** For example `Live updates from 3 of 5 contexts`. */
-export function summaryText(statuses: readonly ContextListStatus[]): string {
+export function formatStatusSummary(statuses: readonly ContextListStatus[]): string {
   const live = statuses.filter(({ tone }) => tone === 'good').length
   return live === statuses.length
     ? `Live updates from all ${statuses.length} contexts`

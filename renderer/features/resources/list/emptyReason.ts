@@ -1,6 +1,6 @@
 import { formatProgress, type TableSnapshot } from '#renderer/components/table/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
-import { mergedLiveness } from './usePublishListStats.ts'
+import { getMergedLiveness } from './usePublishListStats.ts'
 
 export interface EmptyReason {
   readonly title: string
@@ -11,8 +11,16 @@ export interface EmptyReason {
   readonly canClear: boolean
 }
 
-const empty = (title: string, detail: string) => ({ title, detail, isTransient: false, canClear: false })
-const filteredOut = (title: string, detail: string) => ({ ...empty(title, detail), canClear: true })
+const createReason = (title: string, detail: string) => ({
+  title,
+  detail,
+  isTransient: false,
+  canClear: false,
+})
+const createFilteredReason = (title: string, detail: string) => ({
+  ...createReason(title, detail),
+  canClear: true,
+})
 
 /** Explains why a list without errors has no rows. */
 export function getEmptyReason(
@@ -24,7 +32,7 @@ export function getEmptyReason(
   const loading = getLoadingReason(snapshot, plural)
   if (loading !== null) return { ...loading, isTransient: true, canClear: false }
   if (snapshot.total > 0) {
-    return filteredOut(
+    return createFilteredReason(
       `No ${plural} match the filter`,
       snapshot.total === 1
         ? `The only row does not match “${query.filter}”.`
@@ -32,7 +40,7 @@ export function getEmptyReason(
     )
   }
   if (query.labelSelector !== '' || query.fieldSelector !== '') {
-    return filteredOut(
+    return createFilteredReason(
       `No ${plural} match the selectors`,
       isSnapshot
         ? 'The snapshot contains no matching objects.'
@@ -41,18 +49,18 @@ export function getEmptyReason(
   }
   const { namespaces, merged } = query
   if (merged.length > 0 && !snapshot.sources.some(({ status }) => status.phase === 'live')) {
-    return empty(
+    return createReason(
       `Could not load ${plural} from any context`,
       'Check the status of each context for the cause.',
     )
   }
   if (namespaces.length > 0) {
-    return filteredOut(
+    return createFilteredReason(
       `No ${plural} in ${namespaces.length === 1 ? `namespace ${namespaces[0]}` : 'these namespaces'}`,
       isSnapshot ? 'The snapshot contains no matching objects.' : 'New objects appear here automatically.',
     )
   }
-  return empty(
+  return createReason(
     isSnapshot ? `The snapshot contains no ${plural}` : `No ${plural}`,
     isSnapshot ? 'The list in the snapshot is empty.' : 'New objects appear here automatically.',
   )
@@ -62,7 +70,7 @@ function getLoadingReason(
   snapshot: TableSnapshot,
   plural: string,
 ): Pick<EmptyReason, 'title' | 'detail'> | null {
-  const liveness = mergedLiveness(snapshot.sources)
+  const liveness = getMergedLiveness(snapshot.sources)
   if (!snapshot.isLoaded) return { title: `Loading ${plural}…`, detail: 'Waiting for the first response.' }
   if (liveness.state === 'waiting')
     return { title: 'Waiting for connection', detail: 'The list loads when the context is connected.' }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Column } from '#shared/ipc/index.ts'
-import { filterHint } from './filterHint.ts'
+import { getFilterHint } from './filterHint.ts'
 
 const columns: readonly Column[] = ['Name', 'Status', 'Restarts', 'Nominated Node'].map(name => ({
   name,
@@ -23,11 +23,11 @@ it.each(
     '"status > x"',
   ].filter(filter => filter !== 'web='),
 )('%j needs no hint', filter => {
-  expect(filterHint(filter, columns)).toBeNull()
+  expect(getFilterHint(filter, columns)).toBeNull()
 })
 
 it('reports an unknown column and lists the available ones', () => {
-  expect(filterHint('web nope=3', columns)).toBe(
+  expect(getFilterHint('web nope=3', columns)).toBe(
     'No column is named “nope”, so the filter searches for the text “nope=3”. Columns: Name, Status, Restarts, nominatednode.',
   )
 })
@@ -38,9 +38,9 @@ it.each([
   ['restarts>3', 'The filter does not support “>”. Use = or !=, for example restarts=3.'],
   ['name=~web.*', 'The filter does not support “=~”. Use = or !=, for example name=web.*.'],
 ])('reports the unsupported operator in %s', (filter, hint) => {
-  expect(filterHint(filter, columns)).toBe(hint)
+  expect(getFilterHint(filter, columns)).toBe(hint)
 })
 
 it('gives no hint before the columns have loaded', () => {
-  expect(filterHint('nope=3', [])).toBeNull()
+  expect(getFilterHint('nope=3', [])).toBeNull()
 })

@@ -8,7 +8,7 @@ const maxListedColumns = 8
  * Returns a hint if the filter uses an unknown column or an unsupported operator, or else null. The main
  * process treats such terms as plain text.
  */
-export function filterHint(filter: string, columns: readonly Column[]): string | null {
+export function getFilterHint(filter: string, columns: readonly Column[]): string | null {
   if (columns.length === 0) return null
   const knownColumns = new Set([...builtInColumns, ...columns.map(({ name }) => columnKey(name))])
   for (const [term] of filter.matchAll(/(?:[^\s"]|"[^"]*"?)+/g)) {
@@ -27,7 +27,8 @@ function getTermHint(
   if (parts === null) return null
   const [, column = '', operator = '', value = ''] = parts
   const isColumn = knownColumns.has(columnKey(column))
-  if (operator === '=' || operator === '!=') return isColumn ? null : columnHint(term, column, columns)
+  if (operator === '=' || operator === '!=')
+    return isColumn ? null : getUnknownColumnHint(term, column, columns)
   if (!isColumn) return null
   const suggestion = operator.startsWith('!') ? `${column}!=${value}` : `${column}=${value}`
   return operator === '==' || operator === '!=='
@@ -35,7 +36,7 @@ function getTermHint(
     : `The filter does not support “${operator}”. Use = or !=, for example ${suggestion}.`
 }
 
-function columnHint(term: string, column: string, columns: readonly Column[]): string {
+function getUnknownColumnHint(term: string, column: string, columns: readonly Column[]): string {
   const names = columns.map(({ name }) => toFilterName(name))
   const nameList = names.slice(0, maxListedColumns).join(', ')
   const suffix = names.length > maxListedColumns ? ', …' : '.'

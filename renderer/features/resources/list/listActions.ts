@@ -29,6 +29,6 @@ export function usePaletteActions(getActions: ActionProvider): void {
 }
 
 /** Returns the active view's actions. Most views have none. */
-export function listActions(): readonly ListAction[] {
+export function getListActions(): readonly ListAction[] {
   return current?.() ?? []
 }

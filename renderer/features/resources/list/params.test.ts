@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { defaultListQuery } from '#renderer/routing/listQuery.ts'
-import { viewParams } from './params.ts'
+import { toViewParams } from './params.ts'
 
 const resource = (group: string, name: string) => ({ group, version: 'v1', resource: name })
 
@@ -10,7 +10,7 @@ test.each([
   ['events in events.k8s.io', resource('events.k8s.io', 'events'), 'Last Seen'],
   ['a custom resource named events', resource('example.com', 'events'), 'Name'],
 ])('uses the default sort for %s unless one is specified', (_kind, kind, column) => {
-  expect(viewParams('a', kind, defaultListQuery).sort).toEqual({ column, descending: false })
+  expect(toViewParams('a', kind, defaultListQuery).sort).toEqual({ column, descending: false })
   const sort = { column: 'Reason', descending: true }
-  expect(viewParams('a', kind, { ...defaultListQuery, sort }).sort).toEqual(sort)
+  expect(toViewParams('a', kind, { ...defaultListQuery, sort }).sort).toEqual(sort)
 })

@@ -4,7 +4,7 @@ import type { Row, SourceStatus } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 
 /** Converts a list's URL query to the parameters of its table stream. */
-export function viewParams(context: ContextId, resource: Resource, query: ListQuery): ViewParams {
+export function toViewParams(context: ContextId, resource: Resource, query: ListQuery): ViewParams {
   const contexts = [...new Set([context, ...query.merged])]
   return {
     sources: contexts.map(id => ({ context: id, resource, namespaces: [...query.namespaces] })),
@@ -26,7 +26,7 @@ export function objectRefOf(row: Row, resource: Resource): ObjectRef {
 }
 
 /** Returns the resource in the API version that a context serves, which may differ from the list's. */
-export function servedResource(
+export function getServedResource(
   sources: readonly SourceStatus[],
   context: ContextId,
   resource: Resource,

@@ -3,7 +3,7 @@ import { findContextEntry } from '#renderer/platform/live/index.ts'
 import type { Column, Row } from '#shared/ipc/index.ts'
 import { resourceInfo } from '#shared/kinds/index.ts'
 import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
-import { type OperationAction, operationActions } from '../operationActions.ts'
+import { getOperationActions, type OperationAction } from '../operationActions.ts'
 
 /**
  * Returns the operations for the rows. Returns none if the rows span contexts, since an operation runs in one
@@ -20,12 +20,12 @@ export function getRowOperations(
   if (first === undefined || (selectedCount > 0 && rows.length !== selectedCount)) return []
   if (rows.some(({ context }) => context !== first.context)) return []
   const entry = findContextEntry(first.context)
-  return operationActions(
+  return getOperationActions(
     first.context,
     rows.map(refOf),
     kind,
     entry,
-    inapplicableToRows(rows, kind, columns),
+    getInapplicableRowActions(rows, kind, columns),
   )
 }
 
@@ -52,12 +52,12 @@ export function deleteRows(operations: readonly OperationAction[]): void {
 }
 
 /** The actions that apply to none of the rows in their current state. */
-export function inapplicableToRows(
+export function getInapplicableRowActions(
   rows: readonly Row[],
   kind: ResourceInfo | null,
   columns: readonly Pick<Column, 'name'>[],
 ): ReadonlySet<string> {
-  const inapplicable = kind === null ? undefined : resourceInfo(kind)?.inapplicable
+  const inapplicable = kind === null ? undefined : resourceInfo(kind)?.unavailableActions
   const names = columns.map(({ name }) => name.toLowerCase())
   const [first = [], ...others] = rows.map(
     ({ cells, health }) => inapplicable?.(column => String(cells[names.indexOf(column)] ?? ''), health) ?? [],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { selectorErrors } from './selectorErrors.ts'
+import { getSelectorErrors } from './selectorErrors.ts'
 
 const serverError = 'field label not supported: spec.colour'
 
@@ -48,5 +48,5 @@ it.each([
     [expect.any(String), expect.any(String)],
   ],
 ] as const)('%s', (_name, labelSelector, fieldSelector, error, [label, field]) => {
-  expect(selectorErrors({ labelSelector, fieldSelector }, error)).toEqual({ label, field })
+  expect(getSelectorErrors({ labelSelector, fieldSelector }, error)).toEqual({ label, field })
 })

@@ -10,7 +10,7 @@ export interface SelectorErrors {
  * Assigns errors to the selector fields. If both selectors parse but the server rejects the request, the
  * field selector is the likely cause: servers accept any label but only a few fields.
  */
-export function selectorErrors(
+export function getSelectorErrors(
   { labelSelector, fieldSelector }: Pick<ListQuery, 'labelSelector' | 'fieldSelector'>,
   serverError: string | undefined,
 ): SelectorErrors {

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
-import { rememberTypedFilters, withoutLinkedFilters } from './typedFilters.ts'
+import { rememberUserFilters, withoutLinkedFilters } from './typedFilters.ts'
 
 const list = '#/c/dev/l/apps/v1/deployments?ns=shop'
 
 it('removes filters that came from a link and keeps typed ones', () => {
   const linked = `${list}&q=is%3Adegraded&label=app&row=3`
-  rememberTypedFilters(linked, { isWide: false })
+  rememberUserFilters(linked, { isWide: false })
   expect(withoutLinkedFilters(linked)).toBe(list)
-  rememberTypedFilters(`${list}&q=web`, { filter: 'web' })
+  rememberUserFilters(`${list}&q=web`, { filter: 'web' })
   expect(withoutLinkedFilters(`${list}&q=web`)).toBe(`${list}&q=web`)
   expect(withoutLinkedFilters(linked)).toBe(list)
   expect(withoutLinkedFilters(`${list}&row=3`)).toBe(`${list}&row=3`)

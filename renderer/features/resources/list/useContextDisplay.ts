@@ -5,10 +5,10 @@ import type { ContextId } from '#shared/kube/index.ts'
 
 export interface ContextDisplay {
   readonly name: (context: ContextId) => string
-  readonly nameOf: (row: Row) => string
-  readonly colorOf: (row: Row) => number
+  readonly getRowName: (row: Row) => string
+  readonly getRowColor: (row: Row) => number
   /** The text for the Context column, with a suffix if the row is stale. */
-  readonly cellOf: (row: Row) => string
+  readonly getCellText: (row: Row) => string
 }
 
 /** The labels and colors of the contexts that rows come from. */
@@ -22,9 +22,9 @@ export function useContextDisplay(sources: readonly SourceStatus[]): ContextDisp
     const entries = new Map(list?.contexts.map(entry => [entry.id, entry]))
     return {
       name,
-      nameOf: row => name(row.context),
-      cellOf: row => (stale.has(row.context) ? `${name(row.context)} · stale` : name(row.context)),
-      colorOf: row => entries.get(row.context)?.color ?? 0,
+      getRowName: row => name(row.context),
+      getCellText: row => (stale.has(row.context) ? `${name(row.context)} · stale` : name(row.context)),
+      getRowColor: row => entries.get(row.context)?.color ?? 0,
     }
   }, [list, name, staleKey])
 }

@@ -2,8 +2,8 @@ import { editObject } from '#renderer/components/panels/review.ts'
 import { findContextEntry } from '#renderer/platform/live/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { type ObjectRef, visibleText } from '#shared/kube/index.ts'
-import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
-import { yamlLabel } from './CopyMenu.tsx'
+import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
+import { getYamlCopyLabel } from './CopyMenu.tsx'
 import { copyTable, describeCopyScope } from './copying.ts'
 import { type ListAction, usePaletteActions } from './listActions.ts'
 import type { ListModel } from './listModel.ts'
@@ -32,7 +32,7 @@ function buildActions(props: ListModel): readonly ListAction[] {
   ]
   if (targetRows.length === 0) return copyActions
   const yamlCopy: ListAction = {
-    title: `Copy ${yamlLabel(targetRows, selected.size)}`,
+    title: `Copy ${getYamlCopyLabel(targetRows, selected.size)}`,
     aliases: ['copy', 'yaml', 'copy yaml'],
     run: () => yaml.start(targetRows),
   }
@@ -63,7 +63,7 @@ function buildActions(props: ListModel): readonly ListAction[] {
 
 /** Returns the container actions, such as logs and shell, that are available for a row. */
 export function getRowStreamActions(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
-  return offeredActions(getAllStreamActions(row, refOf), findContextEntry(row.context))
+  return filterAvailableActions(getAllStreamActions(row, refOf), findContextEntry(row.context))
 }
 
 /** Runs the edit or container action bound to a command. */
@@ -77,5 +77,5 @@ export function runRowKey(command: string, row: Row | undefined, refOf: (row: Ro
 }
 
 function getAllStreamActions(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
-  return streamActions(row.context, refOf(row), findContextEntry(row.context))
+  return getStreamActions(row.context, refOf(row), findContextEntry(row.context))
 }

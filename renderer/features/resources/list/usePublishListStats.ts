@@ -18,7 +18,7 @@ export function usePublishListStats(context: ContextId, resource: Resource, snap
         total,
         changesPerSecond,
         contexts,
-        liveness: mergedLiveness(sources),
+        liveness: getMergedLiveness(sources),
       })
     }
   }, [key, matching, total, changesPerSecond, sources, isLoaded, error])
@@ -26,7 +26,7 @@ export function usePublishListStats(context: ContextId, resource: Resource, snap
 }
 
 /** A merged list is partially live if some, but not all, of its sources are live. */
-export function mergedLiveness(sources: readonly SourceStatus[]): Liveness {
+export function getMergedLiveness(sources: readonly SourceStatus[]): Liveness {
   const isMerged = new Set(sources.map(({ context }) => context)).size > 1
   const live = sources.filter(({ status }) => status.phase === 'live')
   if (!isMerged || live.length === 0 || live.length === sources.length) return getLiveness(sources)

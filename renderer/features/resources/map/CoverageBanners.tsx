@@ -8,13 +8,13 @@ import styles from './Map.module.css'
 interface CoverageBannersProps {
   readonly map: ResourceMap
   readonly error: AppErrorBody | null
-  readonly hasFrames: boolean
+  readonly hasGroupHeaders: boolean
 }
 
 /** Banners for data that is stale or missing from the map. */
-export function CoverageBanners({ map, error, hasFrames }: CoverageBannersProps): ReactNode {
+export function CoverageBanners({ map, error, hasGroupHeaders }: CoverageBannersProps): ReactNode {
   // If groups have headers, each header shows its own omitted count.
-  const omitted = hasFrames ? 0 : (map.groups[0]?.omitted ?? 0)
+  const omitted = hasGroupHeaders ? 0 : (map.groups[0]?.omitted ?? 0)
   return (
     <>
       {error !== null && (

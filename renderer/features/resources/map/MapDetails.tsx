@@ -18,11 +18,11 @@ import { isEqual, type ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ObjectAdmission } from '../ObjectAdmission.tsx'
 import { usePermissions } from '../permissions.ts'
-import { streamActions } from '../streamActions.ts'
+import { getStreamActions } from '../streamActions.ts'
 import styles from './Map.module.css'
-import { relationsOf } from './relations.ts'
-import { nodeStatus, stateStatus } from './status.ts'
-import { groupSource, itemId, type MapItem } from './toGraph.ts'
+import { groupRelatedNodes } from './relations.ts'
+import { getNodeStatus, toGraphStatus } from './status.ts'
+import { getGroupSource, itemId, type MapItem } from './toGraph.ts'
 
 interface MapDetailsProps extends ContextProps {
   readonly item: MapItem
@@ -49,7 +49,7 @@ export function MapDetails({
     node?.card !== undefined ||
     node?.kind === 'CronJob' ||
     longRunningWorkloads.some(({ kind }) => kind === node?.kind)
-  const caption = [node?.kind ?? groupSource(group), namespace, node?.detail].filter(Boolean).join(' · ')
+  const caption = [node?.kind ?? getGroupSource(group), namespace, node?.detail].filter(Boolean).join(' · ')
   return (
     <section className={styles.details} aria-label="Details">
       <div className={styles.header}>
@@ -70,16 +70,18 @@ export function MapDetails({
         <dl className={styles.facts}>
           {node === null ? (
             <>
-              <StatusFact label="Worst health" status={stateStatus(group.state, coverage)} />
-              <Fact term="Contains">{pluralize(group.count, 'object')}</Fact>
+              <StatusRow label="Worst health" status={toGraphStatus(group.state, coverage)} />
+              <DetailRow term="Contains">{pluralize(group.count, 'object')}</DetailRow>
             </>
           ) : (
             <>
-              <StatusFact label="Health" status={nodeStatus(node, coverage)} />
+              <StatusRow label="Health" status={getNodeStatus(node, coverage)} />
               {node.descendantHealth !== null && (
-                <StatusFact label="Worst downstream" status={stateStatus(node.descendantHealth, coverage)} />
+                <StatusRow label="Worst downstream" status={toGraphStatus(node.descendantHealth, coverage)} />
               )}
-              {node.card && !node.card.isExpanded && <FoldedFacts context={context} card={node.card} />}
+              {node.card && !node.card.isExpanded && (
+                <CollapsedCardDetails context={context} card={node.card} />
+              )}
               <Relations group={group} node={node} onSelect={onSelect} />
             </>
           )}
@@ -107,25 +109,25 @@ const Admission = memo(function Admission(props: ObjectProps): ReactNode {
 
 const Cause = memo(CauseNotice, isEqual)
 
-function StatusFact({ label, status }: { readonly label: string; readonly status: GraphStatus }): ReactNode {
+function StatusRow({ label, status }: { readonly label: string; readonly status: GraphStatus }): ReactNode {
   return (
-    <Fact term={label}>
+    <DetailRow term={label}>
       <Chip tone={status.tone ?? undefined}>{status.text || 'No status'}</Chip>
-    </Fact>
+    </DetailRow>
   )
 }
 
 const maxRelations = 6
 
-interface FoldedFactsProps extends ContextProps {
+interface CollapsedCardDetailsProps extends ContextProps {
   readonly card: WorkloadCard
 }
 
-function FoldedFacts({ context, card }: FoldedFactsProps): ReactNode {
+function CollapsedCardDetails({ context, card }: CollapsedCardDetailsProps): ReactNode {
   return (
     <>
       {card.services.length > 0 && (
-        <Fact term={card.services.length === 1 ? 'Service' : 'Services'}>
+        <DetailRow term={card.services.length === 1 ? 'Service' : 'Services'}>
           {card.services.map(
             ({ name, ref }) =>
               ref && (
@@ -134,9 +136,9 @@ function FoldedFacts({ context, card }: FoldedFactsProps): ReactNode {
                 </a>
               ),
           )}
-        </Fact>
+        </DetailRow>
       )}
-      {card.folded > 0 && <Fact term="Folded">{pluralize(card.folded, 'object')}</Fact>}
+      {card.folded > 0 && <DetailRow term="Folded">{pluralize(card.folded, 'object')}</DetailRow>}
     </>
   )
 }
@@ -146,8 +148,8 @@ function Relations(
   props: { readonly group: MapGroup; readonly node: MapNode } & Pick<MapDetailsProps, 'onSelect'>,
 ) {
   const { group, node, onSelect } = props
-  return relationsOf(group, node).map(([label, others]) => (
-    <Fact key={label} term={label}>
+  return groupRelatedNodes(group, node).map(([label, others]) => (
+    <DetailRow key={label} term={label}>
       {others.slice(0, maxRelations).map(other => (
         <button
           key={other.id}
@@ -159,7 +161,7 @@ function Relations(
         </button>
       ))}
       {others.length > maxRelations && `${others.length - maxRelations} more`}
-    </Fact>
+    </DetailRow>
   ))
 }
 
@@ -168,7 +170,7 @@ function ObjectButtons(
 ) {
   const { context, objectRef, onMenu } = props
   const entry = useContextEntry(context)
-  const logs = streamActions(context, objectRef, entry).filter(({ id }) => id === 'logs')
+  const logs = getStreamActions(context, objectRef, entry).filter(({ id }) => id === 'logs')
   const { allows } = usePermissions(context, entry?.origin === 'snapshot' ? null : objectRef, logs)
   const open = (tab?: string) => () => navigate(addressOf.object(context, objectRef, tab))
   const button = useRef<HTMLButtonElement>(null)
@@ -193,7 +195,7 @@ function ObjectButtons(
   )
 }
 
-function Fact({ term, children }: { readonly term: string; readonly children: ReactNode }) {
+function DetailRow({ term, children }: { readonly term: string; readonly children: ReactNode }) {
   return (
     <div>
       <dt>{term}</dt>

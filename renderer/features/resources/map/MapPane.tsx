@@ -9,8 +9,8 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { MapScope, ResourceMap } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { findKind, operationActions } from '../operationActions.ts'
-import { itemActions, type MapActionContext, runObjectCommand } from './actions.ts'
+import { findKind, getOperationActions } from '../operationActions.ts'
+import { getItemActions, type MapActionContext, runObjectCommand } from './actions.ts'
 import { CoverageBanners } from './CoverageBanners.tsx'
 import { MapDetails } from './MapDetails.tsx'
 import { NodeMenu } from './NodeMenu.tsx'
@@ -54,7 +54,7 @@ export function MapPane({
     [displayMap, options, namespace],
   )
   const items = useMemo(() => indexItems(map), [map])
-  const { selected, showsDetails, select, followStack, isLoaded } = useSelection(
+  const { selected, showDetails, select, setFallback, isLoaded } = useSelection(
     items,
     key,
     map?.complete === true,
@@ -64,7 +64,7 @@ export function MapPane({
     context,
     getGroupUrl,
     setExpanded: (item, id, isExpanded) => {
-      if (item.node !== null) followStack(item.group.id, id)
+      if (item.node !== null) setFallback(item.group.id, id)
       setExpanded(id, isExpanded)
     },
   }
@@ -73,7 +73,7 @@ export function MapPane({
     if (item !== undefined) run(item)
   }
   const runAction = (item: MapItem, ...ids: readonly string[]) =>
-    itemActions(item, actionContext)
+    getItemActions(item, actionContext)
       .find(({ id }) => ids.includes(id))
       ?.run()
   const open = (item: MapItem) => {
@@ -94,7 +94,7 @@ export function MapPane({
         onOpen={id => withItem(id, open)}
         onToggle={id => withItem(id, item => runAction(item, 'toggle'))}
         onMenu={(id, position) => withItem(id, item => setMenu({ item, position }))}
-        onKeyDown={useObjectKeys(context, selected)}
+        onKeyDown={useObjectShortcuts(context, selected)}
         toolbar={
           <>
             {toolbar}
@@ -105,17 +105,19 @@ export function MapPane({
             )}
           </>
         }
-        banners={map !== null && <CoverageBanners map={map} error={error} hasFrames={namespace !== null} />}
+        banners={
+          map !== null && <CoverageBanners map={map} error={error} hasGroupHeaders={namespace !== null} />
+        }
         placeholder={map?.complete ? renderEmpty(map) : <Pending subject="the map" error={error} />}
         details={
           selected !== null &&
-          showsDetails &&
+          showDetails &&
           map !== null && (
             <MapDetails
               context={context}
               item={selected}
               coverage={displayMap ?? map}
-              actions={itemActions(selected, actionContext)}
+              actions={getItemActions(selected, actionContext)}
               onMenu={position => setMenu({ item: selected, position })}
               onSelect={select}
             />
@@ -141,12 +143,12 @@ function ItemMenu({ item, position, actionContext, onClose }: ItemMenuProps): Re
     return <NodeMenu context={actionContext.context} objectRef={ref} position={position} onClose={onClose} />
   const title = node?.title ?? group.title
   const copy = { id: 'name', label: 'Copy name', run: () => void copyText(title, 'the name') }
-  const entries = [...itemActions(item, actionContext), ...(node?.type === 'stack' ? [] : [copy])]
+  const entries = [...getItemActions(item, actionContext), ...(node?.type === 'stack' ? [] : [copy])]
   return <PopupMenu label={`Actions for ${title}`} position={position} entries={entries} onClose={onClose} />
 }
 
 /** Object shortcuts apply to the selected node, not to the object whose page contains the map. */
-function useObjectKeys(context: ContextId, selected: MapItem | null): (event: KeyboardEvent) => void {
+function useObjectShortcuts(context: ContextId, selected: MapItem | null): (event: KeyboardEvent) => void {
   const discovery = useDiscovery(context)
   const entry = useContextEntry(context)
   return event => {
@@ -155,7 +157,12 @@ function useObjectKeys(context: ContextId, selected: MapItem | null): (event: Ke
     if (selected !== null && command === 'Delete') {
       event.preventDefault()
       if (!ref) return
-      const operations = operationActions(context, [ref], findKind(discovery?.resources, ref.resource), entry)
+      const operations = getOperationActions(
+        context,
+        [ref],
+        findKind(discovery?.resources, ref.resource),
+        entry,
+      )
       operations.find(({ id }) => id === 'delete')?.run()
     } else if (ref && runObjectCommand(context, ref, command)) event.preventDefault()
   }

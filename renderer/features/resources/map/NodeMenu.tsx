@@ -4,7 +4,7 @@ import { useDelay } from '#renderer/components/ui/index.ts'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import { ObjectMenu } from '../ObjectMenu.tsx'
-import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
+import { findKind, getInapplicableActions, getOperationActions } from '../operationActions.ts'
 
 interface NodeMenuProps extends ObjectProps {
   readonly position: Point
@@ -18,7 +18,7 @@ export function NodeMenu({ context, objectRef, position, onClose }: NodeMenuProp
   const entry = useContextEntry(context)
   const hasTimedOut = useDelay(300)
   if (object === null && !hasTimedOut) return null
-  const inapplicable = object === null ? new Set<string>() : inapplicableTo(object)
-  const operations = operationActions(context, [objectRef], kind, entry, inapplicable)
+  const inapplicable = object === null ? new Set<string>() : getInapplicableActions(object)
+  const operations = getOperationActions(context, [objectRef], kind, entry, inapplicable)
   return <ObjectMenu {...{ context, objectRef, position, inapplicable, operations, onClose }} />
 }

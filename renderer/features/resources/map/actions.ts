@@ -5,7 +5,7 @@ import type { MenuEntry } from '#renderer/components/ui/index.ts'
 import { findContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
-import { streamActions } from '../streamActions.ts'
+import { getStreamActions } from '../streamActions.ts'
 import { isExpandable, type MapItem } from './toGraph.ts'
 
 export interface MapActionContext {
@@ -19,31 +19,31 @@ export interface MapActionContext {
  * Returns the expand, collapse and navigation actions for a group or node. A stack node represents several
  * similar objects, and a card node represents a workload and its related objects.
  */
-export function itemActions(item: MapItem, actionContext: MapActionContext): readonly MenuEntry[] {
+export function getItemActions(item: MapItem, actionContext: MapActionContext): readonly MenuEntry[] {
   const { group, node } = item
-  const toggle = (id: string, shouldExpand: boolean, label = shouldExpand ? 'Expand' : 'Collapse') => [
+  const createToggle = (id: string, shouldExpand: boolean, label = shouldExpand ? 'Expand' : 'Collapse') => [
     { id: 'toggle', label, run: () => actionContext.setExpanded(item, id, shouldExpand) },
   ]
-  const link = (id: string, label: string, url: string | null) =>
+  const createLink = (id: string, label: string, url: string | null) =>
     url === null ? [] : [{ id, label, run: () => navigate(url) }]
-  if (node?.type === 'stack') return toggle(node.id, true)
-  if (node?.card && isExpandable(node.card)) return toggle(node.id, !node.card.isExpanded)
-  if (node !== null) return node.stack === null ? [] : toggle(node.stack, false, 'Collapse stack')
+  if (node?.type === 'stack') return createToggle(node.id, true)
+  if (node?.card && isExpandable(node.card)) return createToggle(node.id, !node.card.isExpanded)
+  if (node !== null) return node.stack === null ? [] : createToggle(node.stack, false, 'Collapse stack')
   const { application } = group
   const release = application?.source === 'Helm release' ? application : null
   return [
-    ...link('open', 'Open map', actionContext.getGroupUrl(group)),
-    ...link(
+    ...createLink('open', 'Open map', actionContext.getGroupUrl(group)),
+    ...createLink(
       'helm',
       'Open release',
       release && addressOf.helm(actionContext.context, release.namespace, release.name),
     ),
-    ...cardActions(item, actionContext),
-    ...toggle(group.id, !group.isExpanded),
+    ...getWorkloadActions(item, actionContext),
+    ...createToggle(group.id, !group.isExpanded),
   ]
 }
 
-function cardActions(item: MapItem, { setExpanded }: MapActionContext): readonly MenuEntry[] {
+function getWorkloadActions(item: MapItem, { setExpanded }: MapActionContext): readonly MenuEntry[] {
   const cards = item.group.nodes.filter(({ card }) => card && isExpandable(card))
   const shouldExpand = cards.some(({ card }) => !card?.isExpanded)
   const run = (): void => {
@@ -59,7 +59,7 @@ const tabCommands = new Set(['summary', 'yaml', 'tree', 'admission', 'history', 
 /** Runs an object shortcut, as on a list row. Returns true if the command was handled. */
 export function runObjectCommand(context: ContextId, ref: ObjectRef, command: string): boolean {
   const entry = findContextEntry(context)
-  const stream = streamActions(context, ref, entry).find(({ action }) => action === command)
+  const stream = getStreamActions(context, ref, entry).find(({ action }) => action === command)
   if (tabCommands.has(command)) navigate(addressOf.object(context, ref, command))
   else if (command === 'edit') editObject(context, ref)
   else if (stream !== undefined) stream.run()

@@ -14,7 +14,10 @@ const incomingLabels: Readonly<Record<EdgeType, string>> = {
 }
 
 /** Returns a node's direct neighbors, grouped by edge label. Incoming edges come first. */
-export function relationsOf({ nodes, edges }: MapGroup, { id }: MapNode): [string, readonly MapNode[]][] {
+export function groupRelatedNodes(
+  { nodes, edges }: MapGroup,
+  { id }: MapNode,
+): [string, readonly MapNode[]][] {
   const byId = new Map(nodes.map(node => [node.id, node]))
   const related = [
     ...edges

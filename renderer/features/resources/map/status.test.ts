@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { stateStatus } from './status.ts'
+import { toGraphStatus } from './status.ts'
 
 it.each([
   [true, null, 'good'],
@@ -7,6 +7,6 @@ it.each([
   [true, 1000, null],
 ])('shows healthy with complete=%s and staleSince=%s as %s', (complete, staleSince, tone) => {
   const coverage = { complete, staleSince, unreadable: [] }
-  expect(stateStatus('healthy', coverage).tone).toBe(tone)
-  expect(stateStatus('degraded', coverage).tone).toBe('bad')
+  expect(toGraphStatus('healthy', coverage).tone).toBe(tone)
+  expect(toGraphStatus('degraded', coverage).tone).toBe('bad')
 })

@@ -11,15 +11,15 @@ const stateNames: Readonly<Record<HealthState, string>> = {
 }
 
 /** Converts health to a status. Healthy is shown as neutral while the map is loading or stale. */
-export function stateStatus(state: HealthState | null, { complete, staleSince }: Coverage): GraphStatus {
+export function toGraphStatus(state: HealthState | null, { complete, staleSince }: Coverage): GraphStatus {
   if (state === 'healthy' && !complete) return { text: 'Loading…', tone: null }
   const tone = state === 'healthy' && staleSince !== null ? null : healthTone(state)
   return { text: state === null ? '' : stateNames[state], tone }
 }
 
 /** Returns the node's own status, ignoring the health of its descendants. */
-export function nodeStatus({ type, health }: MapNode, coverage: Coverage): GraphStatus {
-  const { text, tone } = stateStatus(health.state, coverage)
+export function getNodeStatus({ type, health }: MapNode, coverage: Coverage): GraphStatus {
+  const { text, tone } = toGraphStatus(health.state, coverage)
   const fallback = type === 'missing' ? 'Not found' : text
   return { text: healthLabel(health) || fallback, tone }
 }

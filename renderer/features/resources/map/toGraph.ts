@@ -4,7 +4,7 @@ import type { GraphGroup, GraphHeader, GraphNode } from '#renderer/components/gr
 import type { MapEdge, MapGroup, MapNode, MapOptions, ResourceMap, WorkloadCard } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { iconOf } from './icons.ts'
-import { nodeStatus, stateStatus } from './status.ts'
+import { getNodeStatus, toGraphStatus } from './status.ts'
 
 /** A group, or a node in it. */
 export interface MapItem {
@@ -34,9 +34,9 @@ export function toGraph(
   namespace: string | null,
 ): readonly GraphGroup[] {
   const toggled = new Set([...options.expanded, ...options.collapsed])
-  const hasFrames = namespace !== null
+  const hasGroupHeaders = namespace !== null
   return map.groups
-    .filter(group => hasFrames || group.nodes.length > 0)
+    .filter(group => hasGroupHeaders || group.nodes.length > 0)
     .map(group => {
       const failing = new Set(
         group.nodes.filter(({ health }) => health.state === 'degraded').map(({ id }) => id),
@@ -50,7 +50,7 @@ export function toGraph(
       )
       return {
         id: itemId(group),
-        header: hasFrames ? toHeader(group, map, group.namespace !== namespace) : null,
+        header: hasGroupHeaders ? toHeader(group, map, group.namespace !== namespace) : null,
         isExpanded: group.isExpanded,
         // Changing this key triggers a new layout. It changes when the user expands or collapses a card (a
         // workload node) or a stack (a node for several similar objects).
@@ -86,26 +86,26 @@ function getVisibleEdges({ nodes, edges }: MapGroup): MapGroup['edges'] {
 }
 
 /** Where a group comes from, such as `Helm release`. */
-export function groupSource({ application }: MapGroup): string {
+export function getGroupSource({ application }: MapGroup): string {
   return application?.source === 'Labels' ? 'Application' : (application?.source ?? '')
 }
 
-function toHeader(group: MapGroup, map: ResourceMap, showsNamespace: boolean): GraphHeader {
+function toHeader(group: MapGroup, map: ResourceMap, showNamespace: boolean): GraphHeader {
   const { title, namespace, count, omitted } = group
   const objects = pluralize(count, 'object')
   return {
     title,
     caption: joinParts(
-      showsNamespace && !title.split(/[ (),]/).includes(namespace) ? namespace : '',
-      groupSource(group),
+      showNamespace && !title.split(/[ (),]/).includes(namespace) ? namespace : '',
+      getGroupSource(group),
     ),
-    status: stateStatus(group.state, map),
+    status: toGraphStatus(group.state, map),
     summary: omitted > 0 ? `${objects}, ${omitted.toLocaleString('en')} not shown` : objects,
   }
 }
 
 function toNode(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
-  const status = nodeStatus(node, map)
+  const status = getNodeStatus(node, map)
   return {
     id: itemId(group, node.id),
     icon: iconOf(node.kind),
@@ -115,7 +115,7 @@ function toNode(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
     secondaryStatus: getSecondaryStatus(node, map),
     shape: node.type === 'stack' ? 'stacked' : node.type === 'object' ? undefined : 'dashed',
     isHighlighted: node.isMatch || node.isSubject,
-    summary: node.card && cardSummary(node.card),
+    summary: node.card && formatCardSummary(node.card),
     isExpanded: node.card && isExpandable(node.card) ? node.card.isExpanded : undefined,
   }
 }
@@ -126,11 +126,11 @@ function getSecondaryStatus(
   map: ResourceMap,
 ): GraphNode['secondaryStatus'] {
   if (descendantHealth !== null && descendantHealth !== 'healthy' && descendantHealth !== health.state) {
-    const { text, tone } = stateStatus(descendantHealth, map)
+    const { text, tone } = toGraphStatus(descendantHealth, map)
     return { text: `${text} downstream`, tone, label: 'downstream' }
   }
   if (cause === null || cause.state === health.state || health.state === 'degraded') return undefined
-  return { ...stateStatus(cause.state, map), text: cause.title, label: 'problem' }
+  return { ...toGraphStatus(cause.state, map), text: cause.title, label: 'problem' }
 }
 
 export function isExpandable({ isExpanded, folded }: WorkloadCard): boolean {
@@ -141,7 +141,7 @@ export function isExpandable({ isExpanded, folded }: WorkloadCard): boolean {
  * Formats a workload's Pods and Services. Zero counts are omitted, because they may only mean that the user
  * cannot list those objects.
  */
-function cardSummary({ pods, services }: WorkloadCard): string {
+function formatCardSummary({ pods, services }: WorkloadCard): string {
   const [first, second] = services
   const service = second === undefined ? `Service ${first?.name}` : pluralize(services.length, 'Service')
   return joinParts(pods === 0 ? '' : pluralize(pods, 'Pod'), first === undefined ? '' : service)

@@ -4,13 +4,13 @@ import type { MapItem } from './toGraph.ts'
 interface Selection {
   readonly selected: MapItem | null
   /** False if the node was selected automatically and has no problem to show. */
-  readonly showsDetails: boolean
+  readonly showDetails: boolean
   readonly select: (id: string | null) => void
   /**
    * Sets the node to select if the selected one disappears. A stack is one node that represents several
    * objects: expanding it selects its first member, and collapsing it selects the stack.
    */
-  readonly followStack: (group: string, stack: string) => void
+  readonly setFallback: (group: string, stack: string) => void
   /** Whether the map has been complete at least once for this key. */
   readonly isLoaded: boolean
 }
@@ -18,7 +18,7 @@ interface Selection {
 interface State {
   readonly loadedKey: string | null
   readonly id: string | null
-  readonly hidesDetails?: boolean
+  readonly hideDetails?: boolean
   readonly fallback?: { readonly group: string; readonly stack: string }
 }
 
@@ -38,7 +38,7 @@ export function useSelection(
       find(({ node }) => node?.isMatch) ??
       find(({ node }) => node?.isSubject) ??
       find(({ node }) => node?.cause?.state === 'degraded')
-    setState({ loadedKey: key, id: first?.id ?? null, hidesDetails: !first?.node?.cause })
+    setState({ loadedKey: key, id: first?.id ?? null, hideDetails: !first?.node?.cause })
   }
   const { id, fallback } = state
   const selected =
@@ -49,9 +49,9 @@ export function useSelection(
       ))
   return {
     selected: selected ?? null,
-    showsDetails: state.hidesDetails !== true,
+    showDetails: state.hideDetails !== true,
     select: next => setState(({ loadedKey }) => ({ loadedKey, id: next })),
-    followStack: (group, stack) => setState(previous => ({ ...previous, fallback: { group, stack } })),
+    setFallback: (group, stack) => setState(previous => ({ ...previous, fallback: { group, stack } })),
     isLoaded: state.loadedKey === key,
   }
 }

@@ -5,7 +5,7 @@ import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ObjectEvents } from '#shared/ipc/index.ts'
 import { useSubject } from './subject.ts'
 import { EntryTable } from './timeline/EntryTable.tsx'
-import { eventEntry } from './timeline/entries.ts'
+import { toEventEntry } from './timeline/entries.ts'
 import { useEvents } from './timeline/useEvents.ts'
 
 /** Lists the object's events, newest first. */
@@ -23,7 +23,7 @@ export function EventList({ limit }: { readonly limit: number }) {
   return (
     <>
       <EventsNote events={value} />
-      <EntryTable entries={events.slice(0, limit).map(eventEntry)} caption="Events, newest first" />
+      <EntryTable entries={events.slice(0, limit).map(toEventEntry)} caption="Events, newest first" />
       {hidden > 0 && <p className="help-text">{`${hidden.toLocaleString()} older events are not shown.`}</p>}
     </>
   )

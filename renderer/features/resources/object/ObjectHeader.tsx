@@ -14,9 +14,9 @@ import {
   mainOwner,
 } from '#shared/kinds/index.ts'
 import { OperationButtons } from '../OperationButtons.tsx'
-import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
+import { findKind, getInapplicableActions, getOperationActions } from '../operationActions.ts'
 import { usePermissions } from '../permissions.ts'
-import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
+import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
 import styles from './Object.module.css'
 import { ObjectLink } from './ObjectLink.tsx'
 import { useSubject } from './subject.ts'
@@ -144,11 +144,11 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
 function Actions() {
   const { context, ref, object, discovery } = useSubject()
   const entry = useContextEntry(context)
-  const inapplicable = inapplicableTo(object)
-  const streams = offeredActions(streamActions(context, ref, entry), entry).filter(
+  const inapplicable = getInapplicableActions(object)
+  const streams = filterAvailableActions(getStreamActions(context, ref, entry), entry).filter(
     ({ id }) => !inapplicable.has(id),
   )
-  const operations = operationActions(
+  const operations = getOperationActions(
     context,
     [ref],
     findKind(discovery?.resources, ref.resource),

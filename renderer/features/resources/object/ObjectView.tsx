@@ -10,8 +10,8 @@ import type { ObjectState, PodSecurityViolation } from '#shared/ipc/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
 import { FeatureSlots } from '../featureSlots.ts'
 import { usePaletteActions } from '../list/listActions.ts'
-import { findKind, inapplicableTo, operationActions } from '../operationActions.ts'
-import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
+import { findKind, getInapplicableActions, getOperationActions } from '../operationActions.ts'
+import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
 import { EventsTab } from './EventsTab.tsx'
 import { FieldsTab } from './fields/FieldsTab.tsx'
 import styles from './Object.module.css'
@@ -38,21 +38,21 @@ export function ObjectView({ context, objectRef, tab: tabName, violation }: Obje
   const tab = parseObjectTab(tabName, objectRef.resource)
   const { value, error } = useStream('objects.watch', { context, ref: objectRef })
   const discovery = useDiscovery(context)
-  const select = (next: string) => navigate(addressOf.object(context, objectRef, next), { replace: true })
+  const selectTab = (next: string) => navigate(addressOf.object(context, objectRef, next), { replace: true })
   const entry = useContextEntry(context)
-  const actions = streamActions(context, objectRef, entry)
+  const actions = getStreamActions(context, objectRef, entry)
   const kind = findKind(discovery?.resources, objectRef.resource)
   const object = value?.object ?? null
-  const inapplicable = object === null ? new Set<never>() : inapplicableTo(object)
-  const operations = operationActions(context, [objectRef], kind, entry, inapplicable)
+  const inapplicable = object === null ? new Set<never>() : getInapplicableActions(object)
+  const operations = getOperationActions(context, [objectRef], kind, entry, inapplicable)
   const edit = {
     ...{ title: `Edit ${objectRef.name}`, aliases: ['edit', 'yaml'], action: 'edit' as const },
     run: () => editObject(context, objectRef),
   }
-  useObjectKeys(objectRef.resource, select, [edit, ...actions, ...operations])
+  useObjectShortcuts(objectRef.resource, selectTab, [edit, ...actions, ...operations])
   usePaletteActions(() => [
     edit,
-    ...offeredActions(actions, entry),
+    ...filterAvailableActions(actions, entry),
     ...operations.map(operation => ({ ...operation, title: `${operation.label} ${objectRef.name}` })),
   ])
   if (value === null || object === null)
@@ -67,7 +67,7 @@ export function ObjectView({ context, objectRef, tab: tabName, violation }: Obje
           label={`Tabs for ${object.kind} ${objectRef.name}`}
           items={getObjectTabs(objectRef.resource)}
           selected={tab}
-          onSelect={select}
+          onSelect={selectTab}
         >
           <Suspense fallback={<Loading />}>
             <TabContent tab={tab} state={value} />
@@ -112,9 +112,9 @@ function TabContent({ tab, state }: { readonly tab: ObjectTab; readonly state: O
 }
 
 /** Handles tab and action shortcuts, unless the user is typing. */
-function useObjectKeys(
+function useObjectShortcuts(
   resource: Resource,
-  select: (tab: string) => void,
+  selectTab: (tab: string) => void,
   actions: readonly Pick<StreamAction, 'action' | 'keys' | 'run'>[],
 ): void {
   useEventListener(useIsViewActive() ? document : null, 'keydown', event => {
@@ -124,7 +124,7 @@ function useObjectKeys(
     const action = actions.find(({ action, keys }) => (action ?? keys) === command)
     if (tab === null && action === undefined) return
     event.preventDefault()
-    if (tab !== null) select(tab)
+    if (tab !== null) selectTab(tab)
     else action?.run()
   })
 }

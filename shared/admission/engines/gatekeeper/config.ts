@@ -15,7 +15,7 @@ import {
 } from '#shared/kube/index.ts'
 import { type Matcher, noMatch } from '../matcher.ts'
 import type { EngineObjects, Installation } from '../model.ts'
-import { namesCondition } from '../outcomes.ts'
+import { toNameConditions } from '../outcomes.ts'
 import { matchesGlob } from './match.ts'
 
 const configGroup = 'config.gatekeeper.sh'
@@ -40,25 +40,32 @@ export function readConfig(source: EngineObjects): KubeObject | null | undefined
 }
 
 /** The excluded namespaces of each entry of `spec.match`. */
-const exclusions = (config: KubeObject | undefined, process: string): readonly (readonly string[])[] =>
+const getExcludedNamespaces = (
+  config: KubeObject | undefined,
+  process: string,
+): readonly (readonly string[])[] =>
   listAt(config, 'spec', 'match').map(entry =>
     stringsOf(at(entry, 'processes')).some(item => item === '*' || item === process)
       ? stringsOf(at(entry, 'excludedNamespaces'))
       : [],
   )
 
-const exclusionIndex = (config: KubeObject | undefined, process: string, namespace: string): number =>
+const findExclusionIndex = (config: KubeObject | undefined, process: string, namespace: string): number =>
   namespace === ''
     ? -1
-    : exclusions(config, process).findIndex(names => names.some(item => matchesGlob(item, namespace)))
+    : getExcludedNamespaces(config, process).findIndex(names =>
+        names.some(item => matchesGlob(item, namespace)),
+      )
 
-export const configExemptions = (
+export const getConfigExemptions = (
   config: KubeObject | null | undefined,
   process: string,
 ): readonly NamespaceCondition[] | null =>
-  config === null ? null : namesCondition('Gatekeeper’s Config', exclusions(config, process).flat(), true)
+  config === null
+    ? null
+    : toNameConditions('Gatekeeper’s Config', getExcludedNamespaces(config, process).flat(), true)
 
-export function configFilter(config: KubeObject | null | undefined, process: string): Matcher {
+export function createConfigFilter(config: KubeObject | null | undefined, process: string): Matcher {
   const gatekeeperNamespace = textAt(config, 'metadata', 'namespace') || 'gatekeeper-system'
   const ref = {
     resource: { group: configGroup, version: 'v1alpha1', resource: 'configs' },
@@ -74,7 +81,7 @@ export function configFilter(config: KubeObject | null | undefined, process: str
         field: '',
         reason: 'Gatekeeper’s Config is not loaded, so its excluded namespaces are unknown.',
       }
-    const index = exclusionIndex(config, process, namespace)
+    const index = findExclusionIndex(config, process, namespace)
     if (index < 0) return null
     const mismatch = noMatch(
       `spec.match[${index}].excludedNamespaces`,
@@ -118,7 +125,10 @@ export function readInventory(
     const apiVersion = apiVersionOf(groupVersion)
     for (const object of objects) {
       const { namespace, name } = identityOf(object)
-      if (exclusionIndex(config, 'sync', namespace) >= 0 || (isOffline && object.apiVersion !== apiVersion))
+      if (
+        findExclusionIndex(config, 'sync', namespace) >= 0 ||
+        (isOffline && object.apiVersion !== apiVersion)
+      )
         continue
       let node = root
       for (const key of [...(namespace ? ['namespace', namespace] : ['cluster']), apiVersion, kind]) {

@@ -8,7 +8,7 @@ import {
   evaluate,
   pod,
 } from '#test/support/admission/engines.ts'
-import { engineResponse, readEngines } from '../engine.ts'
+import { predictEngineResponse, readEngines } from '../engine.ts'
 
 const cel = {
   engine: 'K8sNativeValidation',
@@ -91,7 +91,7 @@ test.each([
   const results = evaluate(objects)
   expect(results).toMatchObject([{ field: 'spec.targets[0].code[1].source.validations[0].expression' }])
   expect(
-    engineResponse(
+    predictEngineResponse(
       readEngines(createEngineTestCluster(objects)),
       'gatekeeper',
       results,

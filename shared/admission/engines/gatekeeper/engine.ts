@@ -21,12 +21,12 @@ import type {
   PolicyEngine,
   Readiness,
 } from '../model.ts'
-import { cachedByObject, mismatchToOutcome, notEvaluated } from '../outcomes.ts'
-import { configExemptions, configFilter, readConfig, readInventory } from './config.ts'
+import { memoizeByObject, mismatchToOutcome, notEvaluated } from '../outcomes.ts'
+import { createConfigFilter, getConfigExemptions, readConfig, readInventory } from './config.ts'
 import {
   appliesTo,
+  createNamespaceMatcher,
   matchesKinds,
-  namespaceMatcher,
   readMatch,
   toNamespaceConditions,
   toResourceRules,
@@ -38,7 +38,7 @@ const constraintGroup = 'constraints.gatekeeper.sh'
 const mutationGroup = 'mutations.gatekeeper.sh'
 const expansionGroup = 'expansion.gatekeeper.sh'
 
-const pointNames: Readonly<Record<EnforcementPoint, string>> = {
+const enforcementPointNames: Readonly<Record<EnforcementPoint, string>> = {
   admission: 'validation.gatekeeper.sh',
   audit: 'audit.gatekeeper.sh',
   test: 'gator.gatekeeper.sh',
@@ -74,7 +74,7 @@ function getReadiness(object: KubeObject): Readiness {
 }
 
 /** Constraints also apply to the objects that an ExpansionTemplate derives from a workload. */
-function expansionOutcome(match: Fields, { installation, request, subject }: EngineContext): Outcome | null {
+function checkExpansions(match: Fields, { installation, request, subject }: EngineContext): Outcome | null {
   const expansion = installation.expansions.find(item => {
     const generated = at(item, 'spec', 'generatedGVK')
     const kind = {
@@ -87,7 +87,7 @@ function expansionOutcome(match: Fields, { installation, request, subject }: Eng
   if (
     expansion === undefined ||
     match.source === 'Original' ||
-    namespaceMatcher(match)(subject)?.type === 'no'
+    createNamespaceMatcher(match)(subject)?.type === 'no'
   )
     return null
   const name = textAt(expansion, 'metadata', 'name')
@@ -98,7 +98,7 @@ function expansionOutcome(match: Fields, { installation, request, subject }: Eng
 }
 
 /** A constraint applies if it matches the new or the old object. */
-function matchEither(matcher: Matcher, { subject, request }: EngineContext): Mismatch | null {
+function matchNewOrOldObject(matcher: Matcher, { subject, request }: EngineContext): Mismatch | null {
   const mismatch = matcher(subject)
   if (mismatch === null || request.oldObject === null || subject.object === null) return mismatch
   const { oldObject } = request
@@ -110,12 +110,12 @@ function matchEither(matcher: Matcher, { subject, request }: EngineContext): Mis
   return oldMismatch?.type === 'no' ? mismatch : oldMismatch
 }
 
-function constraintCheck(constraint: EngineResource, code: TemplateCode): EngineCheck {
+function createConstraintCheck(constraint: EngineResource, code: TemplateCode): EngineCheck {
   const { kind, ref, object } = constraint
   const spec = fieldsOf(object.spec)
   const match = fieldsOf(spec.match)
   const matcher = readMatch(match)
-  const admissionActions = getActions(spec, pointNames.admission)
+  const admissionActions = getActions(spec, enforcementPointNames.admission)
   const source = { kind, ref }
   return {
     rule: code.rule,
@@ -129,7 +129,7 @@ function constraintCheck(constraint: EngineResource, code: TemplateCode): Engine
     namespaces: toNamespaceConditions(match),
     webhook: { phase: 'validating', path: '/v1/admit' },
     evaluate: context => {
-      const point = pointNames[context.point]
+      const point = enforcementPointNames[context.point]
       const actions = getActions(spec, point)
       if (actions.length === 0)
         return [
@@ -140,29 +140,37 @@ function constraintCheck(constraint: EngineResource, code: TemplateCode): Engine
             source,
           },
         ]
-      const mismatch = matchEither(matcher, context)
+      const mismatch = matchNewOrOldObject(matcher, context)
       const outcome =
         mismatch === null ? code.run(object, context) : { ...mismatchToOutcome(mismatch), source }
-      const expanded = outcome.outcome === 'fail' ? null : expansionOutcome(match, context)
+      const expanded = outcome.outcome === 'fail' ? null : checkExpansions(match, context)
       return [{ ...(expanded ?? outcome), actions }]
     },
   }
 }
 
-const common = { engine: 'gatekeeper', isDeprecated: false, failurePolicy: null, exceptions: [] } as const
+const policyDefaults = {
+  engine: 'gatekeeper',
+  isDeprecated: false,
+  failurePolicy: null,
+  exceptions: [],
+} as const
 
-const readTemplate = cachedByObject(({ object }: EngineResource) => {
+const readTemplate = memoizeByObject(({ object }: EngineResource) => {
   const code = readCode(object)
-  return { code, getCheck: cachedByObject((constraint: EngineResource) => constraintCheck(constraint, code)) }
+  return {
+    code,
+    getCheck: memoizeByObject((constraint: EngineResource) => createConstraintCheck(constraint, code)),
+  }
 })
 
-function templatePolicy(template: EngineResource, constraints: readonly EngineResource[]): EnginePolicy {
+function toTemplatePolicy(template: EngineResource, constraints: readonly EngineResource[]): EnginePolicy {
   const { code, getCheck } = readTemplate(template)
   const checks = constraints.map(getCheck)
   const name = `gatekeeper-${template.ref.name}`
   return {
     ...template,
-    ...common,
+    ...policyDefaults,
     readiness: getReadiness(template.object),
     rules: [code.rule],
     bindings: checks.flatMap(({ binding }) => binding ?? []),
@@ -174,7 +182,7 @@ function templatePolicy(template: EngineResource, constraints: readonly EngineRe
   }
 }
 
-function missingTemplate(kind: string, constraints: readonly EngineResource[]): EnginePolicy {
+function createPlaceholderPolicy(kind: string, constraints: readonly EngineResource[]): EnginePolicy {
   const name = kind.toLowerCase()
   const resource = { group: templateGroup, version: 'v1', resource: 'constrainttemplates' }
   const object = { apiVersion: apiVersionOf(resource), kind: 'ConstraintTemplate', metadata: { name } }
@@ -183,10 +191,13 @@ function missingTemplate(kind: string, constraints: readonly EngineResource[]): 
     rule: readCode(object).rule,
     run: () => notEvaluated(`The constraint matches, but ConstraintTemplate ${name} is not loaded.`, ''),
   }
-  return { ...templatePolicy(template, []), checks: constraints.map(item => constraintCheck(item, code)) }
+  return {
+    ...toTemplatePolicy(template, []),
+    checks: constraints.map(item => createConstraintCheck(item, code)),
+  }
 }
 
-const mutatorPolicy = cachedByObject((mutator: EngineResource): EnginePolicy => {
+const toMutatorPolicy = memoizeByObject((mutator: EngineResource): EnginePolicy => {
   const spec = fieldsOf(mutator.object.spec)
   const match = fieldsOf(spec.match)
   const applyTo = mutator.kind === 'AssignMetadata' ? null : listOf(spec.applyTo)
@@ -223,7 +234,7 @@ const mutatorPolicy = cachedByObject((mutator: EngineResource): EnginePolicy => 
   }
   return {
     ...mutator,
-    ...common,
+    ...policyDefaults,
     readiness: getReadiness(mutator.object),
     rules: [rule],
     bindings: null,
@@ -234,7 +245,7 @@ const mutatorPolicy = cachedByObject((mutator: EngineResource): EnginePolicy => 
 
 /** Source: gatekeeper, pkg/webhook/policy.go. */
 const respond: PolicyEngine['respond'] = results => {
-  const lines = (action: EngineAction): readonly string[] =>
+  const getMessages = (action: EngineAction): readonly string[] =>
     results
       // Gatekeeper reports Rego errors as violations. CEL errors are skipped, because they have the outcome
       // `error` only under failurePolicy Ignore.
@@ -245,14 +256,15 @@ const respond: PolicyEngine['respond'] = results => {
       .flatMap(({ check, messages = [] }) =>
         messages.map(message => `[${check.binding?.ref.name}] ${message}`),
       )
-  const denials = lines('Deny')
+  const denials = getMessages('Deny')
   return {
     denial: denials.length === 0 ? null : { code: 403, message: denials.join('\n') },
-    warnings: lines('Warn'),
+    warnings: getMessages('Warn'),
   }
 }
 
-const processOf = ({ rule }: EngineCheck): string => (rule.type === 'mutate' ? 'mutation-webhook' : 'webhook')
+const getProcessName = ({ rule }: EngineCheck): string =>
+  rule.type === 'mutate' ? 'mutation-webhook' : 'webhook'
 
 export const gatekeeper: PolicyEngine = {
   id: 'gatekeeper',
@@ -271,18 +283,20 @@ export const gatekeeper: PolicyEngine = {
     return {
       engine: 'gatekeeper',
       policies: [
-        ...inGroup(mutationGroup).map(mutatorPolicy),
+        ...inGroup(mutationGroup).map(toMutatorPolicy),
         ...inGroup(templateGroup).map(template =>
-          templatePolicy(template, constraints.get(kindOf(template)) ?? []),
+          toTemplatePolicy(template, constraints.get(kindOf(template)) ?? []),
         ),
       ],
       incomplete: [...constraints].flatMap(([kind, orphans]) =>
-        definedKinds.has(kind) ? [] : missingTemplate(kind, orphans),
+        definedKinds.has(kind) ? [] : createPlaceholderPolicy(kind, orphans),
       ),
       exceptions: [],
       filter: (check, point) =>
-        point === 'test' ? always : configFilter(config(), point === 'audit' ? 'audit' : processOf(check)),
-      exemptions: check => configExemptions(config(), processOf(check)),
+        point === 'test'
+          ? always
+          : createConfigFilter(config(), point === 'audit' ? 'audit' : getProcessName(check)),
+      exemptions: check => getConfigExemptions(config(), getProcessName(check)),
       expansions: inGroup(expansionGroup).map(({ object }) => object),
       inventory: once(() => readInventory(source, isOffline)),
     }

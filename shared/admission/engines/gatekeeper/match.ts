@@ -18,12 +18,12 @@ import {
   always,
   labelsOf,
   type Matcher,
+  matchObject,
   noMatch,
   notListed,
-  onObject,
   testSelector,
 } from '../matcher.ts'
-import { namesCondition, selectorCondition } from '../outcomes.ts'
+import { toNameConditions, toSelectorConditions } from '../outcomes.ts'
 
 /** Gatekeeper allows `*` only at the start and the end of a name. */
 export function matchesGlob(pattern: string, name: string): boolean {
@@ -58,7 +58,7 @@ export function appliesTo(entries: unknown, { group, version, kind }: GroupVersi
 }
 
 /** The namespace criteria. Cluster-scoped objects pass all of them. */
-export function namespaceMatcher(match: Fields): Matcher {
+export function createNamespaceMatcher(match: Fields): Matcher {
   const [included, excluded] = [stringsOf(match.namespaces), stringsOf(match.excludedNamespaces)]
   const selector = readSelector(match.namespaceSelector)
   return ({ namespace, namespaceLabels }) => {
@@ -95,15 +95,15 @@ export function readMatch(match: Fields): Matcher {
         ? noMatch('spec.match.scope', `spec.match.scope is ${oppositeScope}.`)
         : null
     },
-    namespaceMatcher(match),
+    createNamespaceMatcher(match),
     selector.requirements.length === 0
       ? always
-      : onObject('spec.match.labelSelector', object =>
+      : matchObject('spec.match.labelSelector', object =>
           testSelector('spec.match.labelSelector', selector, labelsOf(object), 'the object'),
         ),
     name === ''
       ? always
-      : onObject('spec.match.name', object => {
+      : matchObject('spec.match.name', object => {
           const objectName = textAt(object, 'metadata', 'name')
           const isGenerated =
             name.endsWith('*') && matchesGlob(name, textAt(object, 'metadata', 'generateName'))
@@ -130,14 +130,14 @@ export function toResourceRules(entries: unknown, match: Fields): readonly Rule[
 }
 
 export const toNamespaceConditions = (match: Fields): readonly NamespaceCondition[] => [
-  ...namesCondition('spec.match.namespaces', stringsOf(match.namespaces)),
-  ...namesCondition('spec.match.excludedNamespaces', stringsOf(match.excludedNamespaces), true),
-  ...selectorCondition('spec.match.namespaceSelector', readSelector(match.namespaceSelector)),
+  ...toNameConditions('spec.match.namespaces', stringsOf(match.namespaces)),
+  ...toNameConditions('spec.match.excludedNamespaces', stringsOf(match.excludedNamespaces), true),
+  ...toSelectorConditions('spec.match.namespaceSelector', readSelector(match.namespaceSelector)),
   // If only Namespace objects match, `name` and `labelSelector` also select namespaces.
   ...(toResourceRules(match.kinds, match).every(({ resources }) => resources.join() === 'namespaces')
     ? [
-        ...namesCondition('spec.match.name', stringsOf([match.name || null])),
-        ...selectorCondition('spec.match.labelSelector', readSelector(match.labelSelector)),
+        ...toNameConditions('spec.match.name', stringsOf([match.name || null])),
+        ...toSelectorConditions('spec.match.labelSelector', readSelector(match.labelSelector)),
       ]
     : []),
 ]

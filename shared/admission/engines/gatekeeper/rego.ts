@@ -1,13 +1,13 @@
 /** Builds opa queries for a Rego template and interprets their results. */
 
-import { requestNamespace, toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
+import { findRequestNamespace, toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
 import { hiddenText } from '#shared/admission/evaluation/redaction.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { once } from '#shared/async/index.ts'
-import { requestJson } from '#shared/cel/kubernetes/index.ts'
+import { toRequestJson } from '#shared/cel/kubernetes/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import type { EngineContext, Outcome, RegoProgram, RegoResult } from '../model.ts'
-import { needsObject, notEvaluated } from '../outcomes.ts'
+import { notEvaluated, objectRequired } from '../outcomes.ts'
 
 /** A 128-bit fingerprint for cache keys. It is not cryptographic. */
 function fingerprint(text: string): string {
@@ -31,18 +31,18 @@ export function createRegoRunner(
 ): (parameters: JsonObject, context: EngineContext) => Outcome {
   const text = [program.version, program.rego, ...program.libs].join('\n')
   const programKey = once(() => fingerprint(text))
-  const readsInventory = /\binventory\b/.test(text)
-  const readsNamespace = text.includes('namespaceObject')
+  const usesInventory = /\binventory\b/.test(text)
+  const usesNamespace = text.includes('namespaceObject')
   return (parameters, context) => {
     const { request, cluster, installation } = context
-    if (!request.isObjectKnown) return needsObject(field)
-    const inventory = readsInventory ? installation.inventory() : noInventory
+    if (!request.isObjectKnown) return objectRequired(field)
+    const inventory = usesInventory ? installation.inventory() : noInventory
     if ('reason' in inventory) return notEvaluated(inventory.reason, field)
-    const namespace = readsNamespace ? requestNamespace(request, cluster) : null
+    const namespace = usesNamespace ? findRequestNamespace(request, cluster) : null
     if (namespace?.type === 'unknown' || namespace?.type === 'missing')
       return notEvaluated(`The template reads namespace ${request.namespace}, which is not loaded.`, field)
     const review = {
-      ...requestJson(toRequestAttributes(request, request)),
+      ...toRequestJson(toRequestAttributes(request, request)),
       // Gatekeeper passes the old object as `object` for a deletion.
       object: request.object ?? request.oldObject,
       oldObject: request.oldObject,

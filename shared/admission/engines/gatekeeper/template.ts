@@ -40,7 +40,7 @@ export function readCode(template: KubeObject): TemplateCode {
   const index = celIndex >= 0 ? celIndex : regoIndex
   const field = index < 0 ? 'spec.targets[0]' : `spec.targets[0].code[${index}].source`
   const source = fieldsOf(index < 0 ? target : at(code[index], 'source'))
-  const { rule, run } = celIndex >= 0 ? celCode(source, field) : regoCode(source, field)
+  const { rule, run } = celIndex >= 0 ? readCelCode(source, field) : readRegoCode(source, field)
   const schema = at(template, 'spec', 'crd', 'spec', 'validation', 'openAPIV3Schema')
   const defaulted = new WeakMap<KubeObject, KubeObject>()
   return {
@@ -87,7 +87,7 @@ const createRule = (
   autogen: [],
 })
 
-function celCode(source: Fields, field: string): TemplateCode {
+function readCelCode(source: Fields, field: string): TemplateCode {
   // Gatekeeper's schema spells this key in the singular.
   const conditionsKey = 'matchCondition'
   const program = once(() =>
@@ -111,7 +111,7 @@ function celCode(source: Fields, field: string): TemplateCode {
   }
 }
 
-function regoCode(source: Fields, field: string): TemplateCode {
+function readRegoCode(source: Fields, field: string): TemplateCode {
   const rego = textAt(source, 'rego')
   const run = createRegoRunner(
     { rego, libs: stringsOf(source.libs), version: source.version === 'v1' ? 'v1' : 'v0' },

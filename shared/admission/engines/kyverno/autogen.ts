@@ -11,7 +11,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { filtersOf, kindsOf, parseKind } from './match.ts'
+import { getFilters, kindsOf, parseKind } from './match.ts'
 
 export interface Controller {
   readonly group: string
@@ -31,7 +31,7 @@ const controllers: readonly Controller[] = [
 ]
 const legacyControllers = [...controllers, controller('', 'ReplicationController')]
 
-const templatePath = ({ kind }: Controller): string =>
+const getTemplatePath = ({ kind }: Controller): string =>
   kind === 'CronJob' ? 'spec.jobTemplate.spec.template' : 'spec.template'
 
 function mapStrings(value: unknown, transform: (text: string) => string): unknown {
@@ -46,7 +46,7 @@ const hasPod = (kinds: readonly string[]): boolean => kinds.some(kind => parseKi
 function preventsAutogen(rule: unknown): boolean {
   const mutations = [at(rule, 'mutate'), ...listAt(rule, 'mutate', 'foreach')]
   if (isSet(rule, 'generate') || mutations.some(item => textAt(item, 'patchesJson6902') !== '')) return true
-  return [at(rule, 'match'), at(rule, 'exclude')].flatMap(filtersOf).some(({ resources }) => {
+  return [at(rule, 'match'), at(rule, 'exclude')].flatMap(getFilters).some(({ resources }) => {
     const { name, names, selector, annotations, kinds } = fieldsOf(resources)
     return (
       Boolean(name || selector || annotations) ||
@@ -57,7 +57,7 @@ function preventsAutogen(rule: unknown): boolean {
 }
 
 /** The controllers that a legacy rule is extended to. One unsuitable rule turns autogen off for the whole policy. */
-export function legacyAutogen(policy: KubeObject, rule: Fields): readonly Controller[] {
+export function getLegacyAutogenTargets(policy: KubeObject, rule: Fields): readonly Controller[] {
   const excluded = kindsOf(rule.exclude)
   if (!hasPod(kindsOf(rule.match)) || (excluded.length > 0 && !hasPod(excluded))) return []
   if (textAt(rule, 'name').startsWith('autogen-') || listAt(policy, 'spec', 'rules').some(preventsAutogen))
@@ -77,14 +77,14 @@ export function rewriteLegacyRule(rule: Fields, target: Controller): Fields {
     return { ...block, resources: { ...resources, kinds: [`${target.group}/v1/${target.kind}`] } }
   }
   const rewritten = mapStrings(rule, text =>
-    text.replace(/(object|oldObject)\.(spec|metadata)/g, `$1.${templatePath(target)}.$2`),
+    text.replace(/(object|oldObject)\.(spec|metadata)/g, `$1.${getTemplatePath(target)}.$2`),
   )
   const name = `autogen-${target.kind === 'CronJob' ? 'cronjob-' : ''}${textAt(rule, 'name')}`.slice(0, 63)
   return { ...fieldsOf(rewritten), name, match: retarget(rule.match), exclude: retarget(rule.exclude) }
 }
 
 /** The controllers that a CEL policy is extended to. Custom controllers have an empty `kind`. */
-export function celAutogen(spec: Fields): readonly Controller[] {
+export function getCelAutogenTargets(spec: Fields): readonly Controller[] {
   const match = fieldsOf(spec.matchConstraints)
   const [rule, ...others] = listOf(match.resourceRules)
   const isOnly = (key: string, value: string): boolean =>
@@ -119,12 +119,12 @@ export function celAutogen(spec: Fields): readonly Controller[] {
 
 export function rewriteValidatingSpec(spec: Fields, target: Controller): Fields {
   const pattern = /(object|oldObject)\.(spec|metadata)(?!\.namespace\b)/g
-  return fieldsOf(mapStrings(spec, text => text.replace(pattern, `$1.${templatePath(target)}.$2`)))
+  return fieldsOf(mapStrings(spec, text => text.replace(pattern, `$1.${getTemplatePath(target)}.$2`)))
 }
 
 /** Kyverno rewrites only match conditions and apply configurations, not variables or JSON patches. */
 export function rewriteMutatingSpec(spec: Fields, target: Controller): Fields {
-  const path = templatePath(target)
+  const path = getTemplatePath(target)
   const rewrite = (text: string): string =>
     text.replace(
       /\b(object|oldObject|Object)\.(spec|metadata\.labels|metadata\.annotations)/g,

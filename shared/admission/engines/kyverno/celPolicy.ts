@@ -15,11 +15,16 @@ import type {
   EngineRule,
   Outcome,
 } from '../model.ts'
-import { mismatchToOutcome, notEvaluated, readExpressions, selectorCondition } from '../outcomes.ts'
-import { type Controller, celAutogen, rewriteMutatingSpec, rewriteValidatingSpec } from './autogen.ts'
+import { mismatchToOutcome, notEvaluated, readExpressions, toSelectorConditions } from '../outcomes.ts'
+import {
+  type Controller,
+  getCelAutogenTargets,
+  rewriteMutatingSpec,
+  rewriteValidatingSpec,
+} from './autogen.ts'
 import { withExceptions } from './exceptions.ts'
-import { compileProgram, mutationField, runProgram } from './program.ts'
-import { ownNamespace, ownScope } from './spec.ts'
+import { compileProgram, getMutationPath, runProgram } from './program.ts'
+import { createOwnNamespaceMatcher, getOwnNamespaceConditions } from './spec.ts'
 
 interface KindTraits {
   readonly type: EngineRule['type']
@@ -35,7 +40,7 @@ export const celKinds: ReadonlyMap<string, KindTraits> = new Map<string, KindTra
   ['DeletingPolicy', { type: 'delete', path: '', action: 'Delete' }],
 ])
 
-export const baseKind = (kind: string): string => kind.replace(/^Namespaced/, '')
+export const getBaseKind = (kind: string): string => kind.replace(/^Namespaced/, '')
 
 function readRule(
   spec: Fields,
@@ -55,7 +60,7 @@ function readRule(
       ...readExpressions('validation', 'spec.validations', spec.validations),
       ...native.mutations.map(({ patchType, expression }, index) => ({
         role: 'mutation' as const,
-        field: mutationField(patchType, index),
+        field: getMutationPath(patchType, index),
         source: expression,
         label: '',
       })),
@@ -63,13 +68,13 @@ function readRule(
   }
 }
 
-export function celChecks(policy: EngineResource): readonly EngineCheck[] {
-  const traits = celKinds.get(baseKind(policy.kind))
+export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
+  const traits = celKinds.get(getBaseKind(policy.kind))
   if (traits === undefined) return []
   const { type, path, action } = traits
   const spec = fieldsOf(policy.object.spec)
   const parsed = readPolicy({ ...policy.object, kind: '' })
-  const controllers = type === 'generate' || type === 'delete' ? [] : celAutogen(spec)
+  const controllers = type === 'generate' || type === 'delete' ? [] : getCelAutogenTargets(spec)
   const generatedRules = controllers.flatMap(({ group, kind, resource }) =>
     parsed.match.rules.map(rule => ({
       ...rule,
@@ -82,7 +87,7 @@ export function celChecks(policy: EngineResource): readonly EngineCheck[] {
     ...parsed,
     match: { ...parsed.match, rules: [...parsed.match.rules, ...generatedRules] },
   }
-  const isNamespaced = policy.kind !== baseKind(policy.kind)
+  const isNamespaced = policy.kind !== getBaseKind(policy.kind)
   const runsAtAdmission =
     path !== '' &&
     at(spec, 'evaluation', 'admission', 'enabled') !== false &&
@@ -90,7 +95,7 @@ export function celChecks(policy: EngineResource): readonly EngineCheck[] {
   const validationActions = stringsOf(spec.validationActions).filter(
     item => item === 'Deny' || item === 'Warn' || item === 'Audit',
   )
-  const inNamespace = ownNamespace(policy)
+  const matchNamespace = createOwnNamespaceMatcher(policy)
   const run = createRunner(spec, type, controllers)
   const defaultActions: readonly EngineAction[] = validationActions.length > 0 ? validationActions : ['Deny']
   return [
@@ -100,8 +105,8 @@ export function celChecks(policy: EngineResource): readonly EngineCheck[] {
       actions: action === undefined ? defaultActions : [action],
       resources: native.match.rules,
       namespaces: [
-        ...ownScope(policy),
-        ...selectorCondition('spec.matchConstraints.namespaceSelector', native.match.namespaceSelector),
+        ...getOwnNamespaceConditions(policy),
+        ...toSelectorConditions('spec.matchConstraints.namespaceSelector', native.match.namespaceSelector),
       ],
       webhook: runsAtAdmission
         ? {
@@ -110,7 +115,7 @@ export function celChecks(policy: EngineResource): readonly EngineCheck[] {
           }
         : null,
       evaluate: context => {
-        const mismatch = inNamespace(context.subject) ?? matchConstraints(native, spec, context)
+        const mismatch = matchNamespace(context.subject) ?? matchConstraints(native, spec, context)
         return [mismatch === null ? run(context) : mismatchToOutcome(mismatch)]
       },
     },

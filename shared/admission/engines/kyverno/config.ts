@@ -11,13 +11,13 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { always, type Matcher, type Mismatch, noMatch, type Subject, unknown } from '../matcher.ts'
+import { always, type Matcher, type MatchSubject, type Mismatch, noMatch, unknown } from '../matcher.ts'
 import type { EngineObjects } from '../model.ts'
-import { cachedByObject, namesCondition } from '../outcomes.ts'
+import { memoizeByObject, toNameConditions } from '../outcomes.ts'
 import { matchesKind, parseKind } from './match.ts'
 
 /** The namespace of the Service behind Kyverno's webhooks. */
-export function kyvernoNamespace(source: EngineObjects): string {
+export function findKyvernoNamespace(source: EngineObjects): string {
   const kind = 'ValidatingWebhookConfiguration'
   const result = source.objects({
     group: 'admissionregistration.k8s.io',
@@ -48,14 +48,14 @@ export function readExceptionFlags(
     .find(item => textAt(item, 'name') === 'kyverno')
   if (container === undefined) return () => null
   const args = stringsOf(listAt(container, 'args'))
-  const flag = (name: string): string | undefined => {
+  const getFlag = (name: string): string | undefined => {
     const index = args.findLastIndex(arg => arg.replace(/^--?/, '').split('=')[0] === name)
     return index < 0
       ? undefined
       : (args[index]?.split('=')[1] ?? (name.startsWith('enable') ? 'true' : args[index + 1]))
   }
-  const isEnabled = /^(true|t|1)$/i.test(flag('enablePolicyException') ?? '')
-  const allowed = flag('exceptionNamespace') || '*'
+  const isEnabled = /^(true|t|1)$/i.test(getFlag('enablePolicyException') ?? '')
+  const allowed = getFlag('exceptionNamespace') || '*'
   return exceptionNamespace => isEnabled && (allowed === '*' || allowed === exceptionNamespace)
 }
 
@@ -72,7 +72,7 @@ export function readConfig(source: EngineObjects, namespace: string): KyvernoCon
   return { filter: () => ({ type: 'unknown', field: 'data.resourceFilters', reason }), exemptions: null }
 }
 
-const parseConfig = cachedByObject(({ object }: { readonly object: KubeObject }): KyvernoConfig => {
+const parseConfig = memoizeByObject(({ object }: { readonly object: KubeObject }): KyvernoConfig => {
   const resource = { group: '', version: 'v1', resource: 'configmaps' }
   const source = {
     kind: 'ConfigMap',
@@ -85,7 +85,7 @@ const parseConfig = cachedByObject(({ object }: { readonly object: KubeObject })
     },
   )
   // Cached because every rule tests the same subject.
-  const cache = new WeakMap<Subject, Mismatch | null>()
+  const cache = new WeakMap<MatchSubject, Mismatch | null>()
   const test: Matcher = subject => {
     const { request, namespace, isNamespace } = subject
     const filter = filters.find(item => {
@@ -103,11 +103,11 @@ const parseConfig = cachedByObject(({ object }: { readonly object: KubeObject })
   const names = filters
     .filter(({ kind, name }) => kind.group === '*' && kind.kind === '*' && name === '*')
     .map(item => item.namespace)
-  return { filter: cached, exemptions: namesCondition('Kyverno’s resourceFilters', names, true) }
+  return { filter: cached, exemptions: toNameConditions('Kyverno’s resourceFilters', names, true) }
 })
 
 /** Checks the user exclusion lists. An entry that starts with `!` overrides any exclusion. */
-function checkUserExclusions(config: KubeObject, { request, roles }: Subject): Mismatch | null {
+function checkUserExclusions(config: KubeObject, { request, roles }: MatchSubject): Mismatch | null {
   const lists = {
     excludeUsernames: () => [request.user.username],
     excludeGroups: () => request.user.groups,

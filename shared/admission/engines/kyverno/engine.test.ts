@@ -12,11 +12,11 @@ import {
 } from '#test/support/admission/engines.ts'
 import { webhooks } from '#test/support/admission/traceCluster.ts'
 import {
-  engineResources,
-  engineResponse,
   evaluateEngines,
+  getEngineResources,
+  getNamespaceConditions,
   isServedBy,
-  namespaceConditions,
+  predictEngineResponse,
   readEngines,
 } from '../engine.ts'
 
@@ -65,7 +65,7 @@ const controller = (...args: readonly string[]): KubeObject =>
 function respond(objects: readonly KubeObject[], overrides = {}, request = createRequest(pod())) {
   const cluster = createEngineTestCluster(objects, overrides)
   const state = readEngines(cluster)
-  return engineResponse(state, 'kyverno', evaluateEngines(state, request, cluster), request)
+  return predictEngineResponse(state, 'kyverno', evaluateEngines(state, request, cluster), request)
 }
 
 describe('legacy matching', () => {
@@ -348,7 +348,9 @@ describe('the engine', () => {
       ]),
     )
     expect(
-      state.policies.flatMap(policy => policy.checks.map(check => namespaceConditions(state, policy, check))),
+      state.policies.flatMap(policy =>
+        policy.checks.map(check => getNamespaceConditions(state, policy, check)),
+      ),
     ).toMatchObject([
       {
         isComplete: true,
@@ -364,7 +366,7 @@ describe('the engine', () => {
     const cluster = createEngineTestCluster([legacyPolicy()])
     expect(readEngines(cluster).policies[0]).toBe(readEngines(cluster).policies[0])
     expect(
-      engineResources(
+      getEngineResources(
         createEngineTestCluster([createObject('nvidia.com/v1', 'ClusterPolicy', 'gpu')]).served,
       ),
     ).toEqual([])

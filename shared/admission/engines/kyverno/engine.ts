@@ -3,11 +3,11 @@ import { printYaml } from '#shared/diff/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { always } from '../matcher.ts'
 import type { EnginePolicy, EngineResource, EngineResult, PolicyEngine, Readiness } from '../model.ts'
-import { cachedByObject } from '../outcomes.ts'
-import { baseKind, celChecks, celKinds } from './celPolicy.ts'
-import { kyvernoNamespace, readConfig, readExceptionFlags } from './config.ts'
+import { memoizeByObject } from '../outcomes.ts'
+import { celKinds, getBaseKind, readCelChecks } from './celPolicy.ts'
+import { findKyvernoNamespace, readConfig, readExceptionFlags } from './config.ts'
 import { findTargets, readException } from './exceptions.ts'
-import { legacyChecks } from './legacy.ts'
+import { readLegacyChecks } from './legacy.ts'
 import { failurePolicyOf, isLegacy } from './spec.ts'
 
 const legacyKinds = ['ClusterPolicy', 'Policy', 'CleanupPolicy', 'ClusterCleanupPolicy', 'PolicyException']
@@ -33,9 +33,9 @@ const generatedPrefixes = new Map([
   ['MutatingPolicy', 'mpol'],
 ])
 
-const readKyvernoPolicy = cachedByObject((resource: EngineResource): EnginePolicy => {
+const readKyvernoPolicy = memoizeByObject((resource: EngineResource): EnginePolicy => {
   const { kind, ref, object } = resource
-  const checks = isLegacy(resource) ? legacyChecks(resource) : celChecks(resource)
+  const checks = isLegacy(resource) ? readLegacyChecks(resource) : readCelChecks(resource)
   const prefix = checks.some(({ rule }) => rule.language === 'cel') ? generatedPrefixes.get(kind) : undefined
   return {
     ...resource,
@@ -95,12 +95,12 @@ export const kyverno: PolicyEngine = {
   owns: ({ group, kind }) =>
     group === 'kyverno.io'
       ? legacyKinds.includes(kind)
-      : group === 'policies.kyverno.io' && (kind === 'PolicyException' || celKinds.has(baseKind(kind))),
+      : group === 'policies.kyverno.io' && (kind === 'PolicyException' || celKinds.has(getBaseKind(kind))),
   ownsWebhook: ({ configuration }) =>
     /^kyverno-resource-(validating|mutating)-webhook-cfg/.test(configuration),
   respond,
   read: (objects, source, isOffline) => {
-    const namespace = once(() => kyvernoNamespace(source))
+    const namespace = once(() => findKyvernoNamespace(source))
     const isEnabled = once(() => readExceptionFlags(source, namespace()))
     const config = once(() => readConfig(source, namespace()))
     const exceptions = objects

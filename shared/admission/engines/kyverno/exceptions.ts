@@ -1,7 +1,7 @@
 /** PolicyExceptions of both API groups. */
 import { at, fieldsOf, isSet, listAt, matchesName, stringsOf, textAt, timeAt } from '#shared/kube/index.ts'
 import type { EngineContext, EngineException, EngineResource, Outcome } from '../model.ts'
-import { cachedByObject, notEvaluated } from '../outcomes.ts'
+import { memoizeByObject, notEvaluated } from '../outcomes.ts'
 import { readMatch } from './match.ts'
 import { type Allowances, compileProgram, runProgram } from './program.ts'
 import { isLegacy } from './spec.ts'
@@ -26,11 +26,11 @@ export function findTargets(exception: EngineException, policy: EngineResource):
   )
 }
 
-const getMatcher = cachedByObject(({ object }: EngineResource) =>
+const getMatcher = memoizeByObject(({ object }: EngineResource) =>
   readMatch(at(object, 'spec', 'match'), 'spec.match'),
 )
 
-const compileConditions = cachedByObject(({ object }: EngineResource) =>
+const compileConditions = memoizeByObject(({ object }: EngineResource) =>
   compileProgram({ matchConditions: listAt(object, 'spec', 'matchConditions') }, 'validate'),
 )
 

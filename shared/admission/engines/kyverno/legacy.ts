@@ -33,19 +33,19 @@ import {
   notEvaluated,
   readExpressions,
 } from '../outcomes.ts'
-import { type Controller, legacyAutogen, rewriteLegacyRule } from './autogen.ts'
+import { type Controller, getLegacyAutogenTargets, rewriteLegacyRule } from './autogen.ts'
 import { withExceptions } from './exceptions.ts'
 import {
-  filtersOf,
-  namespaceScope,
+  getFilters,
+  getNamespaceScope,
   parseKind,
   readExclude,
   readMatch,
   testWildcardSelector,
 } from './match.ts'
-import { failurePolicyOf, ownNamespace, ownScope } from './spec.ts'
+import { createOwnNamespaceMatcher, failurePolicyOf, getOwnNamespaceConditions } from './spec.ts'
 
-export function legacyChecks(policy: EngineResource): readonly EngineCheck[] {
+export function readLegacyChecks(policy: EngineResource): readonly EngineCheck[] {
   const spec = fieldsOf(policy.object.spec)
   if (policy.kind.endsWith('CleanupPolicy')) return [readCheck(policy, spec, 'spec', 'delete')]
   return listOf(spec.rules).map((entry, index) => {
@@ -63,7 +63,7 @@ function readCheck(
   type: EngineRule['type'],
 ): EngineCheck {
   const spec = fieldsOf(policy.object.spec)
-  const controllers = type === 'delete' ? [] : legacyAutogen(policy.object, rawRule)
+  const controllers = type === 'delete' ? [] : getLegacyAutogenTargets(policy.object, rawRule)
   const cel = at(rawRule, 'validate', 'cel')
   const rule: EngineRule = {
     name: textAt(rawRule, 'name'),
@@ -77,10 +77,10 @@ function readCheck(
       ...readExpressions('validation', `${field}.validate.cel.expressions`, at(cel, 'expressions')),
     ],
   }
-  const original = readVariant(policy, rawRule, rule)
+  const original = createEvaluator(policy, rawRule, rule)
   const generated = controllers.map(target => ({
     target,
-    variant: once(() => readVariant(policy, rewriteLegacyRule(rawRule, target), rule)),
+    variant: once(() => createEvaluator(policy, rewriteLegacyRule(rawRule, target), rule)),
   }))
   const failureAction =
     textAt(rawRule, 'validate', 'failureAction') ||
@@ -90,7 +90,7 @@ function readCheck(
     binding: null,
     actions: getActions(type, failureAction || textAt(spec, 'validationFailureAction'), spec),
     resources: toResourceRules(rawRule, type, controllers),
-    namespaces: [...ownScope(policy), ...namespaceScope(rawRule, field)],
+    namespaces: [...getOwnNamespaceConditions(policy), ...getNamespaceScope(rawRule, field)],
     webhook: getWebhook(policy, rawRule, type),
     evaluate: context => {
       if (context.point === 'audit' && spec.background === false)
@@ -102,8 +102,8 @@ function readCheck(
           },
         ]
       const { group, kind } = context.request.kind
-      const extra = generated.filter(({ target }) => target.kind === kind && target.group === group)
-      const outcomes = [original, ...extra.map(({ variant }) => variant())].map(item => item(context))
+      const autogenRules = generated.filter(({ target }) => target.kind === kind && target.group === group)
+      const outcomes = [original, ...autogenRules.map(({ variant }) => variant())].map(item => item(context))
       const matched = outcomes.filter(({ outcome }) => outcome !== 'notMatched')
       return matched.length > 0 ? matched : outcomes.slice(-1)
     },
@@ -125,11 +125,11 @@ function getWebhook(
   type: EngineRule['type'],
 ): EngineCheck['webhook'] {
   if (type === 'delete' || at(object, 'spec', 'admission') === false) return null
-  const mutates = type === 'verifyImages' || (type === 'mutate' && !isSet(rule, 'mutate', 'targets'))
+  const isMutating = type === 'verifyImages' || (type === 'mutate' && !isSet(rule, 'mutate', 'targets'))
   const isFineGrained = listAt(object, 'spec', 'webhookConfiguration', 'matchConditions').length > 0
   const suffix = isFineGrained ? ['finegrained', ref.namespace, ref.name] : []
-  const segments = [mutates ? 'mutate' : 'validate', failurePolicyOf(object).toLowerCase(), ...suffix]
-  return { phase: mutates ? 'mutating' : 'validating', path: `/${segments.filter(Boolean).join('/')}` }
+  const segments = [isMutating ? 'mutate' : 'validate', failurePolicyOf(object).toLowerCase(), ...suffix]
+  return { phase: isMutating ? 'mutating' : 'validating', path: `/${segments.filter(Boolean).join('/')}` }
 }
 
 function toResourceRules(
@@ -138,7 +138,7 @@ function toResourceRules(
   controllers: readonly Controller[],
 ): readonly Rule[] {
   const defaults = type === 'mutate' || type === 'verifyImages' ? ['CREATE', 'UPDATE'] : operations
-  return filtersOf(rule.match).flatMap(({ resources }) => {
+  return getFilters(rule.match).flatMap(({ resources }) => {
     const listedOperations = stringsOf(at(resources, 'operations'))
     const createRule = (group: string, version: string, resource: string): Rule => ({
       operations: listedOperations.length > 0 ? listedOperations : defaults,
@@ -165,14 +165,14 @@ function toResourceRules(
 }
 
 /** Evaluates either the original rule or its autogen copy for one Pod controller. */
-type Variant = (context: EngineContext) => Outcome
+type RuleEvaluator = (context: EngineContext) => Outcome
 
-function readVariant(policy: EngineResource, rawRule: Fields, rule: EngineRule): Variant {
+function createEvaluator(policy: EngineResource, rawRule: Fields, rule: EngineRule): RuleEvaluator {
   const { field } = rule
   const ruleName = textAt(rawRule, 'name')
   const matcher = allOf([
     readMatch(rawRule.match, `${field}.match`),
-    ownNamespace(policy),
+    createOwnNamespaceMatcher(policy),
     readExclude(rawRule.exclude, `${field}.exclude`),
   ])
   const run =
@@ -185,11 +185,11 @@ function readVariant(policy: EngineResource, rawRule: Fields, rule: EngineRule):
     if (mismatch?.type === 'no') return { ...mismatchToOutcome(mismatch), ruleName }
     const outcome =
       mismatch === null ? withExceptions(context, ruleName, () => run(context)) : mismatchToOutcome(mismatch)
-    return { ...outcome, ruleName, ...overriddenActions(rawRule, rule, context) }
+    return { ...outcome, ruleName, ...getActionOverrides(rawRule, rule, context) }
   }
 }
 
-function overriddenActions(
+function getActionOverrides(
   rawRule: Fields,
   { type }: EngineRule,
   { policy, subject }: EngineContext,

@@ -24,15 +24,15 @@ import {
   excluding,
   labelsOf,
   type Matcher,
+  type MatchSubject,
   type Mismatch,
+  matchObject,
   noMatch,
   notListed,
-  onObject,
-  type Subject,
   testSelector,
   unknown,
 } from '../matcher.ts'
-import { namesCondition, selectorCondition } from '../outcomes.ts'
+import { toNameConditions, toSelectorConditions } from '../outcomes.ts'
 
 export interface KindSelector {
   readonly group: string
@@ -65,13 +65,13 @@ export function matchesKind(selector: KindSelector, { kind, subresource }: Trace
 }
 
 /** Returns the `any` or `all` filters of a `match` or `exclude` block. */
-export function filtersOf(block: unknown): readonly Fields[] {
+export function getFilters(block: unknown): readonly Fields[] {
   const entries = [listAt(block, 'any'), listAt(block, 'all')].find(list => list.length > 0)
   return (entries ?? [block]).map(fieldsOf)
 }
 
 export const kindsOf = (block: unknown): readonly string[] =>
-  filtersOf(block).flatMap(filter => stringsOf(at(filter, 'resources', 'kinds')))
+  getFilters(block).flatMap(filter => stringsOf(at(filter, 'resources', 'kinds')))
 
 function mapFilters<Part>(
   block: unknown,
@@ -79,7 +79,7 @@ function mapFilters<Part>(
   read: (filter: Fields, field: string) => Part,
 ): readonly Part[] {
   const key = ['any', 'all'].find(name => listAt(block, name).length > 0)
-  return filtersOf(block).map((filter, index) => read(filter, key ? `${field}.${key}[${index}]` : field))
+  return getFilters(block).map((filter, index) => read(filter, key ? `${field}.${key}[${index}]` : field))
 }
 
 export function readMatch(block: unknown, field: string): Matcher {
@@ -96,13 +96,13 @@ export function readExclude(block: unknown, field: string): Matcher {
 
 function readFilter(filter: Fields, field: string, matchesWithoutUser: boolean): Matcher {
   const criteria = [
-    ...resourceCriteria(fieldsOf(filter.resources), `${field}.resources`),
-    ...userCriteria(filter, field, matchesWithoutUser),
+    ...createResourceMatchers(fieldsOf(filter.resources), `${field}.resources`),
+    ...createUserMatchers(filter, field, matchesWithoutUser),
   ]
   return criteria.length === 0 ? () => noMatch(field, `${field} is empty.`) : allOf(criteria)
 }
 
-function kindCriterion(kinds: readonly string[], field: string): Matcher {
+function createKindMatcher(kinds: readonly string[], field: string): Matcher {
   const selectors = kinds.map(parseKind)
   return ({ request }) => {
     const { kind, subresource } = request
@@ -116,13 +116,13 @@ function kindCriterion(kinds: readonly string[], field: string): Matcher {
   }
 }
 
-function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
+function createResourceMatchers(resources: Fields, path: string): readonly Matcher[] {
   const criteria: Matcher[] = []
   const add = (key: string, createMatcher: (values: readonly string[], field: string) => Matcher): void => {
     const values = stringsOf(key === 'name' ? [resources.name || null] : resources[key])
     if (values.length > 0) criteria.push(createMatcher(values, `${path}.${key}`))
   }
-  add('kinds', kindCriterion)
+  add('kinds', createKindMatcher)
   add(
     'operations',
     (values, field) =>
@@ -139,7 +139,7 @@ function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
   )
   for (const key of ['name', 'names'])
     add(key, (values, field) =>
-      onObject(field, object => {
+      matchObject(field, object => {
         const name = textAt(object, 'metadata', 'name') || textAt(object, 'metadata', 'generateName')
         return values.some(item => matchesName(item, name)) ? null : notListed(field, values, name)
       }),
@@ -148,7 +148,7 @@ function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
   if (annotations.length > 0) {
     const field = `${path}.annotations`
     criteria.push(
-      onObject(field, object =>
+      matchObject(field, object =>
         testPairs(field, annotations, textsAt(object, 'metadata', 'annotations') ?? {}, 'the object'),
       ),
     )
@@ -156,7 +156,7 @@ function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
   if (isMapping(resources.selector)) {
     const field = `${path}.selector`
     criteria.push(
-      onObject(field, object =>
+      matchObject(field, object =>
         testWildcardSelector(field, resources.selector, labelsOf(object), 'the object'),
       ),
     )
@@ -215,13 +215,13 @@ function isSubject(subject: unknown, { username, groups }: TraceRequest['user'])
 }
 
 /** With no user (background scans, tests), user criteria pass in `match` and fail in `exclude`. */
-function userCriteria(filter: Fields, path: string, matchesWithoutUser: boolean): readonly Matcher[] {
+function createUserMatchers(filter: Fields, path: string, matchesWithoutUser: boolean): readonly Matcher[] {
   return (['subjects', 'roles', 'clusterRoles'] as const)
     .filter(key => listOf(filter[key]).length > 0)
     .map(key => {
       const field = `${path}.${key}`
       const values = listOf(filter[key])
-      return (subject: Subject) => {
+      return (subject: MatchSubject) => {
         const { user } = subject.request
         const mismatch = noMatch(field, `${field} does not match user ${user.username}.`)
         if (user.username === '' && user.groups.length === 0) return matchesWithoutUser ? null : mismatch
@@ -233,7 +233,7 @@ function userCriteria(filter: Fields, path: string, matchesWithoutUser: boolean)
     })
 }
 
-const namespaceFields = (isNamespace: boolean): readonly [selector: string, ...lists: string[]] =>
+const getNamespaceFields = (isNamespace: boolean): readonly [selector: string, ...lists: string[]] =>
   isNamespace ? ['selector', 'namespaces', 'names', 'name'] : ['namespaceSelector', 'namespaces']
 
 /** @param isNamespace the rule matches only Namespace objects, so their names and labels select namespaces */
@@ -245,7 +245,7 @@ function toNamespaceConditions(
   // Kyverno's namespaceSelector never matches a Namespace.
   if (isNamespace && isMapping(at(resources, 'namespaceSelector')))
     return [{ type: 'any', field: `${field}.resources.namespaceSelector`, alternatives: [] }]
-  const [selector, ...lists] = namespaceFields(isNamespace)
+  const [selector, ...lists] = getNamespaceFields(isNamespace)
   const requirements = readSelector(at(resources, selector)).requirements.map(item =>
     item.operator === '=' && item.values[0] === '*'
       ? { key: item.key, operator: 'Exists', values: [] }
@@ -253,9 +253,9 @@ function toNamespaceConditions(
   )
   return [
     ...lists.flatMap(key =>
-      namesCondition(`${field}.resources.${key}`, stringsOf([at(resources, key) || null].flat())),
+      toNameConditions(`${field}.resources.${key}`, stringsOf([at(resources, key) || null].flat())),
     ),
-    ...selectorCondition(`${field}.resources.${selector}`, { requirements }),
+    ...toSelectorConditions(`${field}.resources.${selector}`, { requirements }),
   ]
 }
 
@@ -274,11 +274,11 @@ function isNamespaceWide(
     entries.length === 0 || entries.includes('*') || matchedKinds.every(kind => entries.includes(kind))
   return (
     coversKinds &&
-    Object.keys({ ...user, ...others }).every(key => namespaceFields(isNamespace).includes(key))
+    Object.keys({ ...user, ...others }).every(key => getNamespaceFields(isNamespace).includes(key))
   )
 }
 
-export function namespaceScope({ match, exclude }: Fields, field: string): readonly NamespaceCondition[] {
+export function getNamespaceScope({ match, exclude }: Fields, field: string): readonly NamespaceCondition[] {
   const kinds = kindsOf(match)
   const isNamespace = kinds.length > 0 && kinds.every(item => parseKind(item).kind === 'Namespace')
   const included = mapFilters(match, `${field}.match`, (filter, path) =>

@@ -29,7 +29,13 @@ import {
   parseApiVersion,
 } from '#shared/kube/index.ts'
 import type { EngineContext, Outcome } from '../model.ts'
-import { celInput, engineMinor, needsObject, notEvaluated, unknownInput } from '../outcomes.ts'
+import {
+  createCelContext,
+  engineMinorVersion,
+  notEvaluated,
+  objectRequired,
+  unknownInput,
+} from '../outcomes.ts'
 
 export interface Program extends PolicyExpressions {
   readonly type: 'validate' | 'mutate'
@@ -49,13 +55,13 @@ export function compileProgram(spec: Fields, type: Program['type']): Program {
   return program
 }
 
-export const mutationField = (patchType: string, index: number): string =>
+export const getMutationPath = (patchType: string, index: number): string =>
   `spec.mutations[${index}].${patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration'}.expression`
 
 function compile(spec: Fields, type: Program['type']): Program {
   const policy = readPolicy({ apiVersion: '', kind: '', metadata: { name: '' }, spec })
   const compiler = new PolicyCompiler({
-    minor: engineMinor,
+    minor: engineMinorVersion,
     hasParams: false,
     dialect: kyvernoDialects[type],
   })
@@ -88,7 +94,7 @@ function compile(spec: Fields, type: Program['type']): Program {
     ),
     mutations: policy.mutations.map(({ patchType, expression }, index) =>
       recordIssues(
-        mutationField(patchType, index),
+        getMutationPath(patchType, index),
         compiler.compile(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', expression),
       ),
     ),
@@ -136,7 +142,7 @@ function createHost({ cluster, images, point, policy }: EngineContext, allowance
 }
 
 export function runProgram(program: Program, context: EngineContext, allowances: Allowances): Outcome {
-  const base = celInput(context, program.variables)
+  const base = createCelContext(context, program.variables)
   const input = { ...base, input: { ...base.input, extras: kyvernoValues(createHost(context, allowances)) } }
   const expressions: ExpressionTrace[] = []
   try {
@@ -169,7 +175,7 @@ function checkConditions(
     return { outcome: 'skip', field, reason: `Match condition ${result.name} is false.` }
   if (problem !== undefined) {
     const { compiled } = problem
-    if (compiled.expr === undefined) return failure(compiled.message, problem.field, compiled)
+    if (compiled.expr === undefined) return toErrorOutcome(compiled.message, problem.field, compiled)
     // Kyverno has libraries that Gatehouse lacks, such as http and globalContext.
     return notEvaluated(
       `Gatehouse cannot compile ${problem.field}: ${compiled.issues[0]?.message}.`,
@@ -184,7 +190,12 @@ function checkConditions(
       field,
       reason: `A match condition failed, and failurePolicy is Ignore: ${result.message}`,
     }
-  return failure(result.message, field, program.matchConditions[result.index], 'failed to load context: ')
+  return toErrorOutcome(
+    result.message,
+    field,
+    program.matchConditions[result.index],
+    'failed to load context: ',
+  )
 }
 
 /** Kyverno reports CEL's error without the API server's wrapping. */
@@ -194,7 +205,7 @@ function unwrapError(message: string, compiled: Compiled | undefined): string {
     .replace(/composited variable "\w+" fails to evaluate: /g, '')
 }
 
-function failure(
+function toErrorOutcome(
   message: string,
   field: string,
   compiled: Compiled | undefined,
@@ -221,7 +232,7 @@ function runValidations(
     traces.push(result.trace)
     if (result.type === 'unknown') return unknownInput(result.reason, field, context)
     const evidence = result.evidence && { evidence: [result.evidence] }
-    if (result.type !== 'value') return { ...failure(result.message, field, compiled), ...evidence }
+    if (result.type !== 'value') return { ...toErrorOutcome(result.message, field, compiled), ...evidence }
     if (result.value === true) continue
     let message = program.policy.validations[index]?.message ?? ''
     const expression = program.messages[index]
@@ -244,13 +255,13 @@ function runMutations(
   { request, cluster }: EngineContext,
   traces: ExpressionTrace[],
 ): Outcome {
-  if (!request.isObjectKnown) return needsObject('spec.mutations')
+  if (!request.isObjectKnown) return objectRequired('spec.mutations')
   let { object } = request
   if (object === null)
     return { outcome: 'skip', field: 'spec.mutations', reason: 'The request has no object to mutate.' }
   for (const [index, compiled] of program.mutations.entries()) {
     const patchType = program.policy.mutations[index]?.patchType ?? ''
-    const field = mutationField(patchType, index)
+    const field = getMutationPath(patchType, index)
     // Kyverno applies JSON patches without a schema.
     const lookup = patchType === 'JSONPatch' ? null : cluster.schema(request.kind)
     const schema = lookup?.state === 'known' ? lookup : ({ state: 'loading' } as const)
@@ -262,7 +273,7 @@ function runMutations(
     if (result.type === 'unknown')
       return notEvaluated(`The mutation’s result is unknown: ${result.reason}.`, field)
     if (result.type === 'ended') return notEvaluated('Gatehouse cannot apply this patch.', field)
-    if (result.type === 'failed') return failure(result.message, field, compiled)
+    if (result.type === 'failed') return toErrorOutcome(result.message, field, compiled)
     object = result.object
   }
   return { outcome: 'pass', field: 'spec.mutations', reason: 'The mutations apply.', object }

@@ -4,7 +4,7 @@ import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { always, type Matcher, noMatch } from '../matcher.ts'
 import type { EngineResource } from '../model.ts'
-import { namesCondition } from '../outcomes.ts'
+import { toNameConditions } from '../outcomes.ts'
 
 export const isLegacy = ({ ref }: EngineResource): boolean => ref.resource.group === 'kyverno.io'
 
@@ -16,11 +16,11 @@ export const failurePolicyOf = (object: KubeObject): string =>
 const isNamespaced = ({ kind, ref }: EngineResource): boolean =>
   ref.namespace !== '' && /^(Namespaced|Policy$|CleanupPolicy$)/.test(kind)
 
-export const ownScope = (policy: EngineResource): readonly NamespaceCondition[] =>
-  namesCondition('metadata.namespace', isNamespaced(policy) ? [policy.ref.namespace] : [])
+export const getOwnNamespaceConditions = (policy: EngineResource): readonly NamespaceCondition[] =>
+  toNameConditions('metadata.namespace', isNamespaced(policy) ? [policy.ref.namespace] : [])
 
 /** A namespaced policy applies only to objects in its own namespace. */
-export function ownNamespace(policy: EngineResource): Matcher {
+export function createOwnNamespaceMatcher(policy: EngineResource): Matcher {
   if (!isNamespaced(policy)) return always
   const { ref } = policy
   return ({ namespace, isNamespace }) =>

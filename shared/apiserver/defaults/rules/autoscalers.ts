@@ -67,7 +67,7 @@ function readAnnotation(
 const toStructs = (value: Value | undefined): readonly Fields[] =>
   Array.isArray(value) ? (value as readonly Value[]).map(item => (isObject(item) ? item : emptyFields())) : []
 
-const cpuMetric = (averageUtilization: Value): Fields =>
+const createCpuMetric = (averageUtilization: Value): Fields =>
   createFields({
     type: 'Resource',
     resource: createFields({
@@ -101,8 +101,8 @@ export function convertHpaToV2(fields: Fields): void {
   const others = toStructs(readAnnotation(annotations, 'metrics')).map(metric =>
     convertMetric(metric, specToV2),
   )
-  const metrics = target === undefined ? others : [...others, cpuMetric(target)]
-  spec.metrics = metrics.length > 0 ? metrics : [cpuMetric(80)]
+  const metrics = target === undefined ? others : [...others, createCpuMetric(target)]
+  spec.metrics = metrics.length > 0 ? metrics : [createCpuMetric(80)]
 
   const behavior = readAnnotation(annotations, 'behavior')
   if (isObject(behavior) && !isEmpty(behavior)) spec.behavior = mapKeys(behavior, lowerFirst)
@@ -128,7 +128,7 @@ export function convertHpaToV2(fields: Fields): void {
 
 const isCpuMetric = (metric: Fields): boolean =>
   metric.type === 'Resource' && getChild(metric, 'resource')?.name === 'cpu'
-const utilization = (metric: Fields, field: 'target' | 'current'): Value | undefined =>
+const getUtilization = (metric: Fields, field: 'target' | 'current'): Value | undefined =>
   getChild(getChild(metric, 'resource'), field)?.averageUtilization
 
 export function convertHpaToV1(fields: Fields, writeJson: WriteJson): void {
@@ -145,7 +145,7 @@ export function convertHpaToV1(fields: Fields, writeJson: WriteJson): void {
       annotationTypes[field],
     )
   }
-  const isTarget = (metric: Fields) => isCpuMetric(metric) && utilization(metric, 'target') !== undefined
+  const isTarget = (metric: Fields) => isCpuMetric(metric) && getUtilization(metric, 'target') !== undefined
   const others = metrics.filter(metric => !isTarget(metric))
   if (others.length > 0)
     writeAnnotation(
@@ -161,8 +161,8 @@ export function convertHpaToV1(fields: Fields, writeJson: WriteJson): void {
   if (conditions.length > 0) writeAnnotation('conditions', conditions)
 
   const target = metrics.find(isTarget)
-  if (target !== undefined) spec.targetCPUUtilizationPercentage = utilization(target, 'target')
-  const current = statuses.filter(isCpuMetric).map(metric => utilization(metric, 'current'))
+  if (target !== undefined) spec.targetCPUUtilizationPercentage = getUtilization(target, 'target')
+  const current = statuses.filter(isCpuMetric).map(metric => getUtilization(metric, 'current'))
   const last = current.findLast(value => value !== undefined)
   if (last !== undefined) status.currentCPUUtilizationPercentage = last
   for (const name of ['metrics', 'behavior']) delete spec[name]

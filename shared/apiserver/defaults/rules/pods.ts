@@ -26,10 +26,10 @@ const volume: Rule = {
 
 const podSpec: Rule = {
   apply: fields => {
-    const account = stringOf(fields.serviceAccountName) || stringOf(fields.serviceAccount)
-    if (account === '') return
-    fields.serviceAccountName = account
-    fields.serviceAccount = account
+    const serviceAccountName = stringOf(fields.serviceAccountName) || stringOf(fields.serviceAccount)
+    if (serviceAccountName === '') return
+    fields.serviceAccountName = serviceAccountName
+    fields.serviceAccount = serviceAccountName
   },
 }
 
@@ -100,7 +100,7 @@ export const podRules: readonly (readonly [string, Rule])[] = [
 ]
 
 /** Returns the labels of a spec's Pod template, if any. */
-export function templateLabels(spec: Fields | undefined): Fields | undefined {
+export function getTemplateLabels(spec: Fields | undefined): Fields | undefined {
   const labels = getChild(getChild(getChild(spec, 'template'), 'metadata'), 'labels')
   return isObject(labels) ? labels : undefined
 }

@@ -1,6 +1,6 @@
 import { stringOf } from '#shared/kube/index.ts'
 import { DecodeError, type Fields } from '../read.ts'
-import { templateLabels } from './pods.ts'
+import { getTemplateLabels } from './pods.ts'
 import {
   copyMap,
   defaultedByParent,
@@ -15,7 +15,7 @@ import {
 
 /** An object without labels inherits its template's labels. */
 function inheritTemplateLabels(fields: Fields): void {
-  const labels = templateLabels(getChild(fields, 'spec'))
+  const labels = getTemplateLabels(getChild(fields, 'spec'))
   if (labels === undefined || !isEmpty(getChild(getChild(fields, 'metadata'), 'labels'))) return
   ensureChild(fields, 'metadata').labels = copyMap(labels)
 }
@@ -105,7 +105,7 @@ const job: Rule = {
 const replicationController: Rule = {
   apply: fields => {
     const spec = ensureChild(fields, 'spec')
-    const labels = templateLabels(spec)
+    const labels = getTemplateLabels(spec)
     if (labels !== undefined && isEmpty(getChild(spec, 'selector'))) spec.selector = copyMap(labels)
     inheritTemplateLabels(fields)
   },

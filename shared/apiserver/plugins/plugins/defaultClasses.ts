@@ -1,5 +1,5 @@
 import { at, type GroupVersionKind, identityOf, isSet, type KubeObject, timeAt } from '#shared/kube/index.ts'
-import { type AdmissionPlugin, writePlugin } from '../admissionPlugin.ts'
+import { type AdmissionPlugin, defineWritePlugin } from '../admissionPlugin.ts'
 
 interface DefaultClassConfig {
   readonly classKind: GroupVersionKind
@@ -34,9 +34,9 @@ function createDefaultClassPlugin(group: string, resource: string, config: Defau
   const { classKind, defaultAnnotations, field, legacyAnnotation } = config
   const { kind } = classKind
   const createdAt = (item: KubeObject): number => timeAt(item.metadata, 'creationTimestamp')
-  return writePlugin(`Default${kind}`, run => {
-    if (!run.creates(resource, group)) return run.result
-    if (!run.request.isObjectKnown) return run.dependsOn(`the object’s ${kind}`)
+  return defineWritePlugin(`Default${kind}`, run => {
+    if (!run.isCreate(resource, group)) return run.result
+    if (!run.request.isObjectKnown) return run.requireObject(`the object’s ${kind}`)
     if (isSet(run.spec, field) || at(run.object.metadata, 'annotations', legacyAnnotation) !== undefined)
       return run.result
     const classes = run.list(classKind, '')

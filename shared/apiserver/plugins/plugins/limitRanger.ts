@@ -9,7 +9,7 @@ import {
   objectsAt,
   stringOf,
 } from '#shared/kube/index.ts'
-import { isRequestFor, type PluginRun, writePlugin } from '../admissionPlugin.ts'
+import { defineWritePlugin, isRequestFor, type PluginRun } from '../admissionPlugin.ts'
 import { admissionForbidden } from '../statuses.ts'
 import { findLimitViolations } from './limits.ts'
 
@@ -18,14 +18,14 @@ const rangeKind = { group: '', version: 'v1', kind: 'LimitRange' }
 const annotation = 'kubernetes.io/limit-ranger'
 
 /** Applies default requests and limits. Source: kubernetes, plugin/pkg/admission/limitranger. */
-export const limitDefaults = writePlugin(plugin, run => {
+export const limitDefaults = defineWritePlugin(plugin, run => {
   for (const range of findRanges(run))
     if (run.request.resource.resource === 'pods') applyPodDefaults(run, range)
   return run.result
 })
 
 /** Denies objects that violate a LimitRange. */
-export const limitBounds = writePlugin(plugin, run => {
+export const limitBounds = defineWritePlugin(plugin, run => {
   const { request, object, cluster } = run
   for (const range of findRanges(run)) {
     const { name } = identityOf(range)
@@ -47,11 +47,11 @@ export const limitBounds = writePlugin(plugin, run => {
 function findRanges(run: PluginRun): readonly KubeObject[] {
   const { request } = run
   const isHandled =
-    run.creates('pods') || run.updates('pods/resize') || isRequestFor(request, 'persistentvolumeclaims')
+    run.isCreate('pods') || run.updates('pods/resize') || isRequestFor(request, 'persistentvolumeclaims')
   if (!isHandled || isSet(request.oldObject, 'metadata', 'deletionTimestamp')) return []
   const ranges = run.list(rangeKind, request.namespace) ?? []
   if (ranges.length === 0 || request.isObjectKnown) return ranges
-  run.dependsOn('the object’s resource requests and limits')
+  run.requireObject('the object’s resource requests and limits')
   return []
 }
 

@@ -9,7 +9,7 @@ import {
   objectAt,
   stringOf,
 } from '#shared/kube/index.ts'
-import { isRequestFor, type PluginResult, type PluginRun, writePlugin } from '../admissionPlugin.ts'
+import { defineWritePlugin, isRequestFor, type PluginResult, type PluginRun } from '../admissionPlugin.ts'
 import { integerAt } from '../json.ts'
 
 const plugin = 'Priority'
@@ -25,9 +25,9 @@ interface ResolvedPriority {
 const noPriority: ResolvedPriority = { name: '', value: 0, preemptionPolicy: 'PreemptLowerPriority' }
 
 /** Sets a Pod's priority from its class. Source: kubernetes, plugin/pkg/admission/priority. */
-export const priority = writePlugin(plugin, run => {
+export const priority = defineWritePlugin(plugin, run => {
   if (!isRequestFor(run.request, 'pods')) return run.result
-  if (!run.request.isObjectKnown) return run.dependsOn('the Pod’s PriorityClass')
+  if (!run.request.isObjectKnown) return run.requireObject('the Pod’s PriorityClass')
   if (run.request.operation === 'UPDATE') return preservePriority(run)
   const name = stringOf(run.spec.priorityClassName)
   if (name === '') {
@@ -41,7 +41,7 @@ export const priority = writePlugin(plugin, run => {
 })
 
 /** Allows at most one default PriorityClass. */
-export const priorityClassDefault = writePlugin(plugin, run => {
+export const priorityClassDefault = defineWritePlugin(plugin, run => {
   if (!isRequestFor(run.request, 'priorityclasses', classKind.group) || run.object.globalDefault !== true)
     return run.result
   const found = listObjects(run.cluster, classKind, '')

@@ -13,7 +13,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { resourceListAt, resourceListsEqual } from '#shared/quantity/resourceList.ts'
-import { type PluginResult, type PluginRun, writePlugin } from '../admissionPlugin.ts'
+import { defineWritePlugin, type PluginResult, type PluginRun } from '../admissionPlugin.ts'
 import { integerAt } from '../json.ts'
 
 const classKind = { group: 'node.k8s.io', version: 'v1', kind: 'RuntimeClass' }
@@ -21,9 +21,9 @@ const overheadMismatchMessage = "pod rejected: Pod's Overhead doesn't match Runt
 
 /** Creates a plugin that looks up the Pod's RuntimeClass and passes it (or null) to `admit`. */
 const classPlugin = (admit: (run: PluginRun, podClass: KubeObject | null, name: string) => PluginResult) =>
-  writePlugin('RuntimeClass', run => {
-    if (!run.creates('pods')) return run.result
-    if (!run.request.isObjectKnown) return run.dependsOn('the Pod’s RuntimeClass')
+  defineWritePlugin('RuntimeClass', run => {
+    if (!run.isCreate('pods')) return run.result
+    if (!run.request.isObjectKnown) return run.requireObject('the Pod’s RuntimeClass')
     if (!isSet(run.spec, 'runtimeClassName')) return admit(run, null, '')
     const name = stringOf(run.spec.runtimeClassName)
     const lookup = findObject(run.cluster, classKind, '', name)

@@ -11,12 +11,12 @@ import {
   stringOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { type PluginResult, type PluginRun, writePlugin } from '../admissionPlugin.ts'
+import { defineWritePlugin, type PluginResult, type PluginRun } from '../admissionPlugin.ts'
 import { booleanAt } from '../json.ts'
 import { checkMountableSecrets, getReferencedSecrets } from './mountableSecrets.ts'
 
 const plugin = 'ServiceAccount'
-const accountKind = { group: '', version: 'v1', kind: 'ServiceAccount' }
+const serviceAccountKind = { group: '', version: 'v1', kind: 'ServiceAccount' }
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount'
 const volumePrefix = 'kube-api-access-'
 /** Placeholder for the five random characters that the API server generates. */
@@ -29,13 +29,13 @@ const tokenExpirationSeconds = 3607
  * Sets a Pod's ServiceAccount, token volume and image pull secrets. Source: kubernetes,
  * plugin/pkg/admission/serviceaccount.
  */
-export const serviceAccount = writePlugin(plugin, run => {
-  if (!run.creates('pods')) return run.result
-  if (!run.request.isObjectKnown) return run.dependsOn('the Pod’s ServiceAccount')
+export const serviceAccount = defineWritePlugin(plugin, run => {
+  if (!run.isCreate('pods')) return run.result
+  if (!run.request.isObjectKnown) return run.requireObject('the Pod’s ServiceAccount')
   if (isMirror(run.object)) return validateMirrorPod(run)
   const { spec } = run
   const name = stringOf(spec.serviceAccountName) || 'default'
-  const account = findAccount(run, name)
+  const account = findServiceAccount(run, name)
   // The name is set even if the account is unknown. The deprecated `serviceAccount` field is kept in sync.
   if (!run.result.denied && spec.serviceAccountName !== name)
     run.patch('spec', { serviceAccountName: name, serviceAccount: name })
@@ -43,18 +43,18 @@ export const serviceAccount = writePlugin(plugin, run => {
 })
 
 /** Rechecks mountable secrets after all mutations have been applied. */
-export const serviceAccountSecrets = writePlugin(plugin, run => {
+export const serviceAccountSecrets = defineWritePlugin(plugin, run => {
   const { namespace, isObjectKnown } = run.request
-  if (!run.creates('pods') && !run.updates('pods/ephemeralcontainers')) return run.result
-  if (!isObjectKnown) return run.dependsOn('the Pod’s ServiceAccount')
-  if (run.creates('pods') && isMirror(run.object)) return validateMirrorPod(run)
+  if (!run.isCreate('pods') && !run.updates('pods/ephemeralcontainers')) return run.result
+  if (!isObjectKnown) return run.requireObject('the Pod’s ServiceAccount')
+  if (run.isCreate('pods') && isMirror(run.object)) return validateMirrorPod(run)
   const name = stringOf(run.spec.serviceAccountName)
   if (name === '') {
     const message = `no service account specified for pod ${namespace}/${textAt(run.object.metadata, 'name')}`
     return run.forbid(message, { field: 'spec.serviceAccountName' })
   }
-  const account = findAccount(run, name)
-  if (account === null || !limitsSecrets(account)) return run.result
+  const account = findServiceAccount(run, name)
+  if (account === null || !enforcesMountableSecrets(account)) return run.result
   const reason = `ServiceAccount ${name} lists every Secret that the Pod uses.`
   return enforceSecrets(run, account, name) ?? run.step('passed', reason, { name: `${namespace}/${name}` })
 })
@@ -72,8 +72,8 @@ function validateMirrorPod(run: PluginRun): PluginResult {
 }
 
 /** Records a step and returns null if the account is missing or unknown. */
-function findAccount(run: PluginRun, accountName: string): JsonObject | null {
-  const found = findObject(run.cluster, accountKind, run.request.namespace, accountName)
+function findServiceAccount(run: PluginRun, accountName: string): JsonObject | null {
+  const found = findObject(run.cluster, serviceAccountKind, run.request.namespace, accountName)
   if (found.state === 'found') return objectOf(found.object)
   const name = `${run.request.namespace}/${accountName}`
   const message = `error looking up service account ${name}: serviceaccount ${JSON.stringify(accountName)} not found`
@@ -87,7 +87,7 @@ function admit(run: PluginRun, account: JsonObject, name: string, originalSpec: 
   const pullSecrets = objectsAt(account, 'imagePullSecrets').map(secret => ({ name: stringOf(secret.name) }))
   if (pullSecrets.length > 0 && listOf(run.spec.imagePullSecrets).length === 0)
     run.patch('spec', { imagePullSecrets: pullSecrets })
-  if (limitsSecrets(account) && enforceSecrets(run, account, name)) return run.result
+  if (enforcesMountableSecrets(account) && enforceSecrets(run, account, name)) return run.result
   const details = { name: `${run.request.namespace}/${name}` }
   if (run.spec === originalSpec) return run.step('passed', `ServiceAccount ${name} exists.`, details)
   const added = ['serviceAccountName', 'volumes', 'imagePullSecrets'].filter(
@@ -101,7 +101,7 @@ function admit(run: PluginRun, account: JsonObject, name: string, originalSpec: 
 
 const enforceAnnotation = 'kubernetes.io/enforce-mountable-secrets'
 
-const limitsSecrets = (account: JsonObject): boolean =>
+const enforcesMountableSecrets = (account: JsonObject): boolean =>
   /^(1|t|T|TRUE|true|True)$/.test(textAt(account.metadata, 'annotations', enforceAnnotation))
 
 /** Denies a Pod that uses a Secret its ServiceAccount does not list. Returns null if allowed. */

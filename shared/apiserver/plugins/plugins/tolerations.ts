@@ -1,5 +1,5 @@
 import { type JsonObject, objectsAt, textAt } from '#shared/kube/index.ts'
-import { isRequestFor, writePlugin } from '../admissionPlugin.ts'
+import { defineWritePlugin, isRequestFor } from '../admissionPlugin.ts'
 
 const notReady = 'node.kubernetes.io/not-ready'
 const unreachable = 'node.kubernetes.io/unreachable'
@@ -7,9 +7,9 @@ const unreachable = 'node.kubernetes.io/unreachable'
 const defaultSeconds = 300
 
 /** Taints new nodes as not ready. Source: kubernetes, plugin/pkg/admission/nodetaint. */
-export const taintNodes = writePlugin('TaintNodesByCondition', run => {
-  if (!run.creates('nodes')) return run.result
-  if (!run.request.isObjectKnown) return run.dependsOn('the node’s taints')
+export const taintNodes = defineWritePlugin('TaintNodesByCondition', run => {
+  if (!run.isCreate('nodes')) return run.result
+  if (!run.request.isObjectKnown) return run.requireObject('the node’s taints')
   const taints = objectsAt(run.spec, 'taints')
   if (taints.some(({ key, effect }) => key === notReady && effect === 'NoSchedule'))
     return run.step('passed', `The node already has the taint ${notReady}.`)
@@ -21,9 +21,9 @@ export const taintNodes = writePlugin('TaintNodesByCondition', run => {
  * Lets Pods tolerate a not-ready or unreachable node for 300 seconds. Source: kubernetes,
  * plugin/pkg/admission/defaulttolerationseconds.
  */
-export const defaultTolerationSeconds = writePlugin('DefaultTolerationSeconds', run => {
+export const defaultTolerationSeconds = defineWritePlugin('DefaultTolerationSeconds', run => {
   if (!isRequestFor(run.request, 'pods')) return run.result
-  if (!run.request.isObjectKnown) return run.dependsOn('the Pod’s tolerations')
+  if (!run.request.isObjectKnown) return run.requireObject('the Pod’s tolerations')
   const tolerations = objectsAt(run.spec, 'tolerations')
   const missing = [notReady, unreachable].filter(key => !tolerations.some(item => tolerates(item, key)))
   if (missing.length === 0)

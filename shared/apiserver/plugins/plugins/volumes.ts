@@ -1,7 +1,7 @@
 import { at, findObject, type JsonObject, objectOf, ownValue, stringsOf, textAt } from '#shared/kube/index.ts'
 import { compareQuantities } from '#shared/quantity/quantity.ts'
 import { toQuantity } from '#shared/quantity/resourceList.ts'
-import { writePlugin } from '../admissionPlugin.ts'
+import { defineWritePlugin } from '../admissionPlugin.ts'
 
 const finalizers: readonly (readonly [string, string, string])[] = [
   ['', 'persistentvolumes', 'kubernetes.io/pv-protection'],
@@ -13,8 +13,8 @@ const finalizers: readonly (readonly [string, string, string])[] = [
  * Adds finalizers that prevent deletion of storage in use. Source: kubernetes,
  * plugin/pkg/admission/storage/storageobjectinuseprotection.
  */
-export const storageObjectInUse = writePlugin('StorageObjectInUseProtection', run => {
-  const finalizer = finalizers.find(([group, resource]) => run.creates(resource, group))?.[2]
+export const storageObjectInUse = defineWritePlugin('StorageObjectInUseProtection', run => {
+  const finalizer = finalizers.find(([group, resource]) => run.isCreate(resource, group))?.[2]
   const existing = stringsOf(at(run.object.metadata, 'finalizers'))
   if (finalizer === undefined || existing.includes(finalizer)) return run.result
   run.patch('metadata', { finalizers: [...existing, finalizer] })
@@ -27,10 +27,10 @@ const classKind = { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass'
  * Allows expansion only for a bound PVC whose StorageClass supports it. Source: kubernetes,
  * plugin/pkg/admission/storage/persistentvolume/resize.
  */
-export const volumeClaimResize = writePlugin('PersistentVolumeClaimResize', run => {
+export const volumeClaimResize = defineWritePlugin('PersistentVolumeClaimResize', run => {
   const { oldObject, isObjectKnown } = run.request
   if (!run.updates('persistentvolumeclaims')) return run.result
-  if (!isObjectKnown) return run.dependsOn('the PVC’s requested size')
+  if (!isObjectKnown) return run.requireObject('the PVC’s requested size')
   if (oldObject === null || !isExpansion(run.object, oldObject)) return run.result
   if (at(oldObject.status, 'phase') !== 'Bound')
     return run.forbid('Only bound persistent volume claims can be expanded', { field: 'status.phase' })

@@ -11,7 +11,7 @@ const field = `metadata.labels["${labelPrefix}enforce"]`
 /** Validates Pod Security labels and warns about existing Pods that violate a stricter level. */
 export function validateNamespaceLabels(run: PluginRun): PluginResult {
   const { request, objectName: name } = run
-  if (!request.isObjectKnown) return run.dependsOn('the namespace’s labels')
+  if (!request.isObjectKnown) return run.requireObject('the namespace’s labels')
   const { enforce, errors } = readPolicy(objectAt(run.object.metadata, 'labels'))
   const old =
     request.operation === 'CREATE' ? null : readPolicy(objectAt(request.oldObject, 'metadata', 'labels'))

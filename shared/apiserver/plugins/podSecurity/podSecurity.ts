@@ -11,7 +11,7 @@ import {
   objectsAt,
   stringOf,
 } from '#shared/kube/index.ts'
-import { isRequestFor, type PluginResult, type PluginRun, writePlugin } from '../admissionPlugin.ts'
+import { defineWritePlugin, isRequestFor, type PluginResult, type PluginRun } from '../admissionPlugin.ts'
 import { forbidden } from '../statuses.ts'
 import { findViolations, formatViolations } from './evaluate.ts'
 import { formatLevel, type LevelVersion, labelPrefix, type PodSecurityPolicy, readPolicy } from './levels.ts'
@@ -29,17 +29,17 @@ const defaultConfigAssumption = 'PodSecurity is assumed to have no exemptions an
  * Enforces the namespace's levels on Pods. Pod templates get only warnings and audit annotations. Source:
  * k8s.io/pod-security-admission, admission/admission.go.
  */
-export const podSecurity = writePlugin('PodSecurity', run => {
+export const podSecurity = defineWritePlugin('PodSecurity', run => {
   const { resource, subresource, namespace } = run.request
   if (isRequestFor(run.request, 'namespaces')) return validateNamespaceLabels(run)
   const path = podTemplatePath(resource.resource, resource.group)
   const isPod = path?.length === 0
   if (!path || (isPod ? ignoredSubresources.has(subresource) : subresource !== '')) return run.result
-  const found = findObject(run.cluster, namespaceKind, '', namespace)
-  if (found.state === 'unknown') return run.unknown(found, { name: namespace })
+  const lookup = findObject(run.cluster, namespaceKind, '', namespace)
+  if (lookup.state === 'unknown') return run.unknown(lookup, { name: namespace })
   // NamespaceLifecycle has already denied requests for a missing namespace.
-  if (found.state === 'absent') return run.result
-  const policy = readPolicy(objectAt(found.object.metadata, 'labels'))
+  if (lookup.state === 'absent') return run.result
+  const policy = readPolicy(objectAt(lookup.object.metadata, 'labels'))
   return isPod ? validatePod(run, policy) : validatePodTemplate(run, policy, at(run.object, ...path))
 })
 
@@ -52,7 +52,7 @@ function validatePod(run: PluginRun, policy: PodSecurityPolicy): PluginResult {
     return run.set({ auditAnnotations, assumptions: [defaultConfigAssumption] })
   }
   if (!isObjectKnown)
-    return run.dependsOn('the Pod spec', `The result of enforcing ${formatLevel(enforce)} depends on`)
+    return run.requireObject('the Pod spec', `The result of enforcing ${formatLevel(enforce)} depends on`)
   if (operation === 'CREATE' || isSignificantUpdate(run.object, objectOf(oldObject)))
     return evaluate(run, policy, run.object, true)
   const reason = 'The update does not change images or containers, so PodSecurity does not check the Pod.'
@@ -63,7 +63,7 @@ function validatePodTemplate(run: PluginRun, policy: PodSecurityPolicy, template
   const { audit, warn, errors } = policy
   if (errors.length === 0 && audit.level === 'privileged' && warn.level === 'privileged') return run.result
   if (!run.request.isObjectKnown)
-    return run.dependsOn('the Pod template', `Warnings for ${formatLevel(warn)} depend on`)
+    return run.requireObject('the Pod template', `Warnings for ${formatLevel(warn)} depend on`)
   // Only the template of a replication controller is optional.
   return isSet(template) ? evaluate(run, policy, objectOf(template), false) : run.result
 }
@@ -77,44 +77,51 @@ function evaluate(
   const { enforce, audit, warn, errors } = policy
   const { namespace, resource } = run.request
   const pod = toCheckedPod(objectOf(source.metadata), objectOf(source.spec))
-  const details = (mode: string) => ({ name: namespace, field: `metadata.labels["${labelPrefix}${mode}"]` })
+  const getStepDetails = (mode: string) => ({
+    name: namespace,
+    field: `metadata.labels["${labelPrefix}${mode}"]`,
+  })
   const check = (level: LevelVersion, verb: string): string => {
     const violations = formatViolations(findViolations(level, pod, run.cluster.minor))
     return violations && `${verb} PodSecurity "${formatLevel(level)}": ${violations}`
   }
   const denial = isPod ? check(enforce, 'violates') : ''
-  const audited = check(audit, 'would violate')
+  const auditMessage = check(audit, 'would violate')
   const auditAnnotations = {
     ...(errors.length > 0 && { [`${labelPrefix}error`]: `Failed to parse policy: ${joinErrors(errors)}` }),
     ...(isPod && { [`${labelPrefix}enforce-policy`]: formatLevel(enforce) }),
-    ...(audited && { [`${labelPrefix}audit-violations`]: audited }),
+    ...(auditMessage && { [`${labelPrefix}audit-violations`]: auditMessage }),
   }
   run.set({ auditAnnotations, assumptions: [defaultConfigAssumption] })
   if (isPod && !denial)
-    run.step('passed', `The Pod complies with ${formatLevel(enforce)}.`, details('enforce'))
-  if (audited) run.step('audited', `The object ${audited}.`, details('audit'))
+    run.step('passed', `The Pod complies with ${formatLevel(enforce)}.`, getStepDetails('enforce'))
+  if (auditMessage) run.step('audited', `The object ${auditMessage}.`, getStepDetails('audit'))
   if (denial)
-    return run.deny(forbidden(resource, run.objectName, denial), `The Pod ${denial}.`, details('enforce'))
+    return run.deny(
+      forbidden(resource, run.objectName, denial),
+      `The Pod ${denial}.`,
+      getStepDetails('enforce'),
+    )
   const warning = check(warn, 'would violate')
   if (warning) {
     run.set({ warnings: [warning] })
-    run.step('warned', `${isPod ? 'The Pod' : 'The Pod template'} ${warning}.`, details('warn'))
+    run.step('warned', `${isPod ? 'The Pod' : 'The Pod template'} ${warning}.`, getStepDetails('warn'))
   } else if (!isPod)
-    run.step('passed', `The Pod template complies with ${formatLevel(warn)}.`, details('warn'))
+    run.step('passed', `The Pod template complies with ${formatLevel(warn)}.`, getStepDetails('warn'))
   return run.result
 }
 
 /** An update is checked only if it changes an image or the set of containers. */
 function isSignificantUpdate(pod: JsonObject, old: JsonObject): boolean {
-  const images = ({ spec }: JsonObject) =>
+  const getImages = ({ spec }: JsonObject) =>
     ['containers', 'initContainers'].map(list => objectsAt(spec, list).map(({ image }) => stringOf(image)))
-  const ephemeral = ({ spec }: JsonObject) =>
+  const getEphemeralImages = ({ spec }: JsonObject) =>
     objectsAt(spec, 'ephemeralContainers').map(
       ({ name, image }) => [stringOf(name), stringOf(image)] as const,
     )
-  const oldImages = new Map(ephemeral(old))
+  const oldImages = new Map(getEphemeralImages(old))
   return (
-    !isEqual(images(pod), images(old)) ||
-    ephemeral(pod).some(([name, image]) => oldImages.get(name) !== image)
+    !isEqual(getImages(pod), getImages(old)) ||
+    getEphemeralImages(pod).some(([name, image]) => oldImages.get(name) !== image)
   )
 }

@@ -42,12 +42,12 @@ export const capabilitiesRestricted: Check = pod => {
   return details.length === 0 ? null : { reason: 'unrestricted capabilities', detail: details.join('; ') }
 }
 
-const allowedVolumes = [
+const allowedVolumeTypes = [
   ...['configMap', 'csi', 'downwardAPI', 'emptyDir', 'ephemeral', 'image', 'persistentVolumeClaim'],
   ...['projected', 'secret'],
 ]
 /** Order matters: the API server reports the first type that is set. */
-const restrictedKinds = [
+const restrictedVolumeTypes = [
   ...['hostPath', 'gcePersistentDisk', 'awsElasticBlockStore', 'gitRepo', 'nfs', 'iscsi', 'glusterfs', 'rbd'],
   ...[
     'flexVolume',
@@ -65,11 +65,11 @@ const restrictedKinds = [
 
 export const restrictedVolumes: Check = pod => {
   const violators = objectsAt(pod.spec, 'volumes').filter(
-    volume => !allowedVolumes.some(kind => isSet(volume, kind)),
+    volume => !allowedVolumeTypes.some(kind => isSet(volume, kind)),
   )
   if (violators.length === 0) return null
   const kinds = new Set(
-    violators.map(volume => restrictedKinds.find(kind => isSet(volume, kind)) ?? 'unknown'),
+    violators.map(volume => restrictedVolumeTypes.find(kind => isSet(volume, kind)) ?? 'unknown'),
   )
   const subject = `${plural('volume', 'volumes', violators.length)} ${joinQuoted(namesOf(violators))}`
   const verb = plural('uses', 'use', violators.length)
@@ -85,10 +85,10 @@ export const runAsNonRoot: Check = pod => {
   const settings = pod.containers.map(
     container => [container, booleanAt(getSecurityContext(container), 'runAsNonRoot')] as const,
   )
-  const explicit = settings.filter(([, value]) => value === false).map(([container]) => container)
+  const rootContainers = settings.filter(([, value]) => value === false).map(([container]) => container)
   const unsetContainers = settings.filter(([, value]) => value === undefined).map(([container]) => container)
   const reason = 'runAsNonRoot != true'
-  const setters = formatSetters(podValue === false, namesOf(explicit))
+  const setters = formatSetters(podValue === false, namesOf(rootContainers))
   if (setters !== '') return { reason, detail: `${setters} must not set securityContext.runAsNonRoot=false` }
   if (podValue === true || unsetContainers.length === 0) return null
   const subject = `pod or ${formatContainers(namesOf(unsetContainers))}`
@@ -103,8 +103,8 @@ export const runAsUser: Check = pod => {
 }
 
 export const seccompRestricted: Check = pod => {
-  const explicit = seccompProfile(pod)
-  if (explicit !== null || isAllowedSeccompType(seccompType(pod.spec))) return explicit
+  const baselineViolation = seccompProfile(pod)
+  if (baselineViolation !== null || isAllowedSeccompType(seccompType(pod.spec))) return baselineViolation
   const unsetContainers = pod.containers.filter(container => seccompType(container) === null)
   if (unsetContainers.length === 0) return null
   const subject = `pod or ${formatContainers(namesOf(unsetContainers))}`

@@ -16,7 +16,7 @@ import {
   resourceListAt,
   subtractLists,
 } from '#shared/quantity/resourceList.ts'
-import { type PluginResult, type PluginRun, writePlugin } from '../admissionPlugin.ts'
+import { defineWritePlugin, type PluginResult, type PluginRun } from '../admissionPlugin.ts'
 import { formatGroupResource } from '../statuses.ts'
 import { readScopes } from './scopes.ts'
 import { createEvaluator, type Evaluator } from './usage.ts'
@@ -37,7 +37,7 @@ const ignoredResources: ReadonlySet<string> = new Set([
  * Denies a request that would exceed any matching quota. Runs after all other plugins. Source: apiserver,
  * pkg/admission/plugin/resourcequota/controller.go.
  */
-export const resourceQuota = writePlugin('ResourceQuota', run => {
+export const resourceQuota = defineWritePlugin('ResourceQuota', run => {
   const { request } = run
   const isNewNamespace = request.operation === 'CREATE' && request.kind.kind === 'Namespace'
   if (request.namespace === '' || isNewNamespace) return run.result
@@ -48,7 +48,7 @@ export const resourceQuota = writePlugin('ResourceQuota', run => {
     ?.filter(quota => getResourceNames(quota, 'hard').some(evaluator.tracks))
   if (!quotas?.length) return run.result
   if (!request.isObjectKnown && usageDependsOnSpec(request))
-    return run.dependsOn('the resources that the object requests')
+    return run.requireObject('the resources that the object requests')
   return checkQuotas(run, quotas, evaluator)
 })
 

@@ -33,17 +33,17 @@ export interface Evaluator {
   readonly checkConstraints: (tracked: readonly string[], object: JsonObject) => string | null
 }
 
-const aliases: ReadonlySet<string> = new Set([
+const legacyCountResources: ReadonlySet<string> = new Set([
   ...['configmaps', 'resourcequotas', 'replicationcontrollers', 'secrets'],
 ])
 
 export function createEvaluator(request: TraceRequest, object: JsonObject, cluster: ClusterState): Evaluator {
   const { group, resource } = request.resource
-  if (group === '' && resource === 'pods') return podEvaluator(request, object, cluster)
-  if (group === '' && resource === 'services') return serviceEvaluator(request)
-  if (group === '' && resource === 'persistentvolumeclaims') return claimEvaluator(request)
+  if (group === '' && resource === 'pods') return createPodEvaluator(request, object, cluster)
+  if (group === '' && resource === 'services') return createServiceEvaluator(request)
+  if (group === '' && resource === 'persistentvolumeclaims') return createPvcEvaluator(request)
   const countName = `count/${formatGroupResource(request.resource)}`
-  const names = group === '' && aliases.has(resource) ? [countName, resource] : [countName]
+  const names = group === '' && legacyCountResources.has(resource) ? [countName, resource] : [countName]
   return {
     handles: request.operation === 'CREATE' && request.subresource === '',
     tracks: name => names.includes(name),
@@ -62,7 +62,7 @@ const requiredResources: readonly string[] = [
   ...['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'],
 ]
 
-function podEvaluator(request: TraceRequest, object: JsonObject, cluster: ClusterState): Evaluator {
+function createPodEvaluator(request: TraceRequest, object: JsonObject, cluster: ClusterState): Evaluator {
   const isCreate = request.operation === 'CREATE' && request.subresource === ''
   const isResize = request.operation === 'UPDATE' && request.subresource === 'resize'
   const changesScope =
@@ -72,16 +72,17 @@ function podEvaluator(request: TraceRequest, object: JsonObject, cluster: Cluste
   const usesPodLevelResources = hasPodLevelResources(cluster.minor)
   return {
     handles: isCreate || isResize || changesScope,
-    tracks: name => podResources.has(name) || /^(requests\.)?hugepages-/.test(name) || isExtended(name),
+    tracks: name =>
+      podResources.has(name) || /^(requests\.)?hugepages-/.test(name) || isExtendedResource(name),
     inScope: (scope, pod) => podInScope(scope, pod, cluster.minor),
-    usage: pod => podUsage(pod, cluster),
+    usage: pod => getPodUsage(pod, cluster),
     checkConstraints: (tracked, pod) =>
       usesPodLevelResources(pod) ? null : checkPodConstraints(tracked, pod),
   }
 }
 
 // Quotas can track only requests, not limits, for devices and other extended resources.
-const isExtended = (name: string): boolean =>
+const isExtendedResource = (name: string): boolean =>
   name.startsWith('requests.deviceclass.resource.kubernetes.io/') ||
   (name.startsWith('requests.') && name.includes('/') && !name.includes('kubernetes.io/'))
 
@@ -97,7 +98,7 @@ const hasPodLevelResources =
     )
   }
 
-function podUsage(pod: JsonObject, { now, minor }: ClusterState): ResourceList {
+function getPodUsage(pod: JsonObject, { now, minor }: ClusterState): ResourceList {
   const objectCount: ResourceList = new Map([['count/pods', countQuantity(1)]])
   if (isFinished(pod, now)) return objectCount
   const options = {
@@ -127,7 +128,7 @@ function computeUsage(requests: ResourceList, limits: ResourceList): ResourceLis
   for (const [name, quantity] of requests) {
     const isStandard = ['cpu', 'memory', 'ephemeral-storage'].includes(name) || name.startsWith('hugepages-')
     if (isStandard) used.set(name, quantity)
-    const isRequest = isStandard || isExtended(`requests.${name}`)
+    const isRequest = isStandard || isExtendedResource(`requests.${name}`)
     if (isRequest) used.set(`requests.${name}`, quantity)
   }
   for (const name of ['cpu', 'memory', 'ephemeral-storage']) {
@@ -156,7 +157,7 @@ function checkPodConstraints(tracked: readonly string[], pod: JsonObject): strin
 
 const serviceResources = ['count/services', 'services', 'services.nodeports', 'services.loadbalancers']
 
-function serviceEvaluator(request: TraceRequest): Evaluator {
+function createServiceEvaluator(request: TraceRequest): Evaluator {
   return {
     handles: request.subresource === '',
     tracks: name => serviceResources.includes(name),
@@ -184,34 +185,34 @@ function serviceEvaluator(request: TraceRequest): Evaluator {
   }
 }
 
-const claimResources = ['persistentvolumeclaims', 'requests.storage']
+const pvcResources = ['persistentvolumeclaims', 'requests.storage']
 const storageClassSuffix = '.storageclass.storage.k8s.io/'
 
-function claimEvaluator(request: TraceRequest): Evaluator {
+function createPvcEvaluator(request: TraceRequest): Evaluator {
   return {
     // Status updates can change usage but are never denied.
     handles: request.subresource === '',
     tracks: name =>
       name === 'count/persistentvolumeclaims' ||
-      claimResources.includes(name) ||
-      claimResources.some(resource => name.endsWith(`${storageClassSuffix}${resource}`)),
+      pvcResources.includes(name) ||
+      pvcResources.some(resource => name.endsWith(`${storageClassSuffix}${resource}`)),
     inScope: claimInScope,
     checkConstraints: () => null,
-    usage: claimUsage,
+    usage: getPvcUsage,
   }
 }
 
-function claimUsage(claim: JsonObject): ResourceList {
+function getPvcUsage(pvc: JsonObject): ResourceList {
   const used = new Map<string, Quantity>([['count/persistentvolumeclaims', countQuantity(1)]])
-  const name = getStorageClassName(claim)
+  const name = getStorageClassName(pvc)
   const charge = (resource: string, quantity: Quantity): void => {
     used.set(resource, quantity)
     if (name !== '') used.set(`${name}${storageClassSuffix}${resource}`, quantity)
   }
   charge('persistentvolumeclaims', countQuantity(1))
-  const requested = resourcesOf(objectOf(ownValue(claim, 'spec')), 'requests').get('storage')
+  const requested = resourcesOf(objectOf(ownValue(pvc, 'spec')), 'requests').get('storage')
   if (requested === undefined) return used
-  const status = objectOf(ownValue(claim, 'status'))
+  const status = objectOf(ownValue(pvc, 'status'))
   const allocated = isSet(status, 'allocatedResources')
     ? resourceListAt(status, 'allocatedResources').get('storage')
     : undefined

@@ -1,18 +1,18 @@
 /** Converts Gatekeeper constraints and Kyverno rules to catalog bindings. */
 
-import { namespaceConditions, policyEngines } from '#shared/admission/engines/engine.ts'
+import { getNamespaceConditions, policyEngines } from '#shared/admission/engines/engine.ts'
 import { engineObjectId, engineRuleId } from '#shared/admission/engines/engineIds.ts'
 import type { EngineCheck, EnginePolicy } from '#shared/admission/engines/model.ts'
-import { namesCondition } from '#shared/admission/engines/outcomes.ts'
+import { toNameConditions } from '#shared/admission/engines/outcomes.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { matchesNamespaceKind } from '#shared/admission/model/rules.ts'
 import { type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { at, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import { describeSelector } from '../coverage.ts'
-import { fact, selectorCondition } from '../match.ts'
+import { createFact, toSelectorConditions } from '../match.ts'
 import type { CatalogBinding, Outcome } from '../types.ts'
-import { deliveryProblem, type EngineCluster } from './problems.ts'
+import { type EngineCluster, findWebhookProblem } from './problems.ts'
 
 /** Returns the raw rule object of a legacy Kyverno policy. */
 export const getRawRule = ({ object }: EnginePolicy, field: string): unknown =>
@@ -28,7 +28,7 @@ export function toCatalogBindings(
   const { conditions, isComplete } =
     isNative || check.webhook === null
       ? { conditions: check.namespaces, isComplete: true }
-      : namespaceConditions(cluster.state, policy, check)
+      : getNamespaceConditions(cluster.state, policy, check)
   const override = getOverride(policy, check, cluster, isComplete)
   const parameters = at(constraint?.object, 'spec', 'parameters')
   const isClusterScoped =
@@ -45,15 +45,15 @@ export function toCatalogBindings(
     actions,
     namespaces: isClusterScoped
       ? null
-      : [...conditions, ...(isNative ? [] : webhookConditions(policy, check, cluster))],
+      : [...conditions, ...(isNative ? [] : getWebhookConditions(policy, check, cluster))],
     limits: describeLimits(policy, check),
     ...(override && { override }),
     parameter: null,
     resourceRules: policy.checks.length > 1 ? resources : [],
     excludedRules: [],
     facts: [
-      ...fact('Parameters', parameters === undefined ? '' : goJson(parameters).slice(0, 2000)),
-      ...fact('Autogen', formatNameList(rule.autogen, 8)),
+      ...createFact('Parameters', parameters === undefined ? '' : goJson(parameters).slice(0, 2000)),
+      ...createFact('Autogen', formatNameList(rule.autogen, 8)),
     ],
     problems: [],
   }
@@ -74,13 +74,13 @@ function canBeNamespaced(
 }
 
 /** The engine sees only the namespaces that its webhooks select. */
-function webhookConditions(
+function getWebhookConditions(
   policy: EnginePolicy,
   check: EngineCheck,
   cluster: EngineCluster,
 ): readonly NamespaceCondition[] {
   const alternatives = (cluster.findWebhooks(policy, check) ?? []).map(({ webhook }) =>
-    selectorCondition(`The namespaceSelector of webhook ${webhook.name}`, webhook.namespaceSelector),
+    toSelectorConditions(`The namespaceSelector of webhook ${webhook.name}`, webhook.namespaceSelector),
   )
   // Background scans do not use the webhook.
   if (check.actions.every(action => action === 'Audit') || alternatives.some(item => item.length === 0))
@@ -107,13 +107,13 @@ function getOverride(
           reason: 'The rule does not run during admission. Only background scans check it.',
         }
       : { state: 'inactive', reason: 'The rule does not run during admission.' }
-  const delivery = deliveryProblem(policy, check, cluster)
-  if (delivery !== null) return { state: 'failing', reason: delivery.problem.detail }
-  const isConfigInSource =
+  const webhookProblem = findWebhookProblem(policy, check, cluster)
+  if (webhookProblem !== null) return { state: 'failing', reason: webhookProblem.problem.detail }
+  const isConfigAvailable =
     policy.engine === 'kyverno' ||
     !cluster.isPartial ||
     cluster.served.resources.some(({ group }) => group === 'config.gatekeeper.sh')
-  if (!hasConfig || !isConfigInSource)
+  if (!hasConfig || !isConfigAvailable)
     return unknown(
       policy.engine === 'kyverno'
         ? 'Kyverno’s ConfigMap could not be read, so its resource filters are unknown.'
@@ -164,8 +164,8 @@ function withActionOverrides(
   const overrides = entries.flatMap((entry, index): CatalogBinding[] => {
     const field = `failureActionOverrides[${index}]`
     const conditions = [
-      ...namesCondition(field, stringsOf(at(entry, 'namespaces'))),
-      ...selectorCondition(field, readSelector(at(entry, 'namespaceSelector'))),
+      ...toNameConditions(field, stringsOf(at(entry, 'namespaces'))),
+      ...toSelectorConditions(field, readSelector(at(entry, 'namespaceSelector'))),
     ]
     if (conditions.length === 0) return []
     const namespaces = [...remaining, ...conditions]

@@ -9,10 +9,10 @@ import type {
   EngineResource,
   EngineState,
 } from '#shared/admission/engines/model.ts'
-import { entryFinding } from '#shared/admission/findings/entryFinding.ts'
+import { createEntryFinding } from '#shared/admission/findings/entryFinding.ts'
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
-import { failureReason } from '#shared/admission/health/health.ts'
+import { getFailureReason } from '#shared/admission/health/health.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { PolicySnapshot } from '#shared/admission/inventory/policyInventory.ts'
 import type { WebhookEntry, WebhookSnapshot } from '#shared/admission/inventory/webhookInventory.ts'
@@ -67,7 +67,7 @@ export function createEngineCluster(
       return matching.length > 0 || isKnown ? matching : null
     },
     getFailure: entry =>
-      failureReason(
+      getFailureReason(
         entry,
         health.find(({ id }) => id === entry.id),
       ),
@@ -117,14 +117,21 @@ export interface EngineProblem {
 }
 
 function createProblem(id: EngineProblemId, subject: EngineResource, detail: string): EngineProblem {
-  return { id, subject, problem: entryFinding(id, labels[id], detail, { severity: checkTexts[id].severity }) }
+  return {
+    id,
+    subject,
+    problem: createEntryFinding(id, labels[id], detail, { severity: checkTexts[id].severity }),
+  }
 }
 
-export function engineProblems(cluster: EngineCluster): readonly EngineProblem[] {
+export function findEngineProblems(cluster: EngineCluster): readonly EngineProblem[] {
   const { policies, exceptions } = cluster.state
   return [
-    ...policies.flatMap(policy => [...statusProblems(policy, cluster), ...deliveryProblems(policy, cluster)]),
-    ...exceptions.flatMap(exception => exceptionProblems(exception, cluster)),
+    ...policies.flatMap(policy => [
+      ...findStatusProblems(policy, cluster),
+      ...findWebhookProblems(policy, cluster),
+    ]),
+    ...exceptions.flatMap(exception => findExceptionProblems(exception, cluster)),
   ]
 }
 
@@ -143,7 +150,7 @@ export function hasAllConstraints(
   return isServed ? !state.gaps.some(gap => gap.engine === 'gatekeeper' && gap.kind === kind) : !isPartial
 }
 
-function statusProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {
+function findStatusProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {
   const problems = [policy, ...(policy.bindings ?? [])]
     .filter(({ readiness }) => readiness.state === 'notReady')
     .map(subject => {
@@ -171,7 +178,7 @@ function statusProblems(policy: EnginePolicy, cluster: EngineCluster): readonly 
 }
 
 /** Returns a problem if no working webhook sends requests to the check. Null if fine or unknown. */
-export function deliveryProblem(
+export function findWebhookProblem(
   policy: EnginePolicy,
   check: EngineCheck,
   cluster: EngineCluster,
@@ -199,13 +206,13 @@ export function deliveryProblem(
   return { ...createProblem('engine-fails-open', subject, detail), webhooks }
 }
 
-function deliveryProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {
+function findWebhookProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {
   // Kyverno registers no webhook for a policy that is not ready.
   if (policy.readiness.state === 'notReady') return []
-  return policy.checks.flatMap(check => deliveryProblem(policy, check, cluster) ?? [])
+  return policy.checks.flatMap(check => findWebhookProblem(policy, check, cluster) ?? [])
 }
 
-function exceptionProblems(
+function findExceptionProblems(
   exception: EngineException,
   { state, now, isPartial }: EngineCluster,
 ): readonly EngineProblem[] {

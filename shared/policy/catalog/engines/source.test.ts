@@ -18,7 +18,7 @@ import {
 } from '#test/support/findings/engineExamples.ts'
 import { getPolicyStatus, toListings } from '../catalog.ts'
 import { computeCoverage } from '../coverage.ts'
-import { nativePolicies } from '../native.ts'
+import { buildNativeCatalog } from '../native.ts'
 import type { CatalogPolicy } from '../types.ts'
 import { createEngineCluster } from './problems.ts'
 import { withEnginePolicies } from './source.ts'
@@ -36,7 +36,7 @@ function buildRows(
     sources,
     buildWebhookInventory(sources).webhooks,
   )
-  return withEnginePolicies(nativePolicies(sources), cluster, []).policies
+  return withEnginePolicies(buildNativeCatalog(sources), cluster, []).policies
 }
 
 function coverage([policy]: readonly CatalogPolicy[], name: string, labels = {}): string {

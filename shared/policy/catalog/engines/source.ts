@@ -6,15 +6,15 @@ import type {
   EngineResource,
   EngineRule,
 } from '#shared/admission/engines/model.ts'
-import { cachedByObject } from '#shared/admission/engines/outcomes.ts'
+import { memoizeByObject } from '#shared/admission/engines/outcomes.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { at, listAt, type SourceNote, textAt, timeAt } from '#shared/kube/index.ts'
-import { fact } from '../match.ts'
+import { createFact } from '../match.ts'
 import type { CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
 import { getRawRule, toCatalogBindings } from './bindings.ts'
-import { type EngineCluster, engineProblems, hasAllConstraints } from './problems.ts'
+import { type EngineCluster, findEngineProblems, hasAllConstraints } from './problems.ts'
 
 /**
  * Adds Kyverno and Gatekeeper policies to the catalog. A generated admission policy is merged into the entry
@@ -25,12 +25,12 @@ export function withEnginePolicies(
   cluster: EngineCluster,
   sources: readonly SourceNote[],
 ): CatalogSource {
-  const problems = Map.groupBy(engineProblems(cluster), ({ subject }) => subject.object)
+  const problems = Map.groupBy(findEngineProblems(cluster), ({ subject }) => subject.object)
   const problemsOf = (subject: EngineResource): readonly EntryFinding[] =>
     (problems.get(subject.object) ?? []).map(({ problem }) => problem)
   const nativeByKey = new Map(native.policies.map(policy => [`${policy.kind}/${policy.name}`, policy]))
   const rows = cluster.state.policies.map((policy): CatalogPolicy => {
-    const row = policyRow(policy, cluster, problemsOf)
+    const row = toCatalogPolicy(policy, cluster, problemsOf)
     const key = `${policy.generated?.kind}/${policy.generated?.name}`
     const generated = cluster.isGenerated(policy) ? nativeByKey.get(key) : undefined
     if (!generated?.ref) return row
@@ -53,7 +53,7 @@ export function withEnginePolicies(
   return { sources: [...native.sources, ...sources], policies: [...nativeByKey.values(), ...rows] }
 }
 
-function policyRow(
+function toCatalogPolicy(
   policy: EnginePolicy,
   cluster: EngineCluster,
   problemsOf: (subject: EngineResource) => readonly EntryFinding[],
@@ -86,9 +86,9 @@ function policyRow(
         fallback: { state: 'inactive', reason: 'The template has no constraints.' },
       }),
     facts: [
-      ...fact('Namespace', ref.namespace),
-      ...fact('Failure policy', policy.failurePolicy ?? ''),
-      ...fact(
+      ...createFact('Namespace', ref.namespace),
+      ...createFact('Failure policy', policy.failurePolicy ?? ''),
+      ...createFact(
         'API version',
         `${ref.resource.group}/${ref.resource.version}${policy.isDeprecated ? ' (deprecated)' : ''}`,
       ),
@@ -110,13 +110,13 @@ function policyRow(
       constraints: isComplete ? combineDigests(constraints ?? []) : '',
       exceptions: hasAllExceptions ? combineDigests(exceptions) : '',
     },
-    changedAt: Math.max(...[policy, ...(constraints ?? []), ...exceptions].map(changedAt)),
+    changedAt: Math.max(...[policy, ...(constraints ?? []), ...exceptions].map(getLastChangeTime)),
     tools: ['audit'],
   }
 }
 
 /** Status updates do not count, because Gatekeeper writes one after every audit. */
-function changedAt({ object }: EngineResource): number {
+function getLastChangeTime({ object }: EngineResource): number {
   const writes = listAt(object, 'metadata', 'managedFields').filter(
     item => textAt(item, 'subresource') === '',
   )
@@ -124,7 +124,7 @@ function changedAt({ object }: EngineResource): number {
 }
 
 /** FNV-1a of the name and the spec. */
-const computeDigest = cachedByObject(({ ref, object }: EngineResource) => {
+const computeDigest = memoizeByObject(({ ref, object }: EngineResource) => {
   const text = goJson([ref.namespace, ref.name, object.spec ?? null])
   let hash = 0x811c9dc5
   for (let index = 0; index < text.length; index++)
@@ -146,31 +146,31 @@ const titles: Readonly<Record<EngineExpression['role'], string>> = {
   rego: 'Rego',
 }
 
-const getCatalogRules = cachedByObject((policy: EnginePolicy): readonly CatalogRule[] =>
+const getCatalogRules = memoizeByObject((policy: EnginePolicy): readonly CatalogRule[] =>
   policy.rules.flatMap(rule => {
-    if (rule.expressions.length === 0 || rule.language === 'other') return [textRule(policy, rule)]
-    const expressions = rule.expressions.map(expression => expressionRule(expression, rule))
+    if (rule.expressions.length === 0 || rule.language === 'other') return [toYamlRule(policy, rule)]
+    const expressions = rule.expressions.map(expression => toExpressionRule(expression, rule))
     // Add a heading entry so that denials, which report only the rule name, can link to it.
     const heading = { path: engineRuleId(rule.field), title: `Rule ${rule.name}`, code: null, message: '' }
     return rule.name === '' ? expressions : [heading, ...expressions]
   }),
 )
 
-function expressionRule(expression: EngineExpression, { expressions }: EngineRule): CatalogRule {
+function toExpressionRule(expression: EngineExpression, { expressions }: EngineRule): CatalogRule {
   const { role, field, source, label } = expression
-  const peers = expressions.filter(item => item.role === role)
+  const sameRoleExpressions = expressions.filter(item => item.role === role)
   const isNumbered = role === 'validation' || role === 'mutation'
   return {
     path: engineRuleId(field),
     title:
-      `${titles[role]} ${isNumbered ? `${peers.indexOf(expression) + 1} of ${peers.length}` : label}`.trim(),
+      `${titles[role]} ${isNumbered ? `${sameRoleExpressions.indexOf(expression) + 1} of ${sameRoleExpressions.length}` : label}`.trim(),
     code: { language: role === 'rego' ? 'text' : 'cel', text: source, warnings: [] },
     message: role === 'validation' ? label : '',
   }
 }
 
 /** A rule without expressions is shown as YAML. */
-function textRule(policy: EnginePolicy, { field, name }: EngineRule): CatalogRule {
+function toYamlRule(policy: EnginePolicy, { field, name }: EngineRule): CatalogRule {
   const rawRule = getRawRule(policy, field) ?? policy.object.spec ?? {}
   return {
     path: engineRuleId(field),

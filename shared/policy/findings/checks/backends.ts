@@ -108,7 +108,7 @@ function checkApiService(input: CheckInput, object: KubeObject): readonly Findin
     ...checkConnection(input, backend, consequence, apiServiceRef),
     ...checkAvailability(object, apiServiceRef),
   ]
-  if (!backend.skipsVerification) return drafts
+  if (!backend.skipTlsVerify) return drafts
   return drafts.concat({
     id: 'api-service-insecure',
     objects: [{ ...apiServiceRef, field: 'spec.insecureSkipTLSVerify' }],

@@ -14,21 +14,21 @@ import { addNamespaceExclusions } from '../fixes.ts'
 import { isCalled } from '../probe.ts'
 import type { Probe } from '../probedRequest.ts'
 
-const controller = withImplicitGroups('system:serviceaccount:kube-system:replicaset-controller')
+const replicaSetUser = withImplicitGroups('system:serviceaccount:kube-system:replicaset-controller')
 
-const systemPod: Probe = {
+const systemPodProbe: Probe = {
   operation: 'CREATE',
   resource: { group: '', version: 'v1', resource: 'pods' },
   kind: { group: '', version: 'v1', kind: 'Pod' },
   namespace: 'kube-system',
   name: 'coredns-0',
-  user: controller,
+  user: replicaSetUser,
 }
 
-const component = { username: 'system:kube-controller-manager', groups: ['system:authenticated'] }
-const node = { username: 'system:node:worker-1', groups: ['system:nodes', 'system:authenticated'] }
+const controllerManagerUser = { username: 'system:kube-controller-manager', groups: ['system:authenticated'] }
+const nodeUser = { username: 'system:node:worker-1', groups: ['system:nodes', 'system:authenticated'] }
 
-function lease(namespace: string, name: string, user: Probe['user']): Probe {
+function createLeaseProbe(namespace: string, name: string, user: Probe['user']): Probe {
   return {
     operation: 'UPDATE',
     resource: { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' },
@@ -39,25 +39,25 @@ function lease(namespace: string, name: string, user: Probe['user']): Probe {
   }
 }
 
-const leases = [
-  lease('kube-node-lease', 'worker-1', node),
-  lease('kube-system', 'kube-controller-manager', component),
+const leaseProbes = [
+  createLeaseProbe('kube-node-lease', 'worker-1', nodeUser),
+  createLeaseProbe('kube-system', 'kube-controller-manager', controllerManagerUser),
 ]
 
-function review(group: string, resource: string, kind: string): Probe {
+function createReviewProbe(group: string, resource: string, kind: string): Probe {
   return {
     operation: 'CREATE',
     resource: { group, version: 'v1', resource },
     kind: { group, version: 'v1', kind },
     namespace: '',
     name: '',
-    user: node,
+    user: nodeUser,
   }
 }
 
-const reviews = [
-  review('authentication.k8s.io', 'tokenreviews', 'TokenReview'),
-  review('authorization.k8s.io', 'subjectaccessreviews', 'SubjectAccessReview'),
+const reviewProbes = [
+  createReviewProbe('authentication.k8s.io', 'tokenreviews', 'TokenReview'),
+  createReviewProbe('authorization.k8s.io', 'subjectaccessreviews', 'SubjectAccessReview'),
 ]
 
 /** Checks which critical requests are blocked if a webhook with failurePolicy Fail is down. */
@@ -67,8 +67,8 @@ export function checkBlastRadius(input: CheckInput): readonly FindingDraft[] {
     .flatMap(entry => [
       ...checkWildcardRules(entry),
       ...checkSystemPods(input, entry),
-      ...checkProbes(input, entry, 'intercepts-leases', leases),
-      ...checkProbes(input, entry, 'intercepts-reviews', reviews),
+      ...checkProbes(input, entry, 'intercepts-leases', leaseProbes),
+      ...checkProbes(input, entry, 'intercepts-reviews', reviewProbes),
     ])
 }
 
@@ -118,7 +118,7 @@ function isNamespaced(rule: { readonly scope: string }): boolean {
 function checkSystemPods(input: CheckInput, entry: WebhookEntry): readonly FindingDraft[] {
   // The `blocks-own-namespace` check covers webhooks that run in kube-system.
   if (serviceOf(entry.webhook)?.namespace === 'kube-system') return []
-  if (!isCalled(input.sources, entry.webhook, systemPod)) return []
+  if (!isCalled(input.sources, entry.webhook, systemPodProbe)) return []
   const target = getWebhookConfiguration(input, entry)
   const path = ['webhooks', entry.webhook.index, 'namespaceSelector']
   return [

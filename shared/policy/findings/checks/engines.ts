@@ -1,10 +1,12 @@
-import { createEngineCluster, engineProblems } from '#shared/policy/catalog/engines/problems.ts'
+import { createEngineCluster, findEngineProblems } from '#shared/policy/catalog/engines/problems.ts'
 import { type CheckInput, type FindingDraft, webhookRef } from '../checkInput.ts'
 
 export function checkEngines({ sources, webhooks, health }: CheckInput): readonly FindingDraft[] {
   if (sources.engines === undefined) return []
   const { policies, exceptions } = sources.engines
-  const problems = engineProblems(createEngineCluster(sources.engines, sources, webhooks.webhooks, health))
+  const problems = findEngineProblems(
+    createEngineCluster(sources.engines, sources, webhooks.webhooks, health),
+  )
   const deprecated = [...policies, ...exceptions].filter(({ ref }) => ref.resource.group === 'kyverno.io')
   return [
     ...problems.map(({ id, subject: { kind, ref }, problem, webhooks = [] }) => ({
@@ -25,7 +27,7 @@ export function checkEngines({ sources, webhooks, health }: CheckInput): readonl
 }
 
 /** Returns a note for each kind of Kyverno or Gatekeeper data that could not be read. */
-export function engineGaps({ sources }: CheckInput): readonly string[] {
+export function getEngineNotes({ sources }: CheckInput): readonly string[] {
   const gaps = (sources.engines?.gaps ?? []).map(
     ({ kind, reason }) => `${kind} objects were not fully checked. ${reason}`,
   )

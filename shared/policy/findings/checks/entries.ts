@@ -26,7 +26,7 @@ export function toFindingDraft(
 }
 
 /** Converts each webhook's known problems to findings, adding the affected objects and a suggested fix. */
-export function webhookProblems(input: CheckInput): readonly FindingDraft[] {
+export function checkWebhookEntries(input: CheckInput): readonly FindingDraft[] {
   return mergeSlowChains(getWebhookDrafts(input))
 }
 
@@ -125,7 +125,7 @@ function findSinglePort(input: CheckInput, entry: WebhookEntry): number | null {
  * Converts the known problems of each policy and binding to findings, adding the affected objects and a
  * suggested fix.
  */
-export function policyProblems(input: CheckInput): readonly FindingDraft[] {
+export function checkPolicyEntries(input: CheckInput): readonly FindingDraft[] {
   return [
     ...input.policies.policies.flatMap(entry => getPolicyDrafts(input, entry)),
     ...input.policies.bindings.flatMap(entry => getBindingDrafts(input, entry)),

@@ -7,7 +7,7 @@ import { createBuiltInPredicate } from '../builtIn.ts'
 import { setFieldOperation } from '../change.ts'
 import { type CheckInput, type FindingDraft, policyRef, webhookRef } from '../checkInput.ts'
 import type { FieldExpression } from '../expressions.ts'
-import { appliedFields, hasBareObjects, isGuarded, patchOperations } from '../mutationAnalysis.ts'
+import { getAppliedFields, getPatchOperations, hasBareObjects, isGuarded } from '../mutationAnalysis.ts'
 import { rulesOverlap } from '../ruleSets.ts'
 
 /** Checks the fields that mutating policies set, and the reinvocation of mutating webhooks. */
@@ -52,7 +52,7 @@ function checkAtomicFields(input: CheckInput, entry: PolicyEntry): readonly Find
     .filter(({ role }) => role === 'applyConfiguration')
     .flatMap(({ field, compiled }) => {
       const hits = new Set<string>()
-      for (const { path } of appliedFields(compiled)) {
+      for (const { path } of getAppliedFields(compiled)) {
         for (const { group, resource } of resourcesOf(entry)) {
           const crd = crds.find(item => identityOf(item).name === `${resource}.${group}`) ?? null
           // A custom resource may have the same name as a built-in one.
@@ -88,7 +88,9 @@ function checkIdempotence(input: CheckInput, entry: PolicyEntry): readonly Findi
   if (policy.reinvocationPolicy?.value !== 'IfNeeded' || policy.matchConditions.length > 0) return []
   return getMutations(input, entry).flatMap(({ role, field, compiled }) => {
     if (role !== 'jsonPatch' || isGuarded(compiled)) return []
-    const appended = patchOperations(compiled).filter(({ op, path }) => op === 'add' && path?.endsWith('/-'))
+    const appended = getPatchOperations(compiled).filter(
+      ({ op, path }) => op === 'add' && path?.endsWith('/-'),
+    )
     if (appended.length === 0) return []
     const object = policyRef(entry, field)
     const target = input.getObject(object.kind, policy.name)
@@ -120,10 +122,10 @@ function checkConflictingWrites(
     for (const { role, field, compiled } of getMutations(input, entry)) {
       const targets =
         role === 'jsonPatch'
-          ? patchOperations(compiled).flatMap(({ op, path, value }) =>
+          ? getPatchOperations(compiled).flatMap(({ op, path, value }) =>
               path === null || op === 'test' || path.endsWith('/-') ? [] : [{ path: path.slice(1), value }],
             )
-          : appliedFields(compiled).flatMap(({ path, item, value }) =>
+          : getAppliedFields(compiled).flatMap(({ path, item, value }) =>
               isMergeKey(path, item)
                 ? []
                 : [{ path: [...path, ...(item === '' ? [] : [item])].join('/'), value }],

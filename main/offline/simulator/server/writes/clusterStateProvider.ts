@@ -12,7 +12,7 @@ import {
 } from '#shared/kube/index.ts'
 import { authorizerFromRbac } from '#shared/rbac/authorize.ts'
 import type { Catalog } from '../../catalog/catalog.ts'
-import { openApiDocument } from '../../catalog/openapi.ts'
+import { getOpenApiDocument } from '../../catalog/openapi.ts'
 import type { ServedResource } from '../../catalog/served.ts'
 import type { SnapshotStore } from '../../store/index.ts'
 import { atVersion } from '../list.ts'
@@ -113,7 +113,7 @@ export class ClusterStateProvider {
     this.#getDiscovery()
     const cached = this.#documents.get(path)
     if (cached !== undefined) return cached
-    const document = openApiDocument(this.#catalog, path)
+    const document = getOpenApiDocument(this.#catalog, path)
     const parsed = document === null ? null : readDocument(document)
     this.#documents.set(path, parsed)
     return parsed
@@ -138,7 +138,7 @@ function toResourceInfo(
   }
 }
 
-function readDocument(document: NonNullable<ReturnType<typeof openApiDocument>>): SchemaDocument {
+function readDocument(document: NonNullable<ReturnType<typeof getOpenApiDocument>>): SchemaDocument {
   const text = document.format === 'json' ? document.text : gunzipSync(document.bytes).toString('utf8')
   const schemas = fieldsOf(at(JSON.parse(text), 'components', 'schemas'))
   const roots = new Map<string, string>()

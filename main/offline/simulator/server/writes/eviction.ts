@@ -1,7 +1,7 @@
 import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore } from '../../store/index.ts'
-import { hasCondition, integer, selects, text } from '../../tables/index.ts'
+import { hasCondition, integer, matchesSelector, text } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'
 
 export const pdbResource = { group: 'policy', resource: 'poddisruptionbudgets' }
@@ -19,7 +19,7 @@ export function checkEviction(store: SnapshotStore, pod: KubeObject): KubeObject
   if (canIgnorePdb) return null
   const matchingPdbs = store
     .list(pdbResource, pod.metadata.namespace)
-    .filter(({ spec }) => selects(at(spec, 'selector'), pod))
+    .filter(({ spec }) => matchesSelector(at(spec, 'selector'), pod))
   const [pdb, secondPdb] = matchingPdbs
   if (pdb === undefined) return null
   if (secondPdb !== undefined)

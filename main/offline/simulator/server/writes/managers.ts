@@ -76,7 +76,7 @@ export function serverSideApply(
   const { live, now } = context
   const { object, conflicts } = predictApply({ ...context, applied, force, now: formatTimestamp(now) })
   if (conflicts.length === 0) return object
-  throw applyConflict(
+  throw applyConflictError(
     conflicts.flatMap(({ path, managers }) =>
       managers.map(owner => ({ field: formatServerPath(path), owner: formatManager(owner, live) })),
     ),
@@ -97,7 +97,7 @@ interface Conflict {
   readonly owner: string
 }
 
-function applyConflict(conflicts: readonly Conflict[]): StatusError {
+function applyConflictError(conflicts: readonly Conflict[]): StatusError {
   const causes = conflicts.map(({ field, owner }) => ({
     reason: 'FieldManagerConflict',
     message: `conflict with ${owner}`,
@@ -122,7 +122,7 @@ function formatConflicts(conflicts: readonly Conflict[]): string {
  * Requires a field manager and rejects managedFields in the body.
  * @throws StatusError 400, 422
  */
-export function checkApply(applied: KubeObject, manager: unknown): void {
+export function validateApplyRequest(applied: KubeObject, manager: unknown): void {
   if (text(manager) === '')
     throw invalidOptions(
       'PatchOptions',

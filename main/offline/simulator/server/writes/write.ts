@@ -16,7 +16,7 @@ import { badRequest, cannotConnectToPod, notAllowed, unknownResource } from '../
 import { isDryRun } from './options.ts'
 
 /** An incoming write request, with its body not yet parsed. */
-export interface Write {
+export interface WriteRequest {
   readonly method: string
   readonly resource: ServedResource
   readonly route: ResourceRoute
@@ -71,7 +71,7 @@ const connectSubresources = new Set(['exec', 'attach', 'portforward', 'proxy'])
  */
 export function resolveRequestKind(
   catalog: Catalog,
-  { resource, route, options }: Write,
+  { resource, route, options }: WriteRequest,
   verb: WriteVerb,
 ): GroupVersionKind {
   const { group, version, kind } = resource
@@ -94,7 +94,11 @@ export function resolveRequestKind(
 }
 
 /** Builds the admission request, without the objects. */
-export function createBaseRequest(write: Write, verb: WriteVerb, kind: GroupVersionKind): TraceRequest {
+export function createBaseRequest(
+  write: WriteRequest,
+  verb: WriteVerb,
+  kind: GroupVersionKind,
+): TraceRequest {
   const { resource, route, user, options } = write
   const { group, version } = resource
   const isNamespace = group === '' && resource.resource === 'namespaces'
@@ -120,7 +124,11 @@ export function createBaseRequest(write: Write, verb: WriteVerb, kind: GroupVers
  * Validates the body's apiVersion and kind, and sets its namespace from the URL.
  * @throws StatusError 400
  */
-export function decodeObject(body: unknown, kind: GroupVersionKind, { route, resource }: Write): JsonObject {
+export function decodeObject(
+  body: unknown,
+  kind: GroupVersionKind,
+  { route, resource }: WriteRequest,
+): JsonObject {
   if (!isMapping(body))
     throw badRequest(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonType(body)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,

@@ -1,7 +1,7 @@
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
-import { authorizationStep } from '#shared/apiserver/plugins/authorization.ts'
+import { getAuthorizationStep } from '#shared/apiserver/plugins/authorization.ts'
 import { createsOnUpdate, toScale } from '#shared/apiserver/request/subresources.ts'
 import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { prepareWrite } from '#shared/apiserver/schema/strategy.ts'
@@ -16,7 +16,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { Catalog } from '../../catalog/catalog.ts'
 import type { ServedResource } from '../../catalog/served.ts'
-import { applyDeletion, type Deletion, deletionResponse } from '../../lifecycle/deletion.ts'
+import { applyDeletion, buildDeleteResponse, type Deletion } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../../store/index.ts'
 import { text } from '../../tables/index.ts'
 import { parseJson, unsupportedMediaType } from '../body.ts'
@@ -36,10 +36,10 @@ import {
 import { checkEviction, pdbResource, recordDisruption } from './eviction.ts'
 import {
   buildShape,
-  checkApply,
   type FieldManagerContext,
   serverSideApply,
   updateManagedFields,
+  validateApplyRequest,
 } from './managers.ts'
 import { isDryRun } from './options.ts'
 import { checkPatchType, isApply, parseApplyBody, patchObject } from './patches.ts'
@@ -51,7 +51,7 @@ import {
   decodeObject,
   resolveRequestKind,
   resolveVerb,
-  type Write,
+  type WriteRequest,
   type WriteVerb,
 } from './write.ts'
 import {
@@ -81,7 +81,7 @@ const requestTimeoutMs = 34_000
 const pods = { group: '', resource: 'pods' }
 
 interface WriteContext {
-  readonly write: Write
+  readonly write: WriteRequest
   readonly verb: WriteVerb
   readonly kind: GroupVersionKind
   readonly baseRequest: TraceRequest
@@ -94,31 +94,31 @@ interface WriteContext {
 
 /** Runs writes through the admission chain with simulated webhooks. Dry runs are not stored. */
 export class WriteHandler {
-  readonly #setup: WriteHandlerOptions
+  readonly #options: WriteHandlerOptions
   readonly #stateProvider: ClusterStateProvider
   readonly #compiledPolicies = new CompiledPolicies()
   readonly #writer: StoreWriter
 
-  constructor(setup: WriteHandlerOptions) {
-    this.#setup = setup
-    this.#stateProvider = new ClusterStateProvider(setup.store, setup.catalog, setup.minor)
-    this.#writer = new StoreWriter(setup.store, setup.onWrite ?? (() => undefined))
+  constructor(options: WriteHandlerOptions) {
+    this.#options = options
+    this.#stateProvider = new ClusterStateProvider(options.store, options.catalog, options.minor)
+    this.#writer = new StoreWriter(options.store, options.onWrite ?? (() => undefined))
   }
 
   getClusterState(): ClusterState {
-    const { store, clock, webhooks } = this.#setup
+    const { store, clock, webhooks } = this.#options
     const now = clock.now()
     return this.#stateProvider.getState(now, createWebhookSimulator(store, webhooks, now))
   }
 
   /** @throws StatusError if the write fails */
-  async handle(write: Write): Promise<WriteResponse> {
-    const { catalog, clock } = this.#setup
+  async handle(write: WriteRequest): Promise<WriteResponse> {
+    const { catalog, clock } = this.#options
     const verb = resolveVerb(write.method, write.resource, write.route)
     const kind = resolveRequestKind(catalog, write, verb)
     const baseRequest = createBaseRequest(write, verb, kind)
     const cluster = this.getClusterState()
-    const { status } = authorizationStep(baseRequest, cluster)
+    const { status } = getAuthorizationStep(baseRequest, cluster)
     const context = {
       write,
       verb,
@@ -150,7 +150,7 @@ export class WriteHandler {
   }
 
   #findStored({ write: { resource, route } }: WriteContext): KubeObject | null {
-    const object = this.#setup.store.get(resource.stored ?? resource, route.namespace, route.name)
+    const object = this.#options.store.get(resource.stored ?? resource, route.namespace, route.name)
     return object === null ? null : atVersion(object, resource)
   }
 
@@ -175,7 +175,7 @@ export class WriteHandler {
     if (stored !== null)
       return { ...success(trace, 201, this.#createSubresource(context, stored, admitted)), isObject: false }
     if (resource.resource === 'bindings') {
-      const pod = this.#setup.store.get(pods, route.namespace, name)
+      const pod = this.#options.store.get(pods, route.namespace, name)
       if (pod === null) throw objectNotFound(pods, name)
       return { ...success(trace, 201, this.#bind(context, pod, admitted)), isObject: false }
     }
@@ -186,7 +186,7 @@ export class WriteHandler {
     const { kind, now, write } = context
     const { resource, route } = write
     const prepared = prepareForCreate(admitted, { resource, kind, subresource: '', now })
-    const existing = this.#setup.store.get(resource.stored ?? resource, route.namespace, nameOf(prepared))
+    const existing = this.#options.store.get(resource.stored ?? resource, route.namespace, nameOf(prepared))
     if (existing !== null) throw alreadyExists(resource, nameOf(prepared), trace.warnings)
     if (isDryRun(write.options)) return success(trace, 201, prepared)
     if (text(fieldsOf(admitted.metadata).resourceVersion) !== '') throw versionOnCreateError()
@@ -214,7 +214,7 @@ export class WriteHandler {
     const kind = { group: '', kind: 'Pod' }
     const conflict = findDeleteConflict(kind, pod, fieldsOf(options.preconditions))
     if (conflict !== null) throw conflict
-    const { store } = this.#setup
+    const { store } = this.#options
     const pdb = checkEviction(store, pod)
     if (isDryRun(write.options) || isDryRun(options)) return createdStatus
     if (pdb !== null) store.put(pdbResource, recordDisruption(pdb, pod.metadata.name, now))
@@ -239,14 +239,14 @@ export class WriteHandler {
   #patch(context: WriteContext): WriteResponse {
     const { write, kind } = context
     const schema = write.resource.isCustom ? null : this.#stateProvider.schema(kind)
-    const type = schema?.state === 'known' ? schema : null
-    checkPatchType(write.mediaType, type)
+    const patchSchema = schema?.state === 'known' ? schema : null
+    checkPatchType(write.mediaType, patchSchema)
     if (isApply(write.mediaType)) return this.#apply(context)
     if (write.force)
       throw forbiddenOption('PatchOptions', 'force', 'may not be specified for non-apply patch')
     const stored = this.#requireStored(context)
     const before = this.#toRequestKind(context, stored)
-    const after = patchObject(before, write.body, write.mediaType, type)
+    const after = patchObject(before, write.body, write.mediaType, patchSchema)
     return this.#replace(context, stored, decodeObject(after, kind, write))
   }
 
@@ -255,7 +255,7 @@ export class WriteHandler {
     const { resource, route } = write
     const body = parseApplyBody(write.body)
     const applied = withName(decodeObject(body, kind, write), route.name)
-    checkApply(applied as unknown as KubeObject, write.options.fieldManager)
+    validateApplyRequest(applied as unknown as KubeObject, write.options.fieldManager)
     const stored = this.#findStored(context)
     if (stored === null && route.subresource !== '') throw objectNotFound(resource, route.name)
     const live = stored === null ? null : this.#applyDefaults(context, this.#toRequestKind(context, stored))
@@ -316,10 +316,10 @@ export class WriteHandler {
 
   #replace(context: WriteContext, stored: KubeObject, object: JsonObject): WriteResponse {
     const isScale = context.write.route.subresource === 'scale'
-    const managed = isScale
+    const withManagers = isScale
       ? object
       : this.#withManagedFields(context, this.#toRequestKind(context, stored), object)
-    return this.#admitAndUpdate(context, stored, managed)
+    return this.#admitAndUpdate(context, stored, withManagers)
   }
 
   #admitAndUpdate(context: WriteContext, stored: KubeObject, object: JsonObject): WriteResponse {
@@ -328,7 +328,7 @@ export class WriteHandler {
     const { subresource } = route
     const oldObject = this.#toRequestKind(context, stored)
     const conflict = findUpdateConflict(resource, stored, fieldsOf(object.metadata))
-    const trace = this.#trace(context, { ...baseRequest, object, oldObject })
+    const trace = this.#runAdmission(context, { ...baseRequest, object, oldObject })
     if (conflict !== null && !isDeniedDuringMutation(trace)) throw conflict
     if (trace.status !== null) throw toStatusError(trace.status, { ...baseRequest, object }, trace)
     const mutated = trace.objects.at(-1) ?? object
@@ -362,8 +362,13 @@ export class WriteHandler {
     const kind = { group, version, kind: name }
     const old = stored as unknown as JsonObject
     const scaled = { ...old, spec: { ...fieldsOf(old.spec), replicas: fieldsOf(scale.spec).replicas ?? 0 } }
-    const managed = this.#withManagedFields({ ...context, kind }, old, scaled as unknown as JsonObject)
-    const prepared = prepareForUpdate(managed, old, { resource, kind, subresource: '', now: context.now })
+    const withManagers = this.#withManagedFields({ ...context, kind }, old, scaled as unknown as JsonObject)
+    const prepared = prepareForUpdate(withManagers, old, {
+      resource,
+      kind,
+      subresource: '',
+      now: context.now,
+    })
     return this.#storeUpdate({ ...context, kind }, stored, prepared)
   }
 
@@ -378,7 +383,7 @@ export class WriteHandler {
     const trace = this.#admit(context, { ...baseRequest, oldObject })
     const deletion = applyDeletion(oldObject, resource, write.options, context.now)
     const result = isDryRun(write.options) ? deletion.object : this.#applyDeletion(resource, stored, deletion)
-    const body = deletionResponse(oldObject, { ...deletion, object: result as JsonObject }, resource)
+    const body = buildDeleteResponse(oldObject, { ...deletion, object: result as JsonObject }, resource)
     const isObject = !('status' in body && body.status === 'Success')
     return { code: 200, body, isObject, warnings: trace.warnings }
   }
@@ -401,7 +406,7 @@ export class WriteHandler {
     const { resource, route, matches } = write
     const items: object[] = []
     const warnings = new Set<string>()
-    const { store } = this.#setup
+    const { store } = this.#options
     const storageResource = resource.stored ?? resource
     for (const { metadata } of store.list(storageResource, route.namespace)) {
       const namespace = metadata.namespace ?? ''
@@ -430,20 +435,20 @@ export class WriteHandler {
 
   /** @throws StatusError if admission denies the request */
   #admit(context: WriteContext, request: TraceRequest): Trace {
-    const trace = this.#trace(context, request)
+    const trace = this.#runAdmission(context, request)
     if (trace.status !== null) throw toStatusError(trace.status, request, trace)
     return trace
   }
 
-  #trace({ cluster, deadline }: WriteContext, request: TraceRequest): Trace {
-    const { clock } = this.#setup
+  #runAdmission({ cluster, deadline }: WriteContext, request: TraceRequest): Trace {
+    const { clock } = this.#options
     const isTimedOut = (): boolean => clock.elapsed() > deadline
     if (isTimedOut()) throw timeoutError()
-    const engines = { hasRealResponses: true }
+    const policyEngineOptions = { hasRealResponses: true }
     const trace = traceRequest(request, cluster, {
       compiled: this.#compiledPolicies,
       isCancelled: isTimedOut,
-      engines,
+      engines: policyEngineOptions,
     })
     if (isTimedOut()) throw timeoutError()
     const unknownStep = trace.steps.find(step => step.certainty === 'unknown' && step.isNotReached !== true)

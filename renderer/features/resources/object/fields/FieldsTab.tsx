@@ -36,7 +36,7 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
         <div className={styles.filter}>
           <FilterField label="Filter paths and managers" value={filter} onChange={setFilter} />
         </div>
-        <span className="hint-text">{managersText(entries)}</span>
+        <span className="hint-text">{formatManagerCount(entries)}</span>
       </div>
       <ScrollGroup className={styles.scrollArea} aria-label="Managers and their fields">
         <div className={fields.columns}>
@@ -105,7 +105,7 @@ function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly fil
               <Age since={owner.time} /> ago
             </span>
           )}
-          <span>{fieldsText(matching.length, entry.paths.length)}</span>
+          <span>{formatFieldCount(matching.length, entry.paths.length)}</span>
           <span className={styles.mono}>{owner.apiVersion}</span>
         </span>
       }
@@ -132,14 +132,14 @@ function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly fil
  * Formats a count such as `2 managers`. Adds the entry count if a manager has several entries, e.g. one for
  * Apply and one for Update.
  */
-function managersText(entries: readonly ManagerEntry[]): string {
+function formatManagerCount(entries: readonly ManagerEntry[]): string {
   const managerCount = new Set(entries.map(({ owner }) => owner.manager)).size
   const managers = pluralize(managerCount, 'manager')
   return managerCount === entries.length ? managers : `${managers}, ${entries.length} managedFields entries`
 }
 
 /** `18 fields`, or `2 of 18 fields` under a filter. */
-function fieldsText(count: number, total: number): string {
+function formatFieldCount(count: number, total: number): string {
   return count === total ? pluralize(total, 'field') : `${count} of ${pluralize(total, 'field')}`
 }
 

@@ -70,7 +70,7 @@ function Comparison({ before, after, newestId }: ComparisonProps) {
   const [withoutDefaults, setWithoutDefaults] = useState(true)
   const earlier = useRevision(before, newestId)
   const later = useRevision(after, newestId)
-  const shape = useShape()
+  const shape = useSchemaShape()
   const result = useMemo(() => {
     if (earlier.value === null || later.value === null) return null
     return compareRevisions(
@@ -86,7 +86,7 @@ function Comparison({ before, after, newestId }: ComparisonProps) {
   return (
     <div className="pane">
       <div className={styles.toolbar}>
-        <span className="hint-text">{result === null ? '' : changeText(result.changes)}</span>
+        <span className="hint-text">{result === null ? '' : formatChangeCount(result.changes)}</span>
         {isTemplate && <span className="hint-text">Pod template only</span>}
         <span className="spacer" />
         {!isTemplate && (
@@ -114,12 +114,12 @@ function Comparison({ before, after, newestId }: ComparisonProps) {
   )
 }
 
-function changeText(changes: number): string {
+function formatChangeCount(changes: number): string {
   if (changes === 0) return 'no changes'
   return changes === 1 ? '1 change' : `${changes.toLocaleString()} changes`
 }
 
-function useShape(): Shape {
+function useSchemaShape(): Shape {
   const { context, object } = useSubject()
   const value = useSchema(context, object)
   return useMemo(() => (value === null ? unknownShape : shapeFromSchema(value)), [value])

@@ -9,7 +9,7 @@ import { BackendSection } from './BackendSection.tsx'
 import { CrdSections } from './definition/CrdSections.tsx'
 import { FactTableView } from './FactView.tsx'
 import { NamespaceSections } from './NamespaceSections.tsx'
-import { healthTable, isWebhookConfiguration } from './webhookHealth.ts'
+import { buildHealthTable, isWebhookConfiguration } from './webhookHealth.ts'
 
 /** The parts of a summary that are interactive or need data from other objects. */
 export function KindSections(): ReactNode {
@@ -39,7 +39,7 @@ export function WebhookHealth() {
   if (value === null) return null
   return (
     <FactTableView
-      table={healthTable(value.webhooks, ref, statuses)}
+      table={buildHealthTable(value.webhooks, ref, statuses)}
       actions={<a href={addressOf.webhooks(context)}>All webhooks</a>}
     />
   )

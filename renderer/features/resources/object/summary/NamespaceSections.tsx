@@ -8,8 +8,8 @@ import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { FactGrid, FactList } from './FactView.tsx'
 import type { Facts } from './fact.ts'
-import { limitRangeFacts, quotaFacts } from './namespace.ts'
-import { networkPolicyFacts } from './networkPolicy.ts'
+import { summarizeLimitRange, summarizeQuota } from './namespace.ts'
+import { summarizeNetworkPolicy } from './networkPolicy.ts'
 import { useObjectList } from './useObjectList.ts'
 
 /** Each object that is shown in detail has its own watch. */
@@ -19,7 +19,7 @@ interface KindSectionProps {
   readonly title: string
   readonly resource: Resource
   readonly empty: string
-  readonly summarize: typeof quotaFacts
+  readonly summarize: typeof summarizeQuota
 }
 
 const sections: readonly KindSectionProps[] = [
@@ -27,19 +27,19 @@ const sections: readonly KindSectionProps[] = [
     title: 'ResourceQuotas',
     resource: { group: '', version: 'v1', resource: 'resourcequotas' },
     empty: 'None',
-    summarize: quotaFacts,
+    summarize: summarizeQuota,
   },
   {
     title: 'LimitRanges',
     resource: { group: '', version: 'v1', resource: 'limitranges' },
     empty: 'None',
-    summarize: limitRangeFacts,
+    summarize: summarizeLimitRange,
   },
   {
     title: 'NetworkPolicies',
     resource: { group: 'networking.k8s.io', version: 'v1', resource: 'networkpolicies' },
     empty: 'None. No NetworkPolicy restricts the Pods in this namespace.',
-    summarize: (policy): Facts => ({ ...networkPolicyFacts(policy), tables: [] }),
+    summarize: (policy): Facts => ({ ...summarizeNetworkPolicy(policy), tables: [] }),
   },
 ]
 

@@ -3,8 +3,8 @@ import { Banner, Chip, Section, useDelay } from '#renderer/components/ui/index.t
 import { addressOf } from '#renderer/routing/index.ts'
 import type { Coverage, MapNode } from '#shared/ipc/index.ts'
 import { UnreadableKinds } from '../../map/CoverageBanners.tsx'
-import { relationsOf } from '../../map/relations.ts'
-import { nodeStatus } from '../../map/status.ts'
+import { groupRelatedNodes } from '../../map/relations.ts'
+import { getNodeStatus } from '../../map/status.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { ObjectMapContext, useObjectMap } from '../tree/useObjectMap.ts'
@@ -22,7 +22,7 @@ export function RelatedList(): ReactNode {
     return <Banner tone="unknown">{`Could not load related objects: ${error.message}`}</Banner>
   const group = map?.groups[0]
   const subject = group?.nodes.find(node => node.isSubject)
-  const relations = group && subject ? relationsOf(group, subject) : []
+  const relations = group && subject ? groupRelatedNodes(group, subject) : []
   if (map === null || (!map.complete && relations.length === 0))
     return isSlow ? <p className="help-text">Loading related objects…</p> : null
   if (relations.length === 0 && map.unreadable.length === 0) return null
@@ -53,7 +53,7 @@ export function RelatedList(): ReactNode {
 function RelatedLink({ node, coverage }: { readonly node: MapNode; readonly coverage: Coverage }): ReactNode {
   const { context, ref } = useSubject()
   const target = node.object?.ref
-  const { text, tone } = nodeStatus(node, coverage)
+  const { text, tone } = getNodeStatus(node, coverage)
   return (
     <>
       {node.type === 'stack' ? (

@@ -11,7 +11,7 @@ import { CausedProblems } from './CausedProblems.tsx'
 import { ConditionList } from './ConditionList.tsx'
 import { ContainerFailureList } from './ContainerFailureList.tsx'
 import { getConditions } from './conditions.ts'
-import { getContainerFailures, withoutRepeats } from './containerFailures.ts'
+import { getContainerFailures, omitDuplicateMessages } from './containerFailures.ts'
 import { DataSection } from './DataSection.tsx'
 import { getDataEntries } from './data.ts'
 import { FactList, FactTableView } from './FactView.tsx'
@@ -42,7 +42,7 @@ export function SummaryTab() {
         <div className="stack gap-5">
           {cause !== null && <CauseNotice context={context} cause={cause} />}
           <CausedProblems shownId={cause?.id} />
-          <ContainerFailureList failures={withoutRepeats(getContainerFailures(object), cause)} />
+          <ContainerFailureList failures={omitDuplicateMessages(getContainerFailures(object), cause)} />
           {facts.length > 0 && (
             <Section title={object.kind}>
               <div className={styles.facts}>

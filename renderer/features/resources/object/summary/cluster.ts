@@ -16,12 +16,12 @@ import {
   text,
   toFacts,
 } from './fact.ts'
-import { labelParts } from './workloads.ts'
+import { toLabelParts } from './workloads.ts'
 
-const service = { group: '', kind: 'Service' }
-const rbac = 'rbac.authorization.k8s.io'
+const serviceKind = { group: '', kind: 'Service' }
+const rbacGroup = 'rbac.authorization.k8s.io'
 
-export function serviceFacts(object: KubeObject): Facts {
+export function summarizeService(object: KubeObject): Facts {
   const rows = listAt(object, 'spec', 'ports').map(port => [
     [code(textAt(port, 'name') || '—')],
     [text(String(numberAt(port, 'port') ?? ''))],
@@ -34,14 +34,14 @@ export function serviceFacts(object: KubeObject): Facts {
       Type: scalar(at(object, 'spec', 'type')),
       'Cluster IP': listAt(object, 'spec', 'clusterIPs').map(ip => code(String(ip))),
       'External name': scalar(at(object, 'spec', 'externalName')),
-      Selector: labelParts(textsAt(object, 'spec', 'selector')),
+      Selector: toLabelParts(textsAt(object, 'spec', 'selector')),
       'Session affinity': scalar(at(object, 'spec', 'sessionAffinity')),
     }),
     tables: [{ title: 'Ports', columns: ['Name', 'Port', 'Protocol', 'Target port', 'Node port'], rows }],
   }
 }
 
-export function nodeFacts(node: KubeObject): Facts {
+export function summarizeNode(node: KubeObject): Facts {
   const info = (name: string): FactPart | null => scalar(at(node, 'status', 'nodeInfo', name))
   const capacity = textsAt(node, 'status', 'capacity') ?? {}
   const allocatable = textsAt(node, 'status', 'allocatable') ?? {}
@@ -56,7 +56,7 @@ export function nodeFacts(node: KubeObject): Facts {
       ),
       ...fact('Taints', ...taints),
       ...fact('Roles', ...rolesOf(node).map(role => chip(role))),
-      ...labelFacts(node),
+      ...describeTopology(node),
       ...fact('Kubelet', info('kubeletVersion')),
       ...fact('OS image', info('osImage')),
       ...fact('Kernel', info('kernelVersion')),
@@ -67,7 +67,7 @@ export function nodeFacts(node: KubeObject): Facts {
         ...listAt(node, 'status', 'addresses').map(address => code(textAt(address, 'address'))),
       ),
       ...fact('Pod CIDR', scalar(at(node, 'spec', 'podCIDR'))),
-      ...fact('Images', text(imagesText(node))),
+      ...fact('Images', text(formatImages(node))),
     ],
     tables: [
       {
@@ -98,38 +98,38 @@ const topologyLabels = [
   ['Instance type', 'node.kubernetes.io/instance-type'],
 ] as const
 
-function labelFacts(node: KubeObject): readonly Fact[] {
+function describeTopology(node: KubeObject): readonly Fact[] {
   return topologyLabels.flatMap(([term, label]) => fact(term, scalar(node.metadata.labels?.[label])))
 }
 
 /** The kubelet reports only the 50 largest images. */
-function imagesText(node: KubeObject): string {
+function formatImages(node: KubeObject): string {
   const images = listAt(node, 'status', 'images')
   const bytes = images.reduce<number>((sum, image) => sum + (numberAt(image, 'sizeBytes') ?? 0), 0)
   if (images.length === 0) return 'none reported'
   return `${images.length}${images.length >= 50 ? ' or more' : ''}, ${formatUsage('memory', bytes)}`
 }
 
-export function claimFacts(claim: KubeObject): Facts {
-  const volume = textAt(claim, 'spec', 'volumeName')
-  const storageClass = textAt(claim, 'spec', 'storageClassName')
+export function summarizePvc(pvc: KubeObject): Facts {
+  const volume = textAt(pvc, 'spec', 'volumeName')
+  const storageClass = textAt(pvc, 'spec', 'storageClassName')
   return {
     facts: toFacts({
-      Phase: scalar(at(claim, 'status', 'phase')),
-      Requested: scalar(at(claim, 'spec', 'resources', 'requests', 'storage')),
-      Capacity: scalar(at(claim, 'status', 'capacity', 'storage')),
+      Phase: scalar(at(pvc, 'status', 'phase')),
+      Requested: scalar(at(pvc, 'spec', 'resources', 'requests', 'storage')),
+      Capacity: scalar(at(pvc, 'status', 'capacity', 'storage')),
       Volume: volume === '' ? null : link({ group: '', kind: 'PersistentVolume' }, '', volume),
       StorageClass:
         storageClass === ''
           ? null
           : link({ group: 'storage.k8s.io', kind: 'StorageClass' }, '', storageClass),
-      'Access modes': listAt(claim, 'spec', 'accessModes').map(mode => code(String(mode))),
+      'Access modes': listAt(pvc, 'spec', 'accessModes').map(mode => code(String(mode))),
     }),
     tables: [],
   }
 }
 
-export function roleFacts(role: KubeObject): Facts {
+export function summarizeRole(role: KubeObject): Facts {
   const rows = listAt(role, 'rules').map(rule => [
     [text(joinField(rule, 'verbs'))],
     [code(joinField(rule, 'resources') || joinField(rule, 'nonResourceURLs'))],
@@ -155,31 +155,31 @@ function formatApiGroups(rule: unknown): string {
     .join(', ')
 }
 
-export function bindingFacts(binding: KubeObject): Facts {
+export function summarizeRoleBinding(binding: KubeObject): Facts {
   const kind = textAt(binding, 'roleRef', 'kind')
   const namespace = binding.metadata.namespace ?? ''
   const rows = listAt(binding, 'subjects').map(subject => {
     const name = textAt(subject, 'name')
-    const inNamespace = textAt(subject, 'namespace') || namespace
-    const isAccount = textAt(subject, 'kind') === 'ServiceAccount'
+    const subjectNamespace = textAt(subject, 'namespace') || namespace
+    const isServiceAccount = textAt(subject, 'kind') === 'ServiceAccount'
     return [
       [text(textAt(subject, 'kind'))],
-      [isAccount ? link({ group: '', kind: 'ServiceAccount' }, inNamespace, name) : code(name)],
-      [code(isAccount ? inNamespace : '')],
+      [isServiceAccount ? link({ group: '', kind: 'ServiceAccount' }, subjectNamespace, name) : code(name)],
+      [code(isServiceAccount ? subjectNamespace : '')],
     ]
   })
   return {
     facts: fact(
       'Role',
       text(kind),
-      link({ group: rbac, kind }, namespace, textAt(binding, 'roleRef', 'name')),
+      link({ group: rbacGroup, kind }, namespace, textAt(binding, 'roleRef', 'name')),
     ),
     tables: [{ title: 'Subjects', columns: ['Kind', 'Name', 'Namespace'], rows }],
   }
 }
 
 /** Lists a configuration's webhooks and their endpoints, in order. */
-export function webhookFacts(configuration: KubeObject): Facts {
+export function summarizeWebhooks(configuration: KubeObject): Facts {
   const rows = listAt(configuration, 'webhooks').map(webhook => {
     const reference = at(webhook, 'clientConfig', 'service')
     const policy = textAt(webhook, 'failurePolicy') || 'Fail'
@@ -187,7 +187,7 @@ export function webhookFacts(configuration: KubeObject): Facts {
       [code(textAt(webhook, 'name'))],
       isMapping(reference)
         ? [
-            link(service, textAt(reference, 'namespace'), textAt(reference, 'name')),
+            link(serviceKind, textAt(reference, 'namespace'), textAt(reference, 'name')),
             code(textAt(reference, 'namespace')),
           ]
         : [code(textAt(webhook, 'clientConfig', 'url'))],
@@ -201,12 +201,12 @@ export function webhookFacts(configuration: KubeObject): Facts {
   return { facts: [], tables: [{ title: 'Webhooks', columns, rows }] }
 }
 
-const selectorParts = (selector: unknown): readonly FactPart[] =>
+const toSelectorChips = (selector: unknown): readonly FactPart[] =>
   readSelector(selector).requirements.map(requirement => chip(describeRequirement(requirement)))
 
-function matchFacts(match: unknown): readonly Fact[] {
+function describeMatchResources(match: unknown): readonly Fact[] {
   const selector = (term: string, field: string): readonly Fact[] => {
-    const parts = selectorParts(at(match, field))
+    const parts = toSelectorChips(at(match, field))
     return fact(term, ...parts, parts.length === 0 ? text('Not set') : null)
   }
   return [
@@ -217,7 +217,7 @@ function matchFacts(match: unknown): readonly Fact[] {
   ]
 }
 
-export function policyFacts(policy: KubeObject): Facts {
+export function summarizeAdmissionPolicy(policy: KubeObject): Facts {
   const table = (title: string, list: string, ...columns: readonly string[]): readonly FactTable[] => {
     const rows = listAt(policy, 'spec', list).map(item =>
       columns.map(name => [code(textAt(item, name.toLowerCase()))]),
@@ -227,7 +227,7 @@ export function policyFacts(policy: KubeObject): Facts {
   return {
     facts: [
       ...fact('failurePolicy', chip(textAt(policy, 'spec', 'failurePolicy') || 'Fail')),
-      ...matchFacts(at(policy, 'spec', 'matchConstraints')),
+      ...describeMatchResources(at(policy, 'spec', 'matchConstraints')),
       ...fact(
         'Parameters',
         scalar(at(policy, 'spec', 'paramKind', 'kind')),
@@ -242,7 +242,7 @@ export function policyFacts(policy: KubeObject): Facts {
   }
 }
 
-export function policyBindingFacts(binding: KubeObject): Facts {
+export function summarizePolicyBinding(binding: KubeObject): Facts {
   const kind = binding.kind.replace(/Binding$/, '')
   const parameter = textAt(binding, 'spec', 'paramRef', 'name')
   return {
@@ -252,11 +252,11 @@ export function policyBindingFacts(binding: KubeObject): Facts {
         link({ group: 'admissionregistration.k8s.io', kind }, '', textAt(binding, 'spec', 'policyName')),
       ),
       ...fact('Actions', ...listAt(binding, 'spec', 'validationActions').map(action => chip(String(action)))),
-      ...matchFacts(at(binding, 'spec', 'matchResources')),
+      ...describeMatchResources(at(binding, 'spec', 'matchResources')),
       ...fact(
         'Parameters',
         parameter === '' ? null : code(parameter),
-        ...selectorParts(at(binding, 'spec', 'paramRef', 'selector')),
+        ...toSelectorChips(at(binding, 'spec', 'paramRef', 'selector')),
         scalar(at(binding, 'spec', 'paramRef', 'namespace')),
       ),
       ...fact('parameterNotFoundAction', scalar(at(binding, 'spec', 'paramRef', 'parameterNotFoundAction'))),
@@ -265,7 +265,7 @@ export function policyBindingFacts(binding: KubeObject): Facts {
   }
 }
 
-export function crdFacts(crd: KubeObject): Facts {
+export function summarizeCrd(crd: KubeObject): Facts {
   return {
     facts: toFacts({
       Kind: scalar(at(crd, 'spec', 'names', 'kind')),

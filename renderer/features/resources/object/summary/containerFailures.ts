@@ -46,7 +46,7 @@ export function getContainerFailures(object: KubeObject): readonly ContainerFail
  * Removes messages that the root cause notice already shows. A failure is kept if it adds an exit code or a
  * restart count.
  */
-export function withoutRepeats(
+export function omitDuplicateMessages(
   failures: readonly ContainerFailure[],
   cause: Cause | null,
 ): readonly ContainerFailure[] {

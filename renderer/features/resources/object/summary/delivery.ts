@@ -17,7 +17,7 @@ import {
   toFacts,
   viewLink,
 } from './fact.ts'
-import { genericFacts, inlineText } from './generic.ts'
+import { formatInline, summarizeGeneric } from './generic.ts'
 
 const argoTones: ReadonlyMap<string, Tone> = new Map([
   ...['Healthy', 'Synced', 'Succeeded'].map(status => [status, 'good'] as const),
@@ -27,17 +27,17 @@ const argoTones: ReadonlyMap<string, Tone> = new Map([
   ...['Degraded', 'Failed', 'Error'].map(status => [status, 'bad'] as const),
 ])
 
-function argoChip(status: string): readonly FactPart[] {
+function toStatusChip(status: string): readonly FactPart[] {
   return status === '' ? [] : [chip(status, argoTones.get(status) ?? 'unknown')]
 }
 
-function labeled(parent: unknown, ...fields: readonly string[]): readonly FactPart[] {
+function toFieldChips(parent: unknown, ...fields: readonly string[]): readonly FactPart[] {
   return fields
     .filter(field => textAt(parent, field) !== '')
     .map(field => chip(`${field}: ${textAt(parent, field)}`))
 }
 
-export function applicationFacts(application: KubeObject): Facts {
+export function summarizeArgoApplication(application: KubeObject): Facts {
   const { spec, status } = application
   const sources = isSet(spec, 'source') ? [at(spec, 'source')] : listAt(spec, 'sources')
   const operation = at(status, 'operationState')
@@ -55,26 +55,26 @@ export function applicationFacts(application: KubeObject): Facts {
       [text(kind)],
       [isLocal ? link({ group, kind }, namespace, name) : code(name)],
       [text(namespace)],
-      argoChip(textAt(resource, 'status')),
-      argoChip(textAt(resource, 'health', 'status')),
+      toStatusChip(textAt(resource, 'status')),
+      toStatusChip(textAt(resource, 'health', 'status')),
     ]
   })
   return {
     facts: [
       ...fact(
         'Health',
-        ...argoChip(textAt(status, 'health', 'status')),
+        ...toStatusChip(textAt(status, 'health', 'status')),
         scalar(at(status, 'health', 'message')),
       ),
       ...fact(
         'Sync',
-        ...argoChip(textAt(status, 'sync', 'status')),
+        ...toStatusChip(textAt(status, 'sync', 'status')),
         scalar(at(status, 'sync', 'revision')),
         ...listAt(status, 'sync', 'revisions').map(scalar),
       ),
       ...fact(
         'Last sync',
-        ...argoChip(textAt(operation, 'phase')),
+        ...toStatusChip(textAt(operation, 'phase')),
         time(at(operation, 'finishedAt')),
         scalar(at(operation, 'message')),
       ),
@@ -82,13 +82,13 @@ export function applicationFacts(application: KubeObject): Facts {
         fact(
           sources.length > 1 ? `Source ${index + 1}` : 'Source',
           scalar(at(source, 'repoURL')),
-          ...labeled(source, 'chart', 'path', 'targetRevision'),
+          ...toFieldChips(source, 'chart', 'path', 'targetRevision'),
         ),
       ),
       ...fact(
         'Destination',
         scalar(at(spec, 'destination', 'server')),
-        ...labeled(at(spec, 'destination'), 'name', 'namespace'),
+        ...toFieldChips(at(spec, 'destination'), 'name', 'namespace'),
       ),
       ...fact('Sync policy', text(isAutomated ? ['Automated', ...options].join(', ') : 'Manual')),
       ...fact('Project', scalar(at(spec, 'project'))),
@@ -102,17 +102,17 @@ export function applicationFacts(application: KubeObject): Facts {
 const referenceLink = ({ kind, namespace, name }: Reference): FactPart => link(kind, namespace, name)
 
 /** A Kustomization or a HelmRelease. */
-export function fluxFacts(object: KubeObject): Facts {
+export function summarizeFluxObject(object: KubeObject): Facts {
   const { spec, status } = object
   const references = referencesOf(object)
   const sources = references.filter(({ relation }) => relation === 'uses source')
   const inventory = references.filter(({ relation }) => relation === 'manages')
   const [release] = listAt(status, 'history')
-  const applied = textAt(status, 'lastAppliedRevision') || textAt(release, 'chartVersion')
-  const attempted = textAt(status, 'lastAttemptedRevision')
+  const appliedRevision = textAt(status, 'lastAppliedRevision') || textAt(release, 'chartVersion')
+  const attemptedRevision = textAt(status, 'lastAttemptedRevision')
   const isRemote = isSet(spec, 'kubeConfig')
   const releaseName = isRemote ? '' : textAt(release, 'name')
-  const storage = textAt(status, 'storageNamespace') || textAt(release, 'namespace')
+  const storageNamespace = textAt(status, 'storageNamespace') || textAt(release, 'namespace')
   const ownKind = { group: object.apiVersion.split('/')[0] ?? '', kind: object.kind }
   const dependencies = listAt(spec, 'dependsOn').map(dependency =>
     link(
@@ -131,12 +131,12 @@ export function fluxFacts(object: KubeObject): Facts {
       Source: sources.flatMap(source => [text(source.kind.kind), referenceLink(source)]),
       Path: scalar(at(spec, 'path')),
       Chart: [scalar(at(spec, 'chart', 'spec', 'chart')), scalar(at(spec, 'chart', 'spec', 'version'))],
-      'Applied revision': scalar(applied),
-      'Attempted revision': attempted === applied ? null : scalar(attempted),
+      'Applied revision': scalar(appliedRevision),
+      'Attempted revision': attemptedRevision === appliedRevision ? null : scalar(attemptedRevision),
       'Helm release':
         releaseName === ''
           ? null
-          : viewLink(releaseName, context => addressOf.helm(context, storage, releaseName)),
+          : viewLink(releaseName, context => addressOf.helm(context, storageNamespace, releaseName)),
       'Target namespace': scalar(at(spec, 'targetNamespace')),
       'Target cluster': isRemote ? text('Another cluster, set by spec.kubeConfig') : null,
       'Depends on': dependencies,
@@ -148,11 +148,11 @@ export function fluxFacts(object: KubeObject): Facts {
 }
 
 /** A GitRepository, OCIRepository, HelmRepository or Bucket. */
-export function fluxSourceFacts({ spec, status }: KubeObject): Facts {
+export function summarizeFluxSource({ spec, status }: KubeObject): Facts {
   return {
     facts: toFacts({
       URL: [scalar(at(spec, 'url') ?? at(spec, 'endpoint')), scalar(at(spec, 'bucketName'))],
-      Reference: isSet(spec, 'ref') ? code(inlineText(at(spec, 'ref'))) : null,
+      Reference: isSet(spec, 'ref') ? code(formatInline(at(spec, 'ref'))) : null,
       Revision: scalar(at(status, 'artifact', 'revision')),
       'Last update': time(at(status, 'artifact', 'lastUpdateTime')),
       Interval: scalar(at(spec, 'interval')),
@@ -162,8 +162,8 @@ export function fluxSourceFacts({ spec, status }: KubeObject): Facts {
 }
 
 /** Adds a link to the Helm release if the object stores one of its revisions. */
-export function dataFacts(object: KubeObject): Facts {
-  const generic = genericFacts(object)
+export function summarizeSecretOrConfigMap(object: KubeObject): Facts {
+  const generic = summarizeGeneric(object)
   const { namespace = '', labels } = object.metadata
   const name = textAt(labels, 'name')
   if (textAt(labels, 'owner') !== 'helm' || name === '') return generic

@@ -13,9 +13,9 @@ import {
   text,
   toFacts,
 } from './fact.ts'
-import { inlineText } from './generic.ts'
+import { formatInline } from './generic.ts'
 
-export function apiServiceFacts({ spec }: KubeObject): Facts {
+export function summarizeApiService({ spec }: KubeObject): Facts {
   return {
     facts: toFacts({
       API: code([textAt(spec, 'group'), textAt(spec, 'version')].filter(Boolean).join('/')),
@@ -27,7 +27,7 @@ export function apiServiceFacts({ spec }: KubeObject): Facts {
   }
 }
 
-export function resourceClaimFacts({ metadata, spec, status }: KubeObject): Facts {
+export function summarizeResourceClaim({ metadata, spec, status }: KubeObject): Facts {
   const deviceClass = { group: 'resource.k8s.io', kind: 'DeviceClass' }
   const requests = listAt(spec, 'devices', 'requests').flatMap(request => {
     const alternatives = listAt(request, 'firstAvailable')
@@ -60,7 +60,9 @@ export function resourceClaimFacts({ metadata, spec, status }: KubeObject): Fact
   return {
     facts: toFacts({
       Allocation: text(isSet(status, 'allocation') ? 'Allocated' : 'Not allocated'),
-      Nodes: listAt(status, 'allocation', 'nodeSelector', 'nodeSelectorTerms').flatMap(nodeParts),
+      Nodes: listAt(status, 'allocation', 'nodeSelector', 'nodeSelectorTerms').flatMap(
+        describeNodeSelectorTerm,
+      ),
       'Reserved for': consumers,
     }),
     tables: [
@@ -70,17 +72,17 @@ export function resourceClaimFacts({ metadata, spec, status }: KubeObject): Fact
   }
 }
 
-function nodeParts(term: unknown): readonly (FactPart | null)[] {
+function describeNodeSelectorTerm(term: unknown): readonly (FactPart | null)[] {
   const [field] = listAt(term, 'matchFields')
   return textAt(field, 'key') === 'metadata.name' && textAt(field, 'operator') === 'In'
     ? listAt(field, 'values').map(name => optionalLink(kinds.node, '', textAt(name)))
-    : [code(inlineText(term))]
+    : [code(formatInline(term))]
 }
 
 const resultTones = { fail: 'bad', error: 'bad', warn: 'warning', pass: 'good', skip: null } as const
 
-export function policyReportFacts(report: KubeObject): Facts {
-  const objectParts = (reference: unknown): readonly FactPart[] => {
+export function summarizePolicyReport(report: KubeObject): Facts {
+  const describeObjectRef = (reference: unknown): readonly FactPart[] => {
     const kind = {
       group: parseApiVersion(textAt(reference, 'apiVersion')).group,
       kind: textAt(reference, 'kind'),
@@ -96,13 +98,13 @@ export function policyReportFacts(report: KubeObject): Facts {
       [chip(textAt(result, 'result'), tones.get(textAt(result, 'result')))],
       [code(textAt(result, 'policy'))],
       textAt(result, 'rule') === '' ? [] : [code(textAt(result, 'rule'))],
-      listAt(result, 'resources').flatMap(objectParts),
+      listAt(result, 'resources').flatMap(describeObjectRef),
       [text(textAt(result, 'message'))],
     ])
   const counts = Object.entries(fieldsOf(report.summary)).filter(([, count]) => Boolean(count))
   return {
     facts: toFacts({
-      Object: isSet(report, 'scope') ? objectParts(report.scope) : [],
+      Object: isSet(report, 'scope') ? describeObjectRef(report.scope) : [],
       Totals: counts.map(([result, count]) => chip(`${scalarText(count)} ${result}`, tones.get(result))),
     }),
     tables: [{ title: 'Results', columns: ['Result', 'Policy', 'Rule', 'Object', 'Message'], rows }],

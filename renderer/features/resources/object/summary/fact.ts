@@ -77,7 +77,7 @@ export function scalar(value: unknown): FactPart | null {
 }
 
 /** File modes are stored in decimal but usually read in octal: `420 (0644)`. */
-export function modeText(mode: number): string {
+export function formatFileMode(mode: number): string {
   return `${mode} (0${mode.toString(8)})`
 }
 

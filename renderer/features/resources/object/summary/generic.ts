@@ -1,14 +1,23 @@
 /** The fallback summary, which shows short fields as labeled rows (facts) and lists of objects as tables. */
 import { type Fields, isMapping, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { excerpt, pluralize } from '#shared/text/index.ts'
-import { code, type Fact, type FactPart, type Facts, type FactTable, link, modeText, text } from './fact.ts'
+import {
+  code,
+  type Fact,
+  type FactPart,
+  type Facts,
+  type FactTable,
+  formatFileMode,
+  link,
+  text,
+} from './fact.ts'
 
 const maxFacts = 40
 const maxTables = 8
 const maxColumns = 6
 const maxDepth = 3
-const maxText = 200
-const shownElsewhere: ReadonlySet<string> = new Set([
+const maxTextLength = 200
+const excludedFields: ReadonlySet<string> = new Set([
   'apiVersion',
   'kind',
   'metadata',
@@ -19,10 +28,10 @@ const shownElsewhere: ReadonlySet<string> = new Set([
 /** Columns that identify a row come first. */
 const leadingColumns = ['name', 'kind', 'type', 'key']
 
-export function genericFacts(object: KubeObject): Facts {
+export function summarizeGeneric(object: KubeObject): Facts {
   const { spec, status, ...others } = object
   const fields = [
-    ...Object.entries(others).filter(([name]) => !shownElsewhere.has(name)),
+    ...Object.entries(others).filter(([name]) => !excludedFields.has(name)),
     ...(isMapping(spec) ? Object.entries(spec) : [['spec', spec] as const]),
     ['status', status] as const,
   ].flatMap(([name, value]) => flattenFields(name, value, 1))
@@ -32,7 +41,7 @@ export function genericFacts(object: KubeObject): Facts {
   let omitted = 0
   for (const [path, value] of fields) {
     if (isObjectList(value) && tables.length < maxTables) tables.push(buildTable(path, value, namespace))
-    else if (facts.length < maxFacts) facts.push({ term: path, parts: valueParts(path, value, namespace) })
+    else if (facts.length < maxFacts) facts.push({ term: path, parts: toValueParts(path, value, namespace) })
     else omitted++
   }
   if (omitted > 0) facts.push({ term: '…', parts: [text(`${pluralize(omitted, 'more field')} in the YAML`)] })
@@ -74,12 +83,12 @@ function buildTable(title: string, items: readonly Fields[], namespace: string):
   const rest = allColumns.slice(maxColumns)
   const rows = items.map(item => {
     const cells = columns.map(name =>
-      Object.hasOwn(item, name) ? valueParts(name, item[name], namespace) : [],
+      Object.hasOwn(item, name) ? toValueParts(name, item[name], namespace) : [],
     )
     const others = Object.entries(item).filter(([name]) => rest.includes(name))
     return rest.length === 0
       ? cells
-      : [...cells, others.length === 0 ? [] : [code(inlineText(Object.fromEntries(others)))]]
+      : [...cells, others.length === 0 ? [] : [code(formatInline(Object.fromEntries(others)))]]
   })
   return {
     title,
@@ -88,7 +97,7 @@ function buildTable(title: string, items: readonly Fields[], namespace: string):
   }
 }
 
-function valueParts(path: string, value: unknown, namespace: string): readonly FactPart[] {
+function toValueParts(path: string, value: unknown, namespace: string): readonly FactPart[] {
   if (isMapping(value) && isReference(value)) {
     const group =
       textAt(value, 'group') ||
@@ -97,27 +106,28 @@ function valueParts(path: string, value: unknown, namespace: string): readonly F
     const kind = textAt(value, 'kind')
     return [text(kind), link({ group, kind }, textAt(value, 'namespace') || namespace, textAt(value, 'name'))]
   }
-  if (typeof value === 'number' && /(^|\.)(defaultMode|mode)$/.test(path)) return [text(modeText(value))]
+  if (typeof value === 'number' && /(^|\.)(defaultMode|mode)$/.test(path))
+    return [text(formatFileMode(value))]
   return [
-    typeof value === 'string' || typeof value === 'object' ? code(inlineText(value)) : text(String(value)),
+    typeof value === 'string' || typeof value === 'object' ? code(formatInline(value)) : text(String(value)),
   ]
 }
 
 /** Any value on one short line, in the style of YAML's flow notation. */
-export function inlineText(value: unknown): string {
-  const fullText = flowText(value, 0)
+export function formatInline(value: unknown): string {
+  const fullText = formatFlowStyle(value, 0)
   const isWrapped = typeof value === 'object' && value !== null && fullText.length > 2
-  return excerpt(isWrapped ? fullText.slice(1, -1) : fullText, maxText)
+  return excerpt(isWrapped ? fullText.slice(1, -1) : fullText, maxTextLength)
 }
 
-function flowText(value: unknown, depth: number): string {
+function formatFlowStyle(value: unknown, depth: number): string {
   if (typeof value !== 'object' || value === null)
-    return value === '' ? '""' : excerpt(String(value), maxText)
+    return value === '' ? '""' : excerpt(String(value), maxTextLength)
   if (depth > 2 * maxDepth) return '…'
   let body = ''
   for (const [name, field] of Object.entries(value)) {
-    if (body.length > maxText) break
-    body += `${body && ', '}${Array.isArray(value) ? '' : `${name}: `}${flowText(field, depth + 1)}`
+    if (body.length > maxTextLength) break
+    body += `${body && ', '}${Array.isArray(value) ? '' : `${name}: `}${formatFlowStyle(field, depth + 1)}`
   }
   return Array.isArray(value) ? `[${body}]` : `{${body}}`
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Cause } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { getConditions } from './conditions.ts'
-import { withoutRepeats } from './containerFailures.ts'
+import { omitDuplicateMessages } from './containerFailures.ts'
 import { collectValidationRules, formatSchemaType, getSchemaFields } from './definition/schema.ts'
 import type { FactPart } from './fact.ts'
 import { summarizeObject } from './summaries.ts'
@@ -201,7 +201,7 @@ it('does not repeat the cause in the list of failing containers', () => {
     lastExit: null,
   }
   const other = { ...pulling, message: 'back-off 5m' }
-  expect(withoutRepeats([pulling, { ...pulling, restarts: 2 }, other], cause)).toEqual([
+  expect(omitDuplicateMessages([pulling, { ...pulling, restarts: 2 }, other], cause)).toEqual([
     { ...pulling, restarts: 2, message: '' },
     other,
   ])

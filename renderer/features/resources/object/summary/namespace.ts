@@ -11,9 +11,9 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { chip, code, type FactPart, type Facts, scalar, scalarText, text, toFacts, viewLink } from './fact.ts'
-import { inlineText } from './generic.ts'
+import { formatInline } from './generic.ts'
 
-export function namespaceFacts(namespace: KubeObject): Facts {
+export function summarizeNamespace(namespace: KubeObject): Facts {
   const { name, labels, deletionTimestamp } = namespace.metadata
   const levels = ['enforce', 'warn', 'audit'].flatMap(mode => {
     const level = textAt(labels, `pod-security.kubernetes.io/${mode}`)
@@ -32,30 +32,30 @@ export function namespaceFacts(namespace: KubeObject): Facts {
   }
 }
 
-export function quotaFacts({ spec, status }: KubeObject): Facts {
+export function summarizeQuota({ spec, status }: KubeObject): Facts {
   const rows = Object.entries(fieldsOf(at(spec, 'hard'))).map(([resource, value]) => {
     const [used, hard] = [scalarText(at(status, 'used', resource)), scalarText(value)]
-    return [[code(resource)], [text(used || 'Unknown')], [text(hard)], usedShare(used, hard)]
+    return [[code(resource)], [text(used || 'Unknown')], [text(hard)], formatPercentUsed(used, hard)]
   })
   return {
     facts: toFacts({
       Scopes: stringsOf(at(spec, 'scopes')).map(code),
       'Scope selector': listAt(spec, 'scopeSelector', 'matchExpressions').map(expression =>
-        code(inlineText(expression)),
+        code(formatInline(expression)),
       ),
     }),
     tables: [{ title: 'Usage against quota', columns: ['Resource', 'Used', 'Hard', 'Percent used'], rows }],
   }
 }
 
-function usedShare(usedText: string, hardText: string): readonly FactPart[] {
+function formatPercentUsed(usedText: string, hardText: string): readonly FactPart[] {
   const [used, hard] = [quantityNumber(usedText), quantityNumber(hardText)]
   if (used === null || hard === null || hard === 0) return []
   const percent = `${Math.round((100 * used) / hard)}%`
   return [used >= 0.9 * hard ? chip(percent, 'warning') : text(percent)]
 }
 
-export function limitRangeFacts(range: KubeObject): Facts {
+export function summarizeLimitRange(range: KubeObject): Facts {
   const fields = ['min', 'max', 'defaultRequest', 'default', 'maxLimitRequestRatio']
   const rows = listAt(range, 'spec', 'limits').flatMap(limit =>
     [...new Set(fields.flatMap(field => Object.keys(fieldsOf(at(limit, field)))))].map(resource => [

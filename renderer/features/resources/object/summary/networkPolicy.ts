@@ -13,17 +13,17 @@ import { type Facts, type FactTable, fact, scalarText, text } from './fact.ts'
 
 type Direction = 'Ingress' | 'Egress'
 
-export function networkPolicyFacts(policy: KubeObject): Facts {
-  const declared = stringsOf(at(policy, 'spec', 'policyTypes'))
+export function summarizeNetworkPolicy(policy: KubeObject): Facts {
+  const policyTypes = stringsOf(at(policy, 'spec', 'policyTypes'))
   const rulesOf = (direction: Direction): readonly unknown[] =>
     listAt(policy, 'spec', direction.toLowerCase())
   // Without policyTypes, a policy always restricts ingress, and restricts egress if it has egress rules.
-  const restricts = (direction: Direction): boolean =>
-    declared.length > 0
-      ? declared.includes(direction)
+  const isRestricted = (direction: Direction): boolean =>
+    policyTypes.length > 0
+      ? policyTypes.includes(direction)
       : direction === 'Ingress' || rulesOf(direction).length > 0
-  const effect = (direction: Direction): string => {
-    if (!restricts(direction)) return 'Not restricted by this policy'
+  const describeEffect = (direction: Direction): string => {
+    if (!isRestricted(direction)) return 'Not restricted by this policy'
     return rulesOf(direction).length === 0
       ? 'Denied, unless another policy allows it'
       : 'Denied, unless this or another policy allows it'
@@ -31,26 +31,26 @@ export function networkPolicyFacts(policy: KubeObject): Facts {
   const directions = ['Ingress', 'Egress'] as const
   return {
     facts: [
-      ...fact('Applies to', text(`${podsText(at(policy, 'spec'))} in this namespace`)),
-      ...directions.flatMap(direction => fact(direction, text(effect(direction)))),
+      ...fact('Applies to', text(`${describePods(at(policy, 'spec'))} in this namespace`)),
+      ...directions.flatMap(direction => fact(direction, text(describeEffect(direction)))),
     ],
-    tables: directions.filter(restricts).map(direction => ruleTable(direction, rulesOf(direction))),
+    tables: directions.filter(isRestricted).map(direction => buildRuleTable(direction, rulesOf(direction))),
   }
 }
 
-function ruleTable(direction: Direction, rules: readonly unknown[]): FactTable {
+function buildRuleTable(direction: Direction, rules: readonly unknown[]): FactTable {
   const [field, column, anyPeer] =
     direction === 'Ingress' ? ['from', 'From', 'Any source'] : ['to', 'To', 'Any destination']
   const rows = rules.flatMap(rule => {
-    const peers = listAt(rule, field).map(peerText)
-    const ports = listAt(rule, 'ports').map(portText).join(', ') || 'All ports'
+    const peers = listAt(rule, field).map(describePeer)
+    const ports = listAt(rule, 'ports').map(formatPort).join(', ') || 'All ports'
     return (peers.length === 0 ? [anyPeer] : peers).map(peer => [[text(peer)], [text(ports)]])
   })
   return { title: `Allowed ${direction.toLowerCase()}`, columns: [column, 'Ports'], rows }
 }
 
 /** Empty if the selector matches everything. */
-function selectorText(parent: unknown, field: string): string {
+function formatSelector(parent: unknown, field: string): string {
   if (!isSet(parent, field)) return ''
   const selector = selectorAt(parent, field)
   return selector === null
@@ -58,23 +58,23 @@ function selectorText(parent: unknown, field: string): string {
     : printLabelSelector(selector).replace(/ in \(([^,()]*)\)/g, '=$1')
 }
 
-function podsText(parent: unknown): string {
-  const selector = selectorText(parent, 'podSelector')
+function describePods(parent: unknown): string {
+  const selector = formatSelector(parent, 'podSelector')
   return selector === '' ? 'All Pods' : `Pods with ${selector}`
 }
 
-function peerText(peer: unknown): string {
+function describePeer(peer: unknown): string {
   const cidr = textAt(peer, 'ipBlock', 'cidr')
   const except = stringsOf(at(peer, 'ipBlock', 'except'))
   if (cidr !== '') return except.length === 0 ? cidr : `${cidr} except ${except.join(', ')}`
-  if (!isSet(peer, 'namespaceSelector')) return `${podsText(peer)} in this namespace`
-  const selector = selectorText(peer, 'namespaceSelector')
-  if (selector === '') return `${podsText(peer)} in all namespaces`
+  if (!isSet(peer, 'namespaceSelector')) return `${describePods(peer)} in this namespace`
+  const selector = formatSelector(peer, 'namespaceSelector')
+  if (selector === '') return `${describePods(peer)} in all namespaces`
   const [, name] = /^kubernetes\.io\/metadata\.name=([^,]+)$/.exec(selector) ?? []
-  return `${podsText(peer)} in ${name === undefined ? `namespaces with ${selector}` : `namespace ${name}`}`
+  return `${describePods(peer)} in ${name === undefined ? `namespaces with ${selector}` : `namespace ${name}`}`
 }
 
-function portText(entry: unknown): string {
+function formatPort(entry: unknown): string {
   const protocol = textAt(entry, 'protocol') || 'TCP'
   const port = scalarText(at(entry, 'port'))
   const end = numberAt(entry, 'endPort')

@@ -2,14 +2,14 @@
 import { type KindName, kinds } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import { code, type FactPart, type Facts, link, optionalLink, scalarText, text, toFacts } from './fact.ts'
-import { inlineText } from './generic.ts'
+import { formatInline } from './generic.ts'
 
 const gatewayGroup = 'gateway.networking.k8s.io'
 
-export function ingressFacts(ingress: KubeObject): Facts {
+export function summarizeIngress(ingress: KubeObject): Facts {
   const namespace = ingress.metadata.namespace ?? ''
-  const backend = (value: unknown): readonly FactPart[] => {
-    if (isSet(value, 'resource')) return referenceParts(at(value, 'resource'), kinds.service, namespace)
+  const describeBackend = (value: unknown): readonly FactPart[] => {
+    if (isSet(value, 'resource')) return describeReference(at(value, 'resource'), kinds.service, namespace)
     const port = scalarText(at(value, 'service', 'port', 'number') ?? at(value, 'service', 'port', 'name'))
     return isSet(value, 'service')
       ? [link(kinds.service, namespace, textAt(value, 'service', 'name')), text(`port ${port}`)]
@@ -20,7 +20,7 @@ export function ingressFacts(ingress: KubeObject): Facts {
       [code(textAt(rule, 'host') || '*')],
       [code(textAt(path, 'path') || '/')],
       [text(textAt(path, 'pathType'))],
-      backend(at(path, 'backend')),
+      describeBackend(at(path, 'backend')),
     ]),
   )
   const tls = listAt(ingress, 'spec', 'tls').map(entry => [
@@ -33,7 +33,7 @@ export function ingressFacts(ingress: KubeObject): Facts {
     facts: toFacts({
       IngressClass: optionalLink(ingressClass, '', textAt(ingress, 'spec', 'ingressClassName')),
       Addresses: addresses.map(entry => code(textAt(entry, 'ip') || textAt(entry, 'hostname'))),
-      'Default backend': backend(at(ingress, 'spec', 'defaultBackend')),
+      'Default backend': describeBackend(at(ingress, 'spec', 'defaultBackend')),
     }),
     tables: [
       { title: 'Rules', columns: ['Host', 'Path', 'Type', 'Backend'], rows: rules },
@@ -43,7 +43,7 @@ export function ingressFacts(ingress: KubeObject): Facts {
 }
 
 /** A link with the details of a reference. The kind and the namespace appear only if they are not the default. */
-function referenceParts(
+function describeReference(
   reference: unknown,
   defaultKind: KindName,
   ownNamespace: string,
@@ -63,15 +63,15 @@ function referenceParts(
   ]
 }
 
-export function routeFacts(route: KubeObject): Facts {
+export function summarizeRoute(route: KubeObject): Facts {
   const namespace = route.metadata.namespace ?? ''
   const rows = listAt(route, 'spec', 'rules').flatMap(rule => {
-    const matches = listAt(rule, 'matches').map(matchText).filter(Boolean)
+    const matches = listAt(rule, 'matches').map(formatMatch).filter(Boolean)
     const match = matches.length === 0 ? [text('All traffic')] : [code(matches.join(' or '))]
     const backends = listAt(rule, 'backendRefs')
     return (backends.length === 0 ? [null] : backends).map(backend => [
       match,
-      backend === null ? [text('None')] : referenceParts(backend, kinds.service, namespace),
+      backend === null ? [text('None')] : describeReference(backend, kinds.service, namespace),
       backends.length > 1 ? [text(scalarText(at(backend, 'weight') ?? 1))] : [],
       [...listAt(rule, 'filters'), ...listAt(backend, 'filters')].map(filter => code(textAt(filter, 'type'))),
     ])
@@ -81,16 +81,16 @@ export function routeFacts(route: KubeObject): Facts {
   return {
     facts: toFacts({
       Hostnames: stringsOf(at(route, 'spec', 'hostnames')).map(code),
-      'Attached to': parents.flatMap(parent => referenceParts(parent, gateway, namespace)),
+      'Attached to': parents.flatMap(parent => describeReference(parent, gateway, namespace)),
     }),
     tables: [{ title: 'Rules', columns: ['Match', 'Backend', 'Weight', 'Filters'], rows }],
   }
 }
 
-function matchText(match: unknown): string {
+function formatMatch(match: unknown): string {
   const method = at(match, 'method')
   const pathType = textAt(match, 'path', 'type') || 'PathPrefix'
-  const pairs = (field: string, label: string): readonly string[] =>
+  const formatPairs = (field: string, label: string): readonly string[] =>
     listAt(match, field).map(pair => {
       const operator = textAt(pair, 'type') === 'RegularExpression' ? '~' : '='
       return `${label} ${textAt(pair, 'name')}${operator}${textAt(pair, 'value')}`
@@ -101,14 +101,14 @@ function matchText(match: unknown): string {
       ? `${textAt(method, 'service') || '*'}/${textAt(method, 'method') || '*'}`
       : textAt(method),
     isSet(match, 'path') ? `${pathType} ${textAt(match, 'path', 'value') || '/'}` : '',
-    ...pairs('headers', 'header'),
-    ...pairs('queryParams', 'query'),
+    ...formatPairs('headers', 'header'),
+    ...formatPairs('queryParams', 'query'),
   ]
     .filter(Boolean)
     .join(', ')
 }
 
-export function gatewayFacts(gateway: KubeObject): Facts {
+export function summarizeGateway(gateway: KubeObject): Facts {
   const namespace = gateway.metadata.namespace ?? ''
   const statuses = new Map(
     listAt(gateway, 'status', 'listeners').map(status => [textAt(status, 'name'), status]),
@@ -118,9 +118,9 @@ export function gatewayFacts(gateway: KubeObject): Facts {
     [text(`${textAt(listener, 'protocol')} ${scalarText(at(listener, 'port'))}`)],
     [code(textAt(listener, 'hostname') || '*')],
     listAt(listener, 'tls', 'certificateRefs').flatMap(secret =>
-      referenceParts(secret, kinds.secret, namespace),
+      describeReference(secret, kinds.secret, namespace),
     ),
-    [text(allowedNamespaces(at(listener, 'allowedRoutes', 'namespaces')))],
+    [text(formatAllowedNamespaces(at(listener, 'allowedRoutes', 'namespaces')))],
     [text(scalarText(at(statuses.get(textAt(listener, 'name')), 'attachedRoutes')))],
   ])
   const gatewayClass = { group: gatewayGroup, kind: 'GatewayClass' }
@@ -139,8 +139,8 @@ export function gatewayFacts(gateway: KubeObject): Facts {
   }
 }
 
-function allowedNamespaces(namespaces: unknown): string {
+function formatAllowedNamespaces(namespaces: unknown): string {
   const from = textAt(namespaces, 'from')
-  if (from === 'Selector') return `Namespaces with ${inlineText(at(namespaces, 'selector'))}`
+  if (from === 'Selector') return `Namespaces with ${formatInline(at(namespaces, 'selector'))}`
   return from === 'All' ? 'All namespaces' : 'This namespace'
 }

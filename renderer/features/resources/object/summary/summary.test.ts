@@ -4,7 +4,7 @@ import { decodePrintableText, formatHex, formatSize, tryDecodeBase64 } from './b
 import { getConditions } from './conditions.ts'
 import { getContainerFailures } from './containerFailures.ts'
 import { getDataEntries, maskedSize } from './data.ts'
-import { modeText } from './fact.ts'
+import { formatFileMode } from './fact.ts'
 import { summarizeObject } from './summaries.ts'
 
 const createObject = (
@@ -100,8 +100,8 @@ describe('summaries', () => {
   })
 
   it('show file modes in octal', () => {
-    expect(modeText(420)).toBe('420 (0644)')
-    expect(modeText(256)).toBe('256 (0400)')
+    expect(formatFileMode(420)).toBe('420 (0644)')
+    expect(formatFileMode(256)).toBe('256 (0400)')
   })
 
   it('stay short for objects with thousands of fields', () => {

@@ -18,11 +18,15 @@ export function useObjectList(resource: Resource, namespace: string): ObjectList
     sources: [{ context, resource, namespaces: namespace === '' ? [] : [namespace] }],
     ...{ labelSelector: '', fieldSelector: '', filter: '', sort: { column: 'Name', descending: false } },
   })
-  const gaps = snapshot.sources.flatMap(({ status }) => {
+  const reasons = snapshot.sources.flatMap(({ status }) => {
     if (status.phase === 'live') return status.partial?.message ?? []
     if (status.phase === 'stale') return [status.reason.message]
     return ['error' in status ? status.error.message : 'Loading…']
   })
-  const gap = snapshot.error?.message ?? (snapshot.isLoaded ? (gaps[0] ?? null) : 'Loading…')
-  return { rows: snapshot.rows.filter(row => row !== undefined), total: snapshot.total, gap }
+  const incompleteReason = snapshot.error?.message ?? (snapshot.isLoaded ? (reasons[0] ?? null) : 'Loading…')
+  return {
+    rows: snapshot.rows.filter(row => row !== undefined),
+    total: snapshot.total,
+    gap: incompleteReason,
+  }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { healthTable, isWebhookConfiguration } from './webhookHealth.ts'
+import { buildHealthTable, isWebhookConfiguration } from './webhookHealth.ts'
 
 const ref = (resource: string, name: string) => ({
   resource: { group: 'admissionregistration.k8s.io', version: 'v1', resource },
@@ -32,7 +32,7 @@ test("shows the health of only the configuration's own webhooks", () => {
   const statuses = new Map([
     ['validatingwebhookconfigurations', { status: 'failing', reason: 'EOF' } as never],
   ])
-  expect(healthTable(entries, ref('validatingwebhookconfigurations', 'guard'), statuses).rows).toEqual([
+  expect(buildHealthTable(entries, ref('validatingwebhookconfigurations', 'guard'), statuses).rows).toEqual([
     [
       [{ type: 'code', text: 'hook.guard' }],
       [{ type: 'chip', text: 'Failing', tone: 'bad' }],
@@ -40,9 +40,9 @@ test("shows the health of only the configuration's own webhooks", () => {
       [{ type: 'chip', text: 'Webhook blocks its own Pods', tone: 'bad' }],
     ],
   ])
-  expect(healthTable(entries, ref('mutatingwebhookconfigurations', 'guard'), statuses).rows[0]?.[1]).toEqual([
-    { type: 'chip', text: 'Checking…', tone: 'unknown' },
-  ])
+  expect(
+    buildHealthTable(entries, ref('mutatingwebhookconfigurations', 'guard'), statuses).rows[0]?.[1],
+  ).toEqual([{ type: 'chip', text: 'Checking…', tone: 'unknown' }])
 })
 
 test.each([

@@ -11,7 +11,7 @@ export function isWebhookConfiguration(object: KubeObject): boolean {
 }
 
 /** Builds the health table for a configuration's webhooks, with the same labels as the Webhooks view. */
-export function healthTable(
+export function buildHealthTable(
   webhooks: readonly WebhookEntry[],
   { resource, name }: ObjectRef,
   statuses: WebhookStatuses,

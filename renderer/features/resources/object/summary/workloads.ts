@@ -14,12 +14,12 @@ import {
 } from './fact.ts'
 
 const nodeKind = { group: '', kind: 'Node' }
-const accountKind = { group: '', kind: 'ServiceAccount' }
-const claimKind = { group: '', kind: 'PersistentVolumeClaim' }
+const serviceAccountKind = { group: '', kind: 'ServiceAccount' }
+const pvcKind = { group: '', kind: 'PersistentVolumeClaim' }
 const configMapKind = { group: '', kind: 'ConfigMap' }
 const secretKind = { group: '', kind: 'Secret' }
 
-export function podFacts(pod: KubeObject): Facts {
+export function summarizePodDetails(pod: KubeObject): Facts {
   const namespace = pod.metadata.namespace ?? ''
   const nodeName = textAt(pod, 'spec', 'nodeName')
   return {
@@ -29,16 +29,16 @@ export function podFacts(pod: KubeObject): Facts {
       ...fact('Message', scalar(at(pod, 'status', 'message'))),
       ...fact('Node', nodeName === '' ? null : link(nodeKind, '', nodeName)),
       ...fact('Pod IP', scalar(at(pod, 'status', 'podIP'))),
-      ...templateFacts(pod, namespace),
+      ...describeServiceAccount(pod, namespace),
       ...fact('QoS class', scalar(at(pod, 'status', 'qosClass'))),
       ...fact('Priority class', scalar(at(pod, 'spec', 'priorityClassName'))),
       ...fact('Restart policy', scalar(at(pod, 'spec', 'restartPolicy'))),
     ],
-    tables: [containerTable(pod), ...volumeTable(pod, namespace)],
+    tables: [buildContainerTable(pod), ...buildVolumeTable(pod, namespace)],
   }
 }
 
-export function workloadFacts(object: KubeObject): Facts {
+export function summarizeWorkload(object: KubeObject): Facts {
   const namespace = object.metadata.namespace ?? ''
   const desired = numberAt(object, 'spec', 'replicas') ?? numberAt(object, 'status', 'desiredNumberScheduled')
   const count = (term: string, ...names: readonly string[]): readonly Fact[] => {
@@ -56,15 +56,15 @@ export function workloadFacts(object: KubeObject): Facts {
         'Strategy',
         scalar(at(object, 'spec', 'strategy', 'type') ?? at(object, 'spec', 'updateStrategy', 'type')),
       ),
-      ...fact('Selector', ...labelParts(textsAt(object, 'spec', 'selector', 'matchLabels'))),
-      ...templateFacts(object, namespace),
+      ...fact('Selector', ...toLabelParts(textsAt(object, 'spec', 'selector', 'matchLabels'))),
+      ...describeServiceAccount(object, namespace),
     ],
-    tables: [containerTable(object), ...volumeTable(object, namespace)],
+    tables: [buildContainerTable(object), ...buildVolumeTable(object, namespace)],
   }
 }
 
-export function jobFacts(job: KubeObject): Facts {
-  const { facts, tables } = workloadFacts(job)
+export function summarizeJob(job: KubeObject): Facts {
+  const { facts, tables } = summarizeWorkload(job)
   const counts = ['active', 'succeeded', 'failed'].flatMap(name => {
     const count = numberAt(job, 'status', name)
     return count === null ? [] : fact(name[0]?.toUpperCase() + name.slice(1), text(String(count)))
@@ -75,29 +75,29 @@ export function jobFacts(job: KubeObject): Facts {
   }
 }
 
-export function cronJobFacts(job: KubeObject): Facts {
+export function summarizeCronJob(job: KubeObject): Facts {
   const last = Date.parse(textAt(job, 'status', 'lastScheduleTime'))
   return {
     facts: [
       ...fact('Schedule', scalar(at(job, 'spec', 'schedule')), scalar(at(job, 'spec', 'timeZone'))),
       ...fact('Last schedule', Number.isNaN(last) ? null : { type: 'time', timestamp: last }),
       ...fact('Concurrency policy', scalar(at(job, 'spec', 'concurrencyPolicy'))),
-      ...templateFacts(job, job.metadata.namespace ?? ''),
+      ...describeServiceAccount(job, job.metadata.namespace ?? ''),
     ],
-    tables: [containerTable(job)],
+    tables: [buildContainerTable(job)],
   }
 }
 
-function templateFacts(object: KubeObject, namespace: string): readonly Fact[] {
+function describeServiceAccount(object: KubeObject, namespace: string): readonly Fact[] {
   const name = textAt(podSpecOf(object), 'serviceAccountName')
-  return fact('Service account', name === '' ? null : link(accountKind, namespace, name))
+  return fact('Service account', name === '' ? null : link(serviceAccountKind, namespace, name))
 }
 
-export function labelParts(labels: Readonly<Record<string, string>> | null): readonly FactPart[] {
+export function toLabelParts(labels: Readonly<Record<string, string>> | null): readonly FactPart[] {
   return Object.entries(labels ?? {}).map(([key, value]) => code(`${key}=${value}`))
 }
 
-function containerTable(object: KubeObject): FactTable {
+function buildContainerTable(object: KubeObject): FactTable {
   const spec = podSpecOf(object)
   const isPod = object.kind === 'Pod'
   const rows = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(list =>
@@ -108,7 +108,7 @@ function containerTable(object: KubeObject): FactTable {
           code(textAt(container, 'name')),
           ...(list === 'containers' ? [] : [chip(list === 'initContainers' ? 'init' : 'ephemeral')]),
         ],
-        ...(isPod ? [[stateChip(status)], [text(String(numberAt(status, 'restartCount') ?? 0))]] : []),
+        ...(isPod ? [[toStateChip(status)], [text(String(numberAt(status, 'restartCount') ?? 0))]] : []),
         [code(textAt(container, 'image'))],
         [text(formatPorts(container))],
         [text(formatResources(container, 'requests'))],
@@ -126,7 +126,7 @@ function findContainerStatus(pod: KubeObject, name: string): unknown {
     .find(status => textAt(status, 'name') === name)
 }
 
-function stateChip(status: unknown): FactPart {
+function toStateChip(status: unknown): FactPart {
   const waiting = textAt(status, 'state', 'waiting', 'reason')
   if (waiting !== '') return chip(waiting, waiting === 'ContainerCreating' ? 'warning' : 'bad')
   const exitCode = numberAt(status, 'state', 'terminated', 'exitCode')
@@ -156,19 +156,19 @@ function formatResources(container: unknown, part: string): string {
     .join(', ')
 }
 
-function volumeTable(object: KubeObject, namespace: string): readonly FactTable[] {
+function buildVolumeTable(object: KubeObject, namespace: string): readonly FactTable[] {
   const rows = listAt(podSpecOf(object), 'volumes').map(volume => {
     const type = isMapping(volume) ? (Object.keys(volume).find(key => key !== 'name') ?? '') : ''
-    return [[code(textAt(volume, 'name'))], [text(type)], volumeSource(volume, namespace)]
+    return [[code(textAt(volume, 'name'))], [text(type)], describeVolumeSource(volume, namespace)]
   })
   return rows.length === 0 ? [] : [{ title: 'Volumes', columns: ['Name', 'Type', 'Source'], rows }]
 }
 
-function volumeSource(volume: unknown, namespace: string): readonly FactPart[] {
+function describeVolumeSource(volume: unknown, namespace: string): readonly FactPart[] {
   const sources = [
     { kind: configMapKind, name: textAt(volume, 'configMap', 'name') },
     { kind: secretKind, name: textAt(volume, 'secret', 'secretName') },
-    { kind: claimKind, name: textAt(volume, 'persistentVolumeClaim', 'claimName') },
+    { kind: pvcKind, name: textAt(volume, 'persistentVolumeClaim', 'claimName') },
   ]
   const links = sources.filter(({ name }) => name !== '').map(({ kind, name }) => link(kind, namespace, name))
   const path = textAt(volume, 'hostPath', 'path') || textAt(volume, 'csi', 'driver')

@@ -29,11 +29,11 @@ export function buildTimeline(
 ): readonly TimelineEntry[] {
   const created = Date.parse(object.metadata.creationTimestamp ?? '')
   const entries = [
-    ...events.map(eventEntry),
-    ...omitInitialRevision(revisions).map(changeEntry),
-    ...conditionEntries(object),
-    ...containerEntries(object),
-    { ...pointEntry('change', '', 'Changes', created), id: 'created', title: `${object.kind} created` },
+    ...events.map(toEventEntry),
+    ...omitInitialRevision(revisions).map(toChangeEntry),
+    ...getConditionEntries(object),
+    ...getContainerEntries(object),
+    { ...createEntry('change', '', 'Changes', created), id: 'created', title: `${object.kind} created` },
   ]
   return entries
     .filter(({ from }) => from > 0)
@@ -51,7 +51,7 @@ export function getEndTime({ from, to }: TimelineEntry): number {
   return to ?? from
 }
 
-export function eventEntry({
+export function toEventEntry({
   id,
   type,
   reason,
@@ -64,7 +64,7 @@ export function eventEntry({
 }: EventRecord): TimelineEntry {
   const [, container] = /\{([^}]+)\}$/.exec(fieldPath) ?? []
   return {
-    ...pointEntry('event', id, reason || 'no reason', firstSeen),
+    ...createEntry('event', id, reason || 'no reason', firstSeen),
     to: lastSeen,
     tone: type === 'Warning' ? 'warning' : type === 'Normal' ? null : 'unknown',
     title: container === undefined ? reason : `${reason} · ${container}`,
@@ -74,7 +74,7 @@ export function eventEntry({
   }
 }
 
-function changeEntry({
+function toChangeEntry({
   id,
   origin,
   label,
@@ -86,16 +86,16 @@ function changeEntry({
   const title =
     origin === 'stored' || part === 'template' ? label : isStatusOnly ? 'Status changed' : 'Object changed'
   return {
-    ...pointEntry('change', id, origin === 'stored' ? 'Revisions' : 'Changes', timestamp),
+    ...createEntry('change', id, origin === 'stored' ? 'Revisions' : 'Changes', timestamp),
     title,
     detail: origin === 'stored' ? '' : label,
     source: managers.join(', '),
   }
 }
 
-function conditionEntries(object: KubeObject): readonly TimelineEntry[] {
+function getConditionEntries(object: KubeObject): readonly TimelineEntry[] {
   return getConditions(object).map(({ type, status, reason, message, since, tone }) => ({
-    ...pointEntry('condition', type, 'Conditions', since ?? 0),
+    ...createEntry('condition', type, 'Conditions', since ?? 0),
     tone,
     title: `${type} became ${status === '' ? 'unknown' : status}`,
     detail: [reason, message].filter(text => text !== '').join(': '),
@@ -103,28 +103,28 @@ function conditionEntries(object: KubeObject): readonly TimelineEntry[] {
 }
 
 /** Returns each container's current and previous run. The Pod status records no earlier runs. */
-function containerEntries(object: KubeObject): readonly TimelineEntry[] {
+function getContainerEntries(object: KubeObject): readonly TimelineEntry[] {
   return ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses']
     .flatMap(list => listAt(object, 'status', list))
     .flatMap(status => {
       const name = textAt(status, 'name')
       const restarts = numberAt(status, 'restartCount') ?? 0
       return [
-        ...runEntries(name, at(status, 'lastState', 'terminated'), 'last'),
-        ...runEntries(name, at(status, 'state', 'terminated'), 'ended'),
-        ...startedEntry(name, status, restarts),
+        ...getTerminatedEntries(name, at(status, 'lastState', 'terminated'), 'last'),
+        ...getTerminatedEntries(name, at(status, 'state', 'terminated'), 'ended'),
+        ...getRunningEntries(name, status, restarts),
       ]
     })
 }
 
-function runEntries(name: string, run: unknown, key: string): readonly TimelineEntry[] {
+function getTerminatedEntries(name: string, run: unknown, key: string): readonly TimelineEntry[] {
   const started = Date.parse(textAt(run, 'startedAt'))
   const finished = Date.parse(textAt(run, 'finishedAt'))
   if (Number.isNaN(started) || Number.isNaN(finished)) return []
   const code = numberAt(run, 'exitCode') ?? 0
   return [
     {
-      ...pointEntry('container', `${name} ${key} ${started}`, name, started),
+      ...createEntry('container', `${name} ${key} ${started}`, name, started),
       to: finished,
       tone: code === 0 ? null : 'bad',
       title: `${name} exited with code ${code}`,
@@ -133,13 +133,13 @@ function runEntries(name: string, run: unknown, key: string): readonly TimelineE
   ]
 }
 
-function startedEntry(name: string, status: unknown, restarts: number): readonly TimelineEntry[] {
+function getRunningEntries(name: string, status: unknown, restarts: number): readonly TimelineEntry[] {
   const started = Date.parse(textAt(status, 'state', 'running', 'startedAt'))
   if (Number.isNaN(started)) return []
   const isReady = at(status, 'ready') === true
   return [
     {
-      ...pointEntry('container', `${name} running`, name, started),
+      ...createEntry('container', `${name} running`, name, started),
       to: null,
       tone: isReady ? 'good' : 'warning',
       title: `${name} started`,
@@ -148,7 +148,7 @@ function startedEntry(name: string, status: unknown, restarts: number): readonly
   ]
 }
 
-function pointEntry(type: TimelineEntry['type'], key: string, lane: string, time: number) {
+function createEntry(type: TimelineEntry['type'], key: string, lane: string, time: number) {
   return {
     id: `${type} ${key}`,
     type,

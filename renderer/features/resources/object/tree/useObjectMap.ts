@@ -12,7 +12,7 @@ export function useObjectMapStream(): StreamState<ResourceMap> {
   const { context, ref } = useSubject()
   return useStream('graph.map', {
     context,
-    scope: { type: 'object', ref, isBrief: true },
+    scope: { type: 'object', ref, commonKindsOnly: true },
     options: defaultMapOptions,
   })
 }

@@ -41,7 +41,9 @@ export class YamlViewer extends TextEditor {
   }
 
   setBlame(isShown: boolean): void {
-    this.view.dispatch({ effects: blameCompartment.reconfigure(isShown ? blameGutter(this.#options) : []) })
+    this.view.dispatch({
+      effects: blameCompartment.reconfigure(isShown ? createBlameGutter(this.#options) : []),
+    })
   }
 
   find(): void {
@@ -64,7 +66,7 @@ function createExtensions(options: ViewerOptions): Extension {
     highlightSelectionMatches(),
     search({ top: true }),
     fileModes,
-    hoverTooltip((view, position) => noteTooltip(view, position, options), { hoverTime: 350 }),
+    hoverTooltip((view, position) => createNoteTooltip(view, position, options), { hoverTime: 350 }),
     EditorView.updateListener.of(update => {
       if (update.selectionSet || update.docChanged) options.onLineChange(getCursorLine(update.view))
     }),
@@ -77,7 +79,7 @@ function getCursorLine(view: EditorView): number {
   return view.state.doc.lineAt(view.state.selection.main.head).number
 }
 
-function noteTooltip(view: EditorView, position: number, { noteAt }: ViewerOptions) {
+function createNoteTooltip(view: EditorView, position: number, { noteAt }: ViewerOptions) {
   const line = view.state.doc.lineAt(position)
   const note = noteAt(line.number)
   if (note === null || note.description === '') return null
@@ -116,7 +118,7 @@ class BlameMarker extends GutterMarker {
 }
 
 /** The owner of each line's field; the same owner is not repeated on the line below. */
-function blameGutter({ blameAt }: ViewerOptions): Extension {
+function createBlameGutter({ blameAt }: ViewerOptions): Extension {
   return gutter({
     class: 'blame',
     lineMarker: (view, block) => {

@@ -1,6 +1,6 @@
 /** Reads the OpenAPI schemas of a CustomResourceDefinition. */
 import { at, fieldsOf, isMapping, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
-import { inlineText } from '../generic.ts'
+import { formatInline } from '../generic.ts'
 
 export interface SchemaField {
   readonly name: string
@@ -65,7 +65,7 @@ export function formatConstraints(schema: unknown): readonly string[] {
   return [
     ...constraintKeywords
       .filter(name => at(schema, name) !== undefined)
-      .map(name => `${name}: ${inlineText(at(schema, name))}`),
+      .map(name => `${name}: ${formatInline(at(schema, name))}`),
     ...(at(schema, 'x-kubernetes-preserve-unknown-fields') === true ? ['preserves unknown fields'] : []),
   ]
 }

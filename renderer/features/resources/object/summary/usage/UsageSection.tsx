@@ -47,7 +47,7 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
   const [firstLine] = visibleLines
   const bounds =
     firstLine !== undefined && visibleLines.length === 1 ? getBounds(usage, subject, firstLine) : noBounds
-  const chart = (title: string, unit: Unit) => {
+  const renderChart = (title: string, unit: Unit) => {
     const series = visibleLines.map(line => ({ name: line.name, values: line[unit] }))
     return <TimeChart title={title} unit={unit} times={times} lines={series} bounds={bounds[unit]} />
   }
@@ -76,8 +76,8 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
       {history.error !== null && !isLive && <Banner tone="warning">{history.error.message}</Banner>}
       {visibleLines.length > 0 && times.length > 1 ? (
         <div className={styles.charts}>
-          {chart('CPU', 'cpu')}
-          {chart('Memory', 'memory')}
+          {renderChart('CPU', 'cpu')}
+          {renderChart('Memory', 'memory')}
         </div>
       ) : (
         <EmptyChart usage={usage} isLive={isLive} isLoading={history.isLoading} />
