@@ -11,7 +11,7 @@ import type { EscalationJob } from './worker.ts'
 const watched = vi.hoisted(() => ({ pods: [] as readonly object[] }))
 
 vi.mock('#main/cluster/live/index.ts', () => ({
-  factStores: () => null,
+  createFactStoreFactory: () => null,
   KindWatch: class {
     get facts() {
       return watched.pods
