@@ -5,7 +5,7 @@ import { isSoak } from './test/support/soak.ts'
 // Skip Playwright's per-call source map lookup: TypeScript run natively by Node has no source maps.
 Reflect.deleteProperty(Error, 'prepareStackTrace')
 
-/** The main journeys, which `npm test` runs. */
+/** The main user journeys, which `npm test` runs. */
 const journeys = 'sample/{compat,stories,writes}.spec.ts'
 const realistic =
   'cluster/{access,authoring,helm,map,network,pasteError,policies,search,summaries,trace}.spec.ts'

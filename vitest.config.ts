@@ -62,7 +62,7 @@ const unit = {
   // Tests that start workers or the CLI take many times longer on a busy machine.
   testTimeout: 60_000,
   hookTimeout: 60_000,
-  // Many wait for sockets and timers: four workers keep two cores busy.
+  // Many tests wait for sockets and timers, so it takes four workers to keep two cores busy.
   maxWorkers: 4,
 }
 

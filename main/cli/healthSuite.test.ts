@@ -74,6 +74,7 @@ test.skipIf(!existsSync(archive))(
     console.log(`figure health.agreement ${overrides.toFixed(1)} % must 75`)
     console.log(`figure health.degraded-shown-healthy ${missed.toFixed(1)} % must 4`)
     console.log(`figure health.healthy-shown-unhealthy ${falseAlarms.toFixed(1)} % must 8`)
+    // Splits the cases into two stable halves by API group, and scores each half separately.
     const halves = Map.groupBy(
       results,
       ({ group }) => createHash('sha256').update(group).digest().readUInt8() % 2,

@@ -53,7 +53,7 @@ function hasSuiteApiVersion(document: string): boolean {
   return group !== undefined && !(group === 'cli.kyverno.io' && kyvernoInputKind.test(document))
 }
 
-/** Finds a suite whose `apiVersion` is missing or misspelled. */
+/** Recognizes a suite whose `apiVersion` is missing or misspelled. */
 function hasSuiteFields(document: string): boolean {
   const has = (key: string): boolean => new RegExp(`^["']?${key}["']?:`, 'm').test(document)
   return (has('policies') && has('results')) || (suiteKind.test(document) && has('tests'))

@@ -8,6 +8,8 @@ const arn = 'arn:aws:eks:eu-central-1:1234:cluster/shop#/home/me/.kube/config'
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
 describe('round-trips through formatAddress and parseAddress', () => {
+  // Released names: the views `fleet`, `scratchpad` and `whatif` are Clusters, Playground and Trace. `place` and
+  // `scratch` hold a view's parameters, `question` an admission query and `looks` the log display options.
   const addresses: readonly Address[] = [
     { view: 'contexts' },
     { view: 'settings' },

@@ -26,7 +26,7 @@ function createUrlBuilder(view: Address['view']): (context: ContextId) => string
 /**
  * Builds the URL of each view. Each segment is encoded once, so any Kubernetes name is safe.
  * Some keys keep their released names: `place` holds a view's parameters, `question` an admission query and
- * `looks` the log display options.
+ * `looks` the log display options. So do the view IDs `journal`, `fleet`, `scratchpad` and `whatif`.
  */
 export const addressOf = {
   /** A view of a context with its default parameters. */

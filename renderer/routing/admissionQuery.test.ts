@@ -43,6 +43,7 @@ it.each([
 })
 
 it('marks text from another page as missing', () => {
+  // `kept` is a key in the in-memory text cache, and `isTextAway` reports a cache miss.
   expect(parse('?object=yaml&kept=5-abc')).toEqual({ ...queryWithText(''), isTextAway: true })
 })
 

@@ -5,9 +5,7 @@ import { type QueryValues, toQueryString } from './queryString.ts'
 /** An admission view's request, as stored in the URL. Nothing is evaluated while `resource` is null. */
 export interface AdmissionQuery extends Omit<TraceQuery, 'resource'> {
   readonly resource: Resource | null
-  /**
-   * True if the YAML is unavailable, because the URL refers to text that only another window has in memory.
-   */
+  /** True if the YAML is missing because only another window has it. The name is part of the route format. */
   readonly isTextAway: boolean
 }
 
@@ -26,7 +24,7 @@ export const defaultAdmissionQuery: AdmissionQuery = {
 /** Limits the YAML in a URL, because URLs are copied and are saved with each context's tabs. */
 const maxInlineLength = 16_000
 const maxCachedTexts = 30
-/** Text that URLs refer to by key. It is lost when the page unloads. */
+/** Text that URLs refer to by key, in their `kept` parameters. It is lost when the page unloads. */
 const textCache = new Map<string, string>()
 
 /** Returns the query string, which is empty for the default query. */

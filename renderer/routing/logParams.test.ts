@@ -22,6 +22,7 @@ it('ignores invalid parameters', () => {
       ...defaultLogFilter,
       fields: [{ key: 'only', how: 'is', value: '' }],
     },
+    // `looks` is the released name of the display options.
     looks: { ...defaultLogDisplay, search: { ...defaultLogDisplay.search, isPattern: true } },
   })
 })

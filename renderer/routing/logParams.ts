@@ -26,10 +26,7 @@ export interface LogDisplayOptions {
   readonly search: LogSearch
 }
 
-/**
- * Route parameters of the logs view. `looks` holds the display options; its name is part of the released
- * route format.
- */
+/** Route parameters of the logs view. `looks` is the released name of the display options. */
 export interface LogParams {
   readonly target: LogTarget
   readonly options: LogOptions
@@ -55,7 +52,7 @@ export const defaultLogFilter: LogFilterParams = {
   isInverted: false,
   levels: [],
   fields: [],
-  around: 0,
+  around: 0, // Context lines around each match.
 }
 
 export const defaultLogDisplay: LogDisplayOptions = {

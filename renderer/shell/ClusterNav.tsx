@@ -166,7 +166,7 @@ function Resources(props: ResourcesProps) {
 
 interface GroupProps {
   readonly title: string
-  /** Opens the group, unless the user has toggled it. */
+  /** Whether the group contains the current view, which opens the group by default. */
   readonly hasCurrent: boolean
   readonly isForcedOpen?: boolean
   readonly children: ReactNode

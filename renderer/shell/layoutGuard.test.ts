@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import { LayoutGuard } from './layoutGuard.ts'
 
+/** Creates a guard and reports each settings problem to it in order. `undefined` means no problem. */
 function guardAfter(...reasons: (string | undefined)[]) {
   const cancel = vi.fn()
   const read = vi.fn((_onRead: () => void) => cancel)

@@ -1,4 +1,4 @@
-/** Registers all views. The sidebar lists them in registration order. */
+/** Registers all views in sidebar order. View IDs and address fields keep released names: see routes.ts. */
 
 import {
   Braces,

@@ -1,8 +1,8 @@
 import type { ReadonlyObservable } from './observable.ts'
 
 /**
- * Adapts an observable to a state stream source. `take` returns the current value first, then the latest
- * value if it has changed.
+ * Lets a stream pull values from an observable. `take` returns the current value first, then the latest
+ * value if it has changed. `update` is a no-op that the stream interface requires.
  * @param notify called when a value may be available, never before this function returns
  */
 export function observeState<T>(

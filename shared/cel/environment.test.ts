@@ -4,6 +4,7 @@ import { types } from './check/types.ts'
 
 const object = { replicas: 7, name: 'web', list: [3, 1, 2], nothing: null }
 
+// An expected value that starts with "!" is an error message.
 describe('values and errors', () => {
   it.each([
     ['object.replicas + 1', '8'],

@@ -80,7 +80,7 @@ export type TraceView =
       /** Large objects are sent here as JSON, leaving `trace.objects` empty. */
       readonly objectsText?: string
       readonly durationMs: number
-      /** Webhooks and policies that were matched. */
+      /** The number of webhooks and policies that were matched. */
       readonly matched: { readonly webhooks: number; readonly policies: number }
     }
 
@@ -130,8 +130,8 @@ export interface AuditView {
   readonly total: number
   readonly durationMs: number
   /**
-   * This field, `totals`, `groups` and `gaps` cover only Kubernetes admission policies, not Kyverno or
-   * Gatekeeper.
+   * The number of policies. This count, `totals`, `groups` and `gaps` cover only Kubernetes admission
+   * policies, not Kyverno or Gatekeeper.
    */
   readonly policies: number
   readonly totals: AuditTotals

@@ -8,7 +8,7 @@ export const defaultSettings: Settings = {
   namespaces: {},
   usedNamespaces: {},
   defaultNamespaces: {},
-  protectedContexts: [],
+  protectedContexts: [], // Stored keys keep their released names: "protected" means read-only.
   protectedIds: [],
   confirmTyping: [],
   contextAliases: {},

@@ -6,7 +6,7 @@ import { contextId, noParams, objectRef, z } from './schemas.ts'
 export interface ForwardedPort {
   /** The resolved pod port; 0 until a pod is available to resolve it. */
   readonly remote: number
-  /** The requested port number or name. */
+  /** The requested port number or name. `asked` is also the key in saved settings. */
   readonly asked: string
   readonly local: number
   /** Guessed from the port's name, number and `appProtocol`; empty if unknown. */

@@ -63,7 +63,7 @@ export interface HelmChange {
 export interface HelmDiff {
   readonly changes: readonly HelmChange[]
   readonly unchangedObjects: number
-  /** Manifest documents that could not be parsed, and so were not compared. */
+  /** The number of manifest documents that could not be parsed, and so were not compared. */
   readonly invalidDocuments: number
 }
 

@@ -77,7 +77,7 @@ export interface MapGroup {
   /** Empty while collapsed. */
   readonly nodes: readonly MapNode[]
   readonly edges: readonly MapEdge[]
-  /** Objects that are not drawn because the group is too large. */
+  /** The number of objects that are not drawn because the group is too large. */
   readonly omitted: number
 }
 

@@ -35,7 +35,7 @@ const readOnlyId = z
     'A context ID is the absolute path of a kubeconfig, "#" and the context name. To match contexts by name, use "protectedContexts".',
   )
 
-/** Persisted preferences. Every key has a default, and unknown keys in the file are preserved. */
+/** Persisted preferences. Keys keep their released names and have defaults. Unknown keys are preserved. */
 export const settingsSchema = z.strictObject({
   theme: z.enum(['system', 'light', 'dark']),
   density: z.enum(['compact', 'comfortable']),
@@ -101,7 +101,7 @@ export const settingsSchema = z.strictObject({
       address: z.enum(['127.0.0.1', '::1', '0.0.0.0']),
       ports: z.array(
         z.strictObject({
-          asked: z.string(),
+          asked: z.string(), // The requested port number or name.
           local: z.int().min(1).max(65_535),
           /** The last resolved port; 0 if unknown. */
           remote: z.int().min(0).max(65_535),

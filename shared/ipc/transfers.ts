@@ -41,7 +41,7 @@ export interface Transfer {
   readonly totalBytes: number | null
   /** Averaged over the last few seconds; 0 once the transfer ends. */
   readonly bytesPerSecond: number
-  /** Files, folders and links copied. */
+  /** The number of files, folders and links copied. */
   readonly files: number
   /** The first 200 skipped entries: devices, and paths or links that escape the destination. */
   readonly skipped: readonly { readonly path: string; readonly reason: string }[]

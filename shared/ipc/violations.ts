@@ -7,8 +7,8 @@ export interface Violation extends OwnerRow {
   /** The number of results grouped into this row. `members` may be truncated. */
   readonly count?: number
   /**
-   * Set on a row that summarizes the objects that a rule was not evaluated for: the number of those objects.
-   * The row's `object` is blank.
+   * The number of objects that a rule was not evaluated for. Set only on the row that summarizes them,
+   * whose `object` is blank.
    */
   readonly objects?: number
 }
@@ -20,7 +20,7 @@ export interface ViolationGroup {
   /** The policy's engine. Empty for a namespace. */
   readonly engine: string
   readonly violations: number
-  /** Results that are not violations, such as errors and rules that were not evaluated. */
+  /** The number of other results, such as errors and rules that were not evaluated. */
   readonly others: number
   readonly time: number
 }

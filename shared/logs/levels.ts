@@ -38,7 +38,7 @@ const leading =
  */
 export function detectLevel(text: string): LogLevelName | null {
   const first = text.charCodeAt(0)
-  if (first === 0x7b) return detectJsonLevel(text)
+  if (first === 0x7b /* { */) return detectJsonLevel(text)
   if ((first === 0x20 || first === 0x09) && text.trimStart().startsWith('{')) return detectJsonLevel(text)
   const head = text.length > headLength ? text.slice(0, headLength) : text
   if (klog.test(head)) return klogLevels[head[0] ?? ''] ?? null
@@ -84,7 +84,7 @@ function detectJsonLevel(text: string): LogLevelName | null {
   let depth = 0
   for (let index = 0; index < end; index++) {
     const code = text.charCodeAt(index)
-    if (code === 0x22) {
+    if (code === 0x22 /* " */) {
       const close = findClosingQuote(text, index + 1, end)
       if (close < 0) return null
       if (depth === 1 && isKey(text, close + 1) && levelKeys.has(text.slice(index + 1, close))) {
@@ -92,8 +92,8 @@ function detectJsonLevel(text: string): LogLevelName | null {
         if (level !== null) return level
       }
       index = close
-    } else if (code === 0x7b || code === 0x5b) depth++
-    else if (code === 0x7d || code === 0x5d) depth--
+    } else if (code === 0x7b /* { */ || code === 0x5b /* [ */) depth++
+    else if (code === 0x7d /* } */ || code === 0x5d /* ] */) depth--
   }
   return null
 }
@@ -111,7 +111,7 @@ function findClosingQuote(text: string, from: number, end: number): number {
 function isKey(text: string, from: number): boolean {
   let index = from
   while (text.charCodeAt(index) === 0x20) index++
-  return text.charCodeAt(index) === 0x3a
+  return text.charCodeAt(index) === 0x3a // Colon.
 }
 
 const valuePattern = /\s{0,8}:\s{0,8}(?:"([A-Za-z]{2,13})"|(\d{1,3})(?![\d.]))/y

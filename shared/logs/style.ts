@@ -25,7 +25,7 @@ export const plainStyle: Style = {
 /** Well above what real programs send in one sequence. */
 const maxParameters = 100
 
-/** Applies a `CSI … m` sequence. `parameters` is the text between the bracket and the `m`. */
+/** Applies the parameters of `CSI … m`. Codes 38, 48 and 58 select text, background and underline colors. */
 export function applySgr(style: Style, parameters: string): Style {
   const codes = parameters.split(';', maxParameters)
   let next = style

@@ -12,7 +12,7 @@ export interface FieldStates {
 /**
  * Determines which entries to keep. Merge keys are kept only if `after` has every merged field, either
  * unchanged or overridable by a later entry. Otherwise their fields are inlined.
- * @param anchored the values of anchors after the change
+ * @param anchorValues the values of anchors after the change
  */
 export function getFieldStates(
   node: MapNode,

@@ -7,13 +7,11 @@ export interface FieldSchema {
   readonly format: string
   readonly description: string
   readonly isIntOrString: boolean
-  /** Whether unknown fields are allowed. */
   readonly isOpen: boolean
   readonly required: readonly string[]
   readonly choices: readonly unknown[] | null
   readonly defaultValue: unknown
   readonly keywords: Fields
-  /** The declared property names. */
   readonly names: readonly string[]
   field(name: string): FieldSchema | null
   item(): FieldSchema | null

@@ -11,7 +11,7 @@ export interface StringField {
   readonly isBlock: boolean
 }
 
-/** The strings under any of the given keys in a document, by default the first that is not empty. Aliases are not followed. */
+/** Finds the strings under the given keys, skipping aliases. Defaults to the first non-empty document. */
 export function stringFields(
   text: string,
   keys: ReadonlySet<string>,

@@ -38,7 +38,7 @@ export interface Decision {
   readonly policies: readonly NetworkRef[]
   readonly field: string
   readonly ruleName: string
-  /** Explains why the decision is uncertain, such as a malformed rule. Empty if it is certain. */
+  /** Why the decision is uncertain, such as a malformed rule, or empty. Named `doubt` in the CLI's JSON. */
   readonly doubt: string
 }
 

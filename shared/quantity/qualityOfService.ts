@@ -1,6 +1,6 @@
 import { fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 
-/** The class of a Pod whose quantities are canonical. Source: kubernetes, pkg/apis/core/helper/qos. */
+/** Returns a Pod's QoS class. Quantities must be canonical. Source: kubernetes, pkg/apis/core/helper/qos. */
 export function qualityOfService(pod: {
   readonly [name: string]: unknown
 }): 'BestEffort' | 'Burstable' | 'Guaranteed' {

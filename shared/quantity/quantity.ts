@@ -1,5 +1,5 @@
 /**
- * Quantities by the rules of `k8s.io/apimachinery/pkg/api/resource`: `1.5Gi`, `100m`, `3e6`.
+ * Parses and prints quantities such as `1.5Gi` and `100m`, like `k8s.io/apimachinery/pkg/api/resource`.
  */
 
 export type QuantityFormat = 'decimalExponent' | 'binarySI' | 'decimalSI'
@@ -134,7 +134,7 @@ interface Scaled {
 /** Limits digit expansion, so that extreme exponents do not exhaust memory. */
 const maxDigits = 5000
 
-/** Rescales to another exponent, rounding away from zero. */
+/** Rescales to the `target` exponent, rounding away from zero. */
 function roundUp({ unscaled, exponent }: Scaled, to: number): Scaled {
   if (exponent >= to)
     return exponent - to > maxDigits
@@ -147,7 +147,7 @@ function roundUp({ unscaled, exponent }: Scaled, to: number): Scaled {
   return { unscaled: unscaled / divisor + step, exponent: to }
 }
 
-/** Rounds away from zero to a multiple of 10^`to`. */
+/** Rounds away from zero to a multiple of 10^`target`. */
 export function roundQuantityUp({ unscaled, exponent, isBig, format }: Quantity, to: number): Quantity {
   return { ...roundUp({ unscaled, exponent }, to), isBig, format }
 }

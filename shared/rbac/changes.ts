@@ -28,8 +28,8 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
 }
 
 /**
- * Returns a memoized function that removes the rules that are already covered by `owned`. It returns the same
- * array if nothing is removed, so that later calls hit the cache.
+ * Returns a memoized function that removes the rules that are already covered by `granted`. It returns the
+ * same array if nothing is removed, so that later calls hit the cache.
  */
 function createSubtractor(
   covers: (owned: Rules) => (rule: BoundRule) => boolean,

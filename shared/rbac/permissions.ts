@@ -1,4 +1,4 @@
-/** What a subject can do, as single permissions that can be listed and compared. */
+/** Expands a subject's RBAC rules into individual permissions that can be listed and compared. */
 
 import type { KubeObject } from '#shared/kube/index.ts'
 import { type AccessModel, allows, type Binding, type Grant, masters, toGrant } from './model.ts'

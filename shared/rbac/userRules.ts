@@ -88,8 +88,8 @@ export const authorizeRequest = (
 ): AuthorizationResult | undefined => source.authorize(request) ?? decideByRbac(source, request).result
 
 /**
- * Lists the granted permissions that `owned` does not cover, in the API server's format. Source:
- * k8s.io/component-helpers/auth/rbac/validation.
+ * Lists the permissions in `granted` that the user's rules (`owned`) do not cover, in the API server's
+ * format. Source: k8s.io/component-helpers/auth/rbac/validation.
  */
 export function findUncoveredRules(
   owned: readonly RoleRule[],

@@ -92,8 +92,8 @@ function isActive(kind: Kind, { code, body }: ApiServerResponse): boolean {
 }
 
 /**
- * Permanent no-op policies. The API server stops watching a built-in param kind for good if no binding uses
- * it for even a moment (kubernetes#130887).
+ * Returns no-op policies, named `keeper`, that keep ConfigMap in use as a param kind. The API server
+ * permanently stops watching a built-in param kind as soon as no binding uses it (kubernetes#130887).
  */
 export function keepAlivePolicies(): readonly KubeObject[] {
   const rules = [

@@ -7,8 +7,9 @@ import type { ScriptedResponse } from '../cluster/harness/index.ts'
 /** An admission test case: requests and the API server's expected behavior. */
 export interface AdmissionCase {
   readonly id: string
-  /** S needs a responding webhook, T an unreachable webhook, and R no webhook. */
+  /** The webhook that the case needs: `S` for one that responds, `T` for an unreachable one, `R` for none. */
   readonly class: string
+  /** A description of the behavior under test. */
   readonly text: string
   readonly note?: string
   readonly variants: readonly Variant[]
@@ -18,8 +19,9 @@ export interface AdmissionCase {
 export interface Variant {
   readonly id: string
   readonly setup: readonly KubeObject[]
+  /** API paths to poll after setup, until each returns the given status code. */
   readonly wait?: readonly { readonly path: string; readonly code: number }[]
-  /** Keyed by the last segment of the webhook's path. */
+  /** Scripted webhook responses, keyed by the last segment of the webhook's path. */
   readonly webhookAnswers?: Readonly<Record<string, ScriptedResponse>>
   readonly requests: readonly CaseRequest[]
 }
@@ -79,7 +81,7 @@ export interface Expectation {
 
 const folder = join(import.meta.dirname, '../cases/admission')
 
-/** Reads a suite's case files, sorted by name. */
+/** Reads the case files in `test/cases/admission/<suite>`, sorted by name. */
 export function readCases(suite: 'core' | 'own'): readonly AdmissionCase[] {
   return readdirSync(join(folder, suite))
     .filter(name => name.endsWith('.yaml'))

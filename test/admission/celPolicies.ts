@@ -40,6 +40,7 @@ const isComparable = (expression: string): boolean =>
 
 const minor = 36
 
+/** The API server compiles new expressions with the CEL environment of the previous minor version. */
 function isAccepted(expression: string): boolean {
   const compiler = new PolicyCompiler({ minor: minor - 1, hasParams: false, hasVariables: false })
   return (

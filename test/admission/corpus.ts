@@ -18,7 +18,7 @@ export interface CorpusObject {
   readonly object: KubeObject
 }
 
-/** Has text after `...`, which the parser rejects. */
+/** This file has text after the YAML document end marker (`...`), so the parser rejects it. */
 export const rejectedFile = 'broken-failure-policy-ignore-ellipsis.yaml'
 
 /** Parses every object in the corpus. Returns an empty array if the corpus is missing. */

@@ -45,7 +45,7 @@ export function customObjects(crds: readonly KubeObject[]): readonly CorpusObjec
   })
 }
 
-/** @param isStored false for non-storage versions, whose extra fields are dropped on write */
+/** Only the storage version gets a full sample, because other versions lose their extra fields on write. */
 const generateBodies = (schema: unknown, isStored: boolean): readonly object[] => {
   const {
     apiVersion: _,

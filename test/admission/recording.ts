@@ -26,9 +26,11 @@ export interface RecordedRequest {
   /** Objects in addition to those in the base state. */
   readonly objects: readonly KubeObject[]
   readonly documents: Readonly<Record<string, unknown>>
+  /** Scripted webhook responses, keyed by the last segment of the webhook's path. */
   readonly answers: Readonly<Record<string, ScriptedResponse>>
+  /** The API server's actual response. */
   readonly seen: Observed
-  /** Milliseconds since the epoch. */
+  /** When the request was sent, in milliseconds since the epoch. */
   readonly at: number
 }
 

@@ -133,7 +133,7 @@ function variant(phase: 'Mutating' | 'Validating', failurePolicy: 'Fail' | 'Igno
 
 export const webhookResponses: AdmissionCase = {
   id: 'responses',
-  class: 'S',
+  class: 'S', // The class of cases that need a responding webhook.
   text: 'unusual and invalid webhook responses',
   variants: [
     variant('Mutating', 'Fail'),

@@ -144,7 +144,7 @@ export function pause(milliseconds: number): Promise<void> {
   return new Promise(resolve => setTimeout(resolve, milliseconds))
 }
 
-/** Opens the `crowd` context and waits until its list of `count` pods is painted. */
+/** Opens the fake cluster's context, named `crowd`, and waits until its list of `count` pods is painted. */
 export async function showPods(page: Page, url: string, kubeconfig: string, count: number): Promise<void> {
   await page.goto(url)
   await openContext(page, kubeconfig, 'crowd')

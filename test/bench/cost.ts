@@ -67,5 +67,6 @@ function parsePeakMb(status: string): number {
 /** User and system time of the process and of its finished children, which Linux counts in 1/100 s. */
 function parseCpuSeconds(stat: string): number {
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+  // The fields are utime, stime, cutime and cstime. See proc(5).
   return [11, 12, 13, 14].reduce((sum, index) => sum + Number(fields[index]), 0) / 100
 }

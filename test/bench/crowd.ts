@@ -24,6 +24,7 @@ const { values } = parseArgs({
     owned: { type: 'string', default: '0' },
     /** The number of application objects to create in one namespace. */
     applications: { type: 'string', default: '0' },
+    /** Set to 1 to add webhooks and admission policies. */
     admission: { type: 'string', default: '0' },
     /** Set to 1 to serve pod metrics. */
     metrics: { type: 'string', default: '0' },

@@ -35,7 +35,7 @@ export function percentile(values: readonly number[], fraction: number): number 
   )
 }
 
-/** Reports p50, p95 and p99 of repeated measurements in milliseconds; `must` bounds one of them. */
+/** Reports p50, p95 and p99 of repeated measurements in milliseconds; `must` limits one of them. */
 export function reportSpread(
   id: string,
   values: readonly number[],

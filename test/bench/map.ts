@@ -8,7 +8,7 @@ import { type FakeCluster, startFakeCluster, startMeasured, withFolder } from '.
 const phases = Array.from({ length: 20 }, (_, index) => (index % 2 === 0 ? 'Failed' : 'Running'))
 const megabyte = 1_000_000
 
-/** The map of a cluster with 2,000 and with 20,000 objects. */
+/** Benchmarks the resource map of a cluster with 2,000 and with 20,000 objects. */
 export function benchMap(): Promise<void> {
   return withFolder(async folder => {
     for (const [count, maxPaintMs] of [

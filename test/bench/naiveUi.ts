@@ -33,6 +33,7 @@ async function measureSizes(folder: Folder): Promise<void> {
       try {
         const gatehouse = await measureGatehouse(browser, folder, cluster, count)
         const naive = await measureNaive(browser, cluster, count)
+        // In figure IDs, `ours` is Gatehouse and `usual` is the naive UI.
         reportStats(`usual.${count}.ours`, gatehouse)
         reportStats(`usual.${count}.usual`, naive)
         report(`usual.${count}.heap-ratio`, naive.heap / gatehouse.heap, 'times')

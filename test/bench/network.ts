@@ -1,4 +1,4 @@
-/** The connection matrix for 10,000 Pods, 1,000 workloads and 500 policies, and for a tenth of each. */
+/** Benchmarks the connection matrix for 10,000 Pods, 1,000 workloads and 500 policies, and a tenth of each. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,11 +1,11 @@
-/** The CPU time of `gatehouse network` for 300 and 3,000 workloads, each of which accepts one other. */
+/** Measures the CPU time of `gatehouse network` for 300 and 3,000 workloads. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { measureCommand } from './cost.ts'
 import { percentile, report } from './figures.ts'
 import { withFolder } from './product.ts'
 
-/** Nine objects, in a namespace with nine other applications. */
+/** Returns an application's objects. Ten share a namespace, and each allows ingress from the previous one. */
 function application(index: number): readonly object[] {
   const [name, namespace] = [`app${index}`, `ns${Math.floor(index / 10)}`]
   const labels = { app: name }

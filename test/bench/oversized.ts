@@ -42,7 +42,7 @@ async function benchFiles(home: string): Promise<void> {
   )
 }
 
-/** Writes 502,000 hard links. */
+/** Writes 502,000 hard links, which exceeds the snapshot limit of 500,000 files. */
 function writeFolders(root: string, filesPerFolder: number): void {
   const source = (index: number): string => join(root, `${Math.floor(index / 2000)}.yaml`)
   mkdirSync(root)

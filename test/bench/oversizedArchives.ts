@@ -30,10 +30,12 @@ async function paxBlock(): Promise<Buffer> {
 function repeatedZip(count: number, size = configMap.length): Buffer {
   const single = createZip({ 'a.yaml': configMap })
   const start = single.indexOf('PK\x01\x02')
+  // A central directory entry, followed by a zip64 extra field with the uncompressed size.
   const entry = Buffer.concat([single.subarray(start, -22), Buffer.from([1, 0, 8, 0]), Buffer.alloc(8)])
   entry.writeUInt32LE(0xffffffff, 24)
   entry.writeUInt16LE(12, 30)
   entry.writeBigUInt64LE(BigInt(size), entry.length - 8)
+  // The zip64 end record (56 bytes), its locator (20) and the end of central directory record (22).
   const end = Buffer.alloc(98)
   end.write('PK\x06\x06')
   end.writeUInt32LE(count, 32)

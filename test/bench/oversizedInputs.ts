@@ -19,7 +19,7 @@ const aliases = (levels: number): string =>
     (_, level) => `a${level + 1}: &a${level + 1} [${`*a${level},`.repeat(9)}]\n`,
   ).join('')
 
-/** Read with `-f`, and as a snapshot. */
+/** Each of these inputs is tested both as a manifest (`-f`) and as a snapshot. */
 export const manifests: Readonly<Record<string, Input>> = {
   bytes: [
     () => `${configMap}data:\n  k: |\n${`    ${'0'.repeat(95)}\n`.repeat(1e6)}`,
@@ -71,7 +71,7 @@ const release =
 const withManifest = (manifest: string): Buffer =>
   gzipSync(`${release}"manifest":${JSON.stringify(manifest)}}`)
 
-/** The gzip data of a release. */
+/** Gzipped Helm release data. */
 export const releases: Readonly<Record<string, Input>> = {
   wide: [() => inflating(`${release}"config":{"a":[`, '{},', 30, '{}]}}'), /keys and values/],
   '500mb': [() => inflating(`${release}"manifest":"`, 'x', 500, '"}'), /decompressed release exceeds/],

@@ -14,7 +14,9 @@ const runs = 5
 const namespaces = ['shop', 'till', 'bank']
 
 interface ListTimings {
+  /** Milliseconds until the first rows arrive. */
   readonly first: number
+  /** Milliseconds until the list is complete. */
   readonly all: number
 }
 
@@ -27,7 +29,7 @@ export async function benchPods(): Promise<void> {
     const small = await measure(cluster, browser, 10_000, 0.5)
     await cluster.seed({ count: 40_000, namespaces, start: 10_000 })
     const large = await measure(cluster, browser, 50_000, 0.2)
-    // Five times the pods; 5 is linear.
+    // The large run has five times as many pods, so a ratio of 5 means linear growth.
     report('pods.growth.complete', large.all / small.all, 'times')
     report('pods.growth.first', large.first / small.first, 'times')
   } finally {

@@ -5,7 +5,7 @@ import { namespaces, policies } from '../support/realistic/platform.ts'
 import { kindLink, lastInput, launchBrowser, openContext, openPage, pause, waitForRows } from './browser.ts'
 import { report } from './figures.ts'
 
-/** Policies and Coverage on a real API server with 300 bound policies and 200 namespaces. */
+/** Times the Policies and Coverage views on a real API server with 300 bound policies and 200 namespaces. */
 export async function benchPolicies(): Promise<void> {
   await using cluster = await startCluster()
   const input = [...namespaces, ...policies].map(object => JSON.stringify(object)).join('\n')

@@ -1,4 +1,4 @@
-/** `gatehouse test` on the public CEL suites, compared with the engines' own runners if they are built. */
+/** Times `gatehouse test` on the public CEL suites, and also the Kyverno CLI and gator if they are built. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -5,7 +5,7 @@ import { withFolder } from './product.ts'
 
 const idleMinutes = Number(process.env.GATEHOUSE_IDLE_MINUTES ?? 3)
 
-/** The problem list of 20,000 objects, 200 webhooks and 300 policies. */
+/** Benchmarks the problem list of a cluster with 20,000 objects, 200 webhooks and 300 policies. */
 export function benchProblems(): Promise<void> {
   return withFolder(folder =>
     withFakeCluster(folder, 0, { applications: 20_000, admission: 1 }, async ({ app, client, context }) => {
@@ -27,7 +27,7 @@ export function benchProblems(): Promise<void> {
 
       const timings = client.open('diagnostics.timings', { context })
       const requests = (): number => timings.value?.detail?.total ?? Number.NaN
-      // The simulated server has no APIServices, and the first two retries of that watch are outside the limit.
+      // The simulated server has no APIServices. Wait so that the watch's first two retries are not counted.
       await pause(65_000)
       await app.watchLoop()
       const counts = [requests()]

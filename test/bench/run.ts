@@ -136,6 +136,6 @@ const blocking = values.gate ? missed.filter(({ unit }) => unit !== 'ms' && unit
 process.exit(failures.length + blocking.length === 0 ? 0 : 1)
 
 function isMissed({ value, must }: Figure): boolean {
-  // Negated so that NaN counts as a miss.
+  // `must` is the limit, or `report` if there is none. The comparison is negated so that NaN fails.
   return must !== 'report' && !(value <= Number(must))
 }

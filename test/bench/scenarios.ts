@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { runPackage } from '../../build/run-tool.ts'
 import { report } from './figures.ts'
 
+/** Matches the lines that `reportBudget` prints: `figure ID VALUE UNIT must LIMIT`. */
 const figureLine = /figure (scenario\.\S+) (\S+) (\S+) must (\S+)/g
 
 /** True if the file, or a suite that it loads, calls `reportBudget`. */

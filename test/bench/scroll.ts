@@ -35,7 +35,7 @@ async function measureSizes(folder: Folder): Promise<void> {
   } finally {
     await browser.close()
   }
-  // Ten times the rows; 1 is no growth.
+  // Compares 100,000 rows with 10,000. A ratio of 1 means that paging cost does not depend on list size.
   report('scroll.growth', (costs[2] ?? 0) / (costs[0] ?? 1), 'times')
 }
 

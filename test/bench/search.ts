@@ -1,4 +1,4 @@
-/** Search over 50,000 objects in 150 kinds on the real control plane, compared with kubectl. */
+/** Benchmarks search over 50,000 objects in 150 kinds on the real control plane, compared with kubectl. */
 import { Agent, request } from 'undici'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
@@ -75,7 +75,6 @@ async function openContext(client: Client): Promise<string> {
   return context
 }
 
-/** The kinds that search reads. */
 async function listableKinds(cluster: Cluster): Promise<readonly string[]> {
   const { stdout } = await cluster.kubectl(['api-resources', '--verbs=list', '-o', 'name'])
   return stdout.split('\n').filter(name => name !== '' && !/^(events|componentstatuses)\b/.test(name))

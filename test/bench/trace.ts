@@ -188,7 +188,7 @@ const request: TraceRequest = {
   isObjectKnown: true,
 }
 
-/** One object against 200 webhooks and 50 policies, and against 300 mixed CEL policies. */
+/** Times tracing one object against 200 webhooks and 50 policies, and against 300 mixed CEL policies. */
 export async function benchTrace(): Promise<void> {
   measure('admission.trace.200x50', createCluster(objects), 0)
   measure('admission.trace.300mixed', createCluster(mixed), 250)

@@ -51,7 +51,7 @@ function documents(count: number): readonly object[] {
   }).flat()
 }
 
-/** `trace` of 100 and 1,000 documents on a real control plane, compared with kubectl's server dry run. */
+/** Times `trace` for 100 and 1,000 documents on a real control plane, and kubectl's server dry run. */
 export async function benchTraceBatch(): Promise<void> {
   const cluster = await startCluster()
   try {
@@ -87,7 +87,7 @@ export async function benchTraceBatch(): Promise<void> {
     if (code !== 0) throw new Error(`kubectl exited with ${code}: ${stderr}`)
     report('trace.batch.1000.kubectl', kubectl, 's')
     report('trace.batch.1000.ratio', large / kubectl, 'times', '2')
-    // Ten times the documents; 10 is linear.
+    // The large run has ten times as many documents, so a ratio of 10 means linear growth.
     report('trace.batch.growth', large / small, 'times', '10')
   } finally {
     await cluster.stop()

@@ -8,7 +8,7 @@ import { pageThrough } from './scroll.ts'
 const resultsPerReport = 5
 const megabyte = 1024 * 1024
 
-/** Memory and scrolling of the Violations table, on a snapshot whose report results all fail with different messages. */
+/** Measures memory and scrolling of the Violations table. Every result fails with a different message. */
 export function benchViolations(results = 50_000): Promise<void> {
   return withFolder(async folder => {
     const file = join(folder.path, 'reports.json')

@@ -10,7 +10,7 @@ import { report } from './figures.ts'
 const namespaces = { group: '', version: 'v1', resource: 'namespaces' }
 const idleMs = 130_000
 
-/** Time to the first list behind proxies, and the traffic of idle views. See recovery.ts for a silent server. */
+/** Measures time to first list behind proxies, and idle traffic. recovery.ts covers stalled servers. */
 export async function benchWatches(): Promise<void> {
   await using cluster = await startCluster()
   if (findTool('nginx') !== undefined) await measureFirstList(cluster, 'nginx', 'nginx')

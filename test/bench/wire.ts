@@ -3,8 +3,9 @@ import { request } from 'node:https'
 import { parse } from 'yaml'
 
 interface WireTimes {
-  /** Milliseconds to the first row and to the end of the initial events. */
+  /** Milliseconds until the first row arrives. */
   readonly first: number
+  /** Milliseconds until the initial events end. */
   readonly all: number
   readonly bytes: number
 }

@@ -18,7 +18,7 @@ import {
 export interface OpenStream<S extends StreamName> {
   /** Latest value, or null before the first. */
   readonly value: ValueOf<Contract[S]> | null
-  /** Values received so far. */
+  /** The number of values received so far. */
   readonly received: number
   update(params: UpdateOf<Contract[S]>): void
   /** Waits for a value that satisfies `predicate`. The timeout error includes the last value. */
@@ -41,7 +41,7 @@ export class Client {
   readonly #calls = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
   readonly #streams = new Map<number, Listener>()
   #nextId = 1
-  /** Bytes and frames received, for benches. */
+  /** Bytes and frames received, for benchmarks. */
   readonly traffic = { bytes: 0, frames: 0, largestFrame: 0 }
   /** Authenticates later connections in place of the one-time token. */
   readonly session: string

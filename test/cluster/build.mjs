@@ -3,10 +3,10 @@
 //   node test/cluster/build.mjs          builds
 //   node test/cluster/build.mjs cel      builds bin/cel, which evaluates expressions as the API server does
 //   node test/cluster/build.mjs defaults builds bin/defaults, which decodes objects as the API server does
-//   node test/cluster/build.mjs podsecurity builds bin/podsecurity, the server's checks of pods and access
+//   node test/cluster/build.mjs podsecurity builds bin/podsecurity, for Pod Security and access checks
 //   node test/cluster/build.mjs patch    builds bin/patch, which patches and validates as the API server does
 //   node test/cluster/build.mjs manifest builds bin/manifest, which reads files as kubectl does
-//   node test/cluster/build.mjs old      builds old/bin/oldserver, a module of its own
+//   node test/cluster/build.mjs old      builds old/bin/oldserver, an older API server in a separate Go module
 //   node test/cluster/build.mjs test …   go test ./... …
 //   node test/cluster/build.mjs report   go test -json ./..., or its saved output if these sources have passed
 //   node test/cluster/build.mjs vet      go vet ./...
@@ -75,7 +75,7 @@ const programs = {
     name: 'manifest',
     cold: 'the same modules and cache as the cluster',
   },
-  // The oldest server that the product must work with.
+  // The oldest Kubernetes version that Gatehouse supports.
   old: { module: join(folder, 'old'), kubernetes: 'v1.31.0', name: 'oldserver', cold: '2 GB of build cache' },
 }
 

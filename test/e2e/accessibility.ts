@@ -40,7 +40,7 @@ interface ScanResult {
 /** Hashes of the DOM subtrees that have already passed in this worker. */
 const passed = new Set<number>()
 
-/** Expects no accessibility violations. Only the soak runs every rule on every element. */
+/** Expects no accessibility violations. Skips subtrees that already passed, except in soak runs. */
 export async function expectAccessible(page: Page): Promise<void> {
   if (!(await page.evaluate(() => 'axe' in window)))
     await page.evaluate(`${axeSource};window.a11y = { verdicts: new Map(),
@@ -51,7 +51,7 @@ export async function expectAccessible(page: Page): Promise<void> {
   for (const hash of hashes) passed.add(hash)
 }
 
-/** Runs in the page. Checks the contrast of `texts`, and the other rules on `parts`. The default is everything. */
+/** Runs in the page. Checks contrast on `textElements` and other rules on `subtrees` (default: all). */
 async function scan(parts?: NewParts, texts?: ReadonlySet<Element>): Promise<ScanResult> {
   if (parts?.elements.size === 0 && texts?.size === 0) return { violations: [], hashes: [] }
   // axe's own `include` and `exclude` options cost more time than they save.
@@ -74,7 +74,7 @@ async function scan(parts?: NewParts, texts?: ReadonlySet<Element>): Promise<Sca
   }
 }
 
-/** Runs in the page. A part's hash covers its elements and attributes, and those of its ancestors, but no text. */
+/** Runs in the page. A subtree's hash covers its own and its ancestors' tags and attributes, not text. */
 function findNewParts(passedHashes: string): NewParts {
   const known = new Set(passedHashes.split(',').map(Number))
   const hashes: number[] = []

@@ -7,7 +7,7 @@ import { builtCli, type CliOptions, isolatedEnv } from '../support/cli.ts'
 import { acquireHost, runInHost } from '../support/reusedProcess.ts'
 import { isSoak } from '../support/soak.ts'
 
-/** Benchmarks and scripts always get a new process. Test runners end their workers, and idle processes with them. */
+/** Only test workers reuse processes, because idle ones exit when the test runner stops the worker. */
 const isTestWorker = 'VITEST_WORKER_ID' in process.env || 'TEST_WORKER_INDEX' in process.env
 
 export interface App {

@@ -28,7 +28,7 @@ const singleRendererFlags = [
   '--disable-site-isolation-trials',
 ]
 
-/** A page lives for seconds, so optimizing its code costs more than it saves. The soak reports timings, and optimizes. */
+/** Optimizing a page that lives for seconds is wasted work. Soak runs report timings, so they omit these. */
 const shortLivedPageFlags = [
   '--no-flush-bytecode --no-maglev --no-turbofan --always-sparkplug --no-lazy-feedback-allocation',
   '--single-threaded-gc --min-semi-space-size=32',

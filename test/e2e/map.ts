@@ -13,7 +13,7 @@ export async function expectMapPainted(page: Page): Promise<void> {
   await expect(page.locator('[data-view-active] [data-map-complete=true]')).toBeVisible()
 }
 
-/** The position and size on the screen of each node and group, by ID. */
+/** The on-screen `[x, y, height]` of each node and group, by ID. */
 export function screenBoxes(page: Page): Promise<Record<string, readonly number[]>> {
   return graph(page)
     .locator('[data-item]')

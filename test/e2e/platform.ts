@@ -7,7 +7,7 @@ import { test as base, expect } from './fixtures.ts'
 export { expect }
 
 interface Fixtures {
-  /** Opens the Overview of one of the four cloud-style contexts, by default the first. Others stay open. */
+  /** Opens the Overview of one of `cloudContexts`, by default the first. Other open contexts stay open. */
   readonly openOverview: (name?: string) => Promise<void>
 }
 

@@ -21,6 +21,7 @@ const extraCases = readCases('own')
 /** Mismatch descriptions by case ID. */
 interface Mismatches {
   readonly server: ReadonlyMap<string, readonly string[]>
+  /** From Gatehouse's own admission simulator. */
   readonly library: ReadonlyMap<string, readonly string[]>
 }
 let mismatches: Mismatches

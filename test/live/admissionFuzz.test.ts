@@ -9,6 +9,7 @@ import { isSoak } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'
 
 const seed = Number(process.env.ADMISSION_SEED ?? 20_260)
+/** A cell is one randomly generated admission configuration, with the requests sent against it. */
 const cells = Number(process.env.ADMISSION_CELLS ?? (isSoak ? 50 : 12))
 const requestsPerCell = 12
 

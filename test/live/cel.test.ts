@@ -7,7 +7,7 @@ import { ExpressionGenerator } from './celRandom.ts'
 import { reportFigure } from './figures.ts'
 import { oraclePath, requireOracle } from './prerequisites.ts'
 
-/** The upstream CEL environment, built by `node test/cluster/build.mjs cel`. */
+/** The oracle: a Go program that runs upstream CEL. Built by `node test/cluster/build.mjs cel`. */
 const binary = oraclePath('cel')
 
 /** The oracle takes at least 4 ms per expression, and a file has up to 3,000. */

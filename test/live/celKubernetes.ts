@@ -30,7 +30,9 @@ interface AllowRule {
 export interface KubernetesCase {
   readonly expr: string
   readonly version?: string
+  /** The expression is not stored yet, so it cannot use features newer than `version`. */
   readonly new?: boolean
+  /** The expression is a mutation: a JSON patch or an apply configuration. */
   readonly patch?: boolean
   /** Use a cluster-scoped request with all optional fields omitted. */
   readonly bare?: boolean
@@ -38,6 +40,7 @@ export interface KubernetesCase {
   readonly allow?: readonly AllowRule[]
   /** If set, this is a CRD validation rule, and `object` and `oldObject` are `self` and `oldSelf`. */
   readonly schema?: unknown
+  /** `schema` is the root of the custom resource. */
   readonly root?: boolean
   readonly object?: unknown
   readonly oldObject?: unknown
@@ -182,6 +185,7 @@ function authorize(query: AuthorizationQuery, allow: readonly AllowRule[]): Auth
     if (query.kind === 'path') return (rule.path ?? '') === query.path
     return resourceFields.every(part => (rule[part] ?? '') === query.resource[part])
   })
+  // The reasons must match those of the Go oracle.
   return isAllowed
     ? { decision: 'allow', reason: 'it is on the list' }
     : { decision: 'noOpinion', reason: 'it is not on the list' }

@@ -29,6 +29,7 @@ let kubeconfig: string
 
 beforeAll(async () => {
   cluster = sharedCluster()
+  // Seeds the `lists` namespace. The seeded objects are named `stays` and `leaves`.
   await seedCluster(cluster)
   await cluster.load({ kind: 'configmaps', count: 510, namespace: 'pages' })
   await cluster.kubectl(['wait', '--for=condition=Available', 'deployment', '--all', '-A', '--timeout=20s'])

@@ -1,4 +1,7 @@
-/** Connection status and recovery times during outages, revoked permissions and expired logins. */
+/**
+ * Connection status and recovery times during outages, revoked permissions and expired logins.
+ * Metric IDs that end in `.said` time how soon a failure is reported, and those in `.back` time the recovery.
+ */
 
 import { chmod, cp, mkdir, rm, writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'

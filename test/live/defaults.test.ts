@@ -19,7 +19,7 @@ import { reportFigure } from './figures.ts'
 import { runOracle } from './oracleCache.ts'
 import { oraclePath, requireOracle } from './prerequisites.ts'
 
-/** The upstream Go types, built by `node test/cluster/build.mjs defaults`. */
+/** The oracle: a program that uses the upstream Go types. Built by `node test/cluster/build.mjs defaults`. */
 const binary = oraclePath('defaults')
 const generatedFile = join(import.meta.dirname, '../../shared/apiserver/defaults/builtIn.gen.json')
 

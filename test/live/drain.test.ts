@@ -245,6 +245,7 @@ it('reports the blocker on timeout, and succeeds on retry once it is removed', a
   const resumed = await run.retry()
   expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
   // A retry still skips the blocked Pods, and the run fails because they remain.
+  // NeverMet means that PDBs can never allow the eviction, and Stays that the drain options exclude the Pod.
   const blocked = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()
   reportFigure('operations.drainBlocked', blocked.length, 'pods', '6')
   expect([resumed.phase, blocked.join()]).toEqual([

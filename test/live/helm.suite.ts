@@ -105,6 +105,7 @@ describe('releases installed by helm', () => {
 
   it('merges null, lists and changed types like helm get values --all', async () => {
     const release = { namespace: 'blog', name: 'merge' }
+    // These values make the ConfigMap invalid, so the upgrade fails and the release is stored as failed.
     await upgradeRelease(cluster, release, 'webapp', {
       replicas: 0,
       migrations: null,

@@ -27,7 +27,7 @@ afterAll(async () => {
   await cluster?.stop()
 })
 
-/** Retries until the output contains the text, or until the command succeeds if there is no text. */
+/** Retries until the output contains `until`. Without `until`, retries until the command succeeds. */
 function kubectl(command: string, { input = '', until = '' } = {}): Promise<string> {
   return vi.waitFor(async () => {
     const { code, stdout, stderr } = await cluster.kubectl(command.split(' '), { input })
@@ -80,6 +80,7 @@ function expectProblem(affected: RegExp, expected: object): Promise<ClusterProbl
 describe.concurrent('incidents', { timeout: 180_000 }, () => {
   it('reports the webhooks that make Pod creation time out', async () => {
     await apply('incidents/slow-webhooks.yaml')
+    // Matches both "Timeout" and "timeout".
     await probePod('slowtest', 'imeout')
     await kubectl('create deploy web -n slowtest --image=app:1')
     await expectProblem(/^Deployment slowtest/, { chain: names('slow-1', 'slow-2'), blocksRequests: true })

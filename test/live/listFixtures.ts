@@ -6,6 +6,7 @@ import { eventually } from './leaks.ts'
 interface Version {
   readonly replicas: number
   readonly host: string
+  /** `spec.oil` of the sample Lantern resource. Other kinds reuse it as an arbitrary string. */
   readonly oil: string
   readonly value: number
 }

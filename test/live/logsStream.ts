@@ -68,6 +68,7 @@ export const objectTarget = (kind: keyof typeof resources, name: string): LogTar
 export const linesOf = (frame: PodLogFrame): readonly PodLogLine[] =>
   frame.entries.filter(entry => entry.type === 'line')
 export const textsOf = (frame: PodLogFrame): readonly string[] => linesOf(frame).map(({ text }) => text)
+/** Returns the notices that appear between log lines, such as container restarts. */
 export const marksOf = (frame: PodLogFrame): readonly string[] =>
   frame.entries.flatMap(entry => (entry.type === 'mark' ? [entry.text] : []))
 

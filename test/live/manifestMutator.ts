@@ -62,7 +62,6 @@ function isEditable({ path: [top, second] }: Field, isUpdate: boolean): boolean 
 
 export class ManifestMutator {
   readonly #random: () => number
-  /** All fields of the manifests, grouped by name. */
   readonly #values: ReadonlyMap<string, readonly Field[]>
 
   constructor(seed: number, manifests: readonly JsonObject[]) {

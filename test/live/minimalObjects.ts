@@ -67,6 +67,7 @@ const taint: ManifestBuilder = () => ({
   spec: { deviceSelector: { driver: 'op.example.com' }, taint: { key: 'op', effect: 'NoSchedule' } },
 })
 
+/** Keyed by `group/resource`. `op` (for operation) is the placeholder name in these manifests. */
 const builders: Readonly<Record<string, ManifestBuilder>> = {
   '/bindings': (_version, { pod }) => ({ target: { apiVersion: 'v1', kind: 'Node', name: pod.node.name } }),
   '/configmaps': () => ({ data: { a: 'b' } }),

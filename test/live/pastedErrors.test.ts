@@ -21,6 +21,7 @@ const configMap = (name: string, key: string) => ({
   metadata: { name },
   data: { [key]: 'x' },
 })
+/** Each data key triggers a different policy or webhook in pastedErrorObjects.ts. */
 const createKey =
   (key: string, namespace = 'rules') =>
   () =>

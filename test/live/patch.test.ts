@@ -25,8 +25,10 @@ const binary = oraclePath('patch')
 interface Result {
   readonly document?: Value
   readonly error?: string
+  /** Paths of the unknown fields that were pruned. */
   readonly unknown?: readonly string[]
   readonly errors?: readonly string[]
+  /** Errors from CEL validation rules. */
   readonly rules?: readonly string[]
   readonly warnings?: readonly string[]
 }

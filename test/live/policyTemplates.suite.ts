@@ -61,7 +61,7 @@ const ports = [{ containerPort: 80 }]
 const init = (change: object) => ({ initContainers: [{ ...container, name: 'init', ...change }] })
 const privileged = { securityContext: { privileged: true } }
 
-/** A good object, then bad ones. */
+/** For each template, one compliant object followed by objects that violate the policy. */
 const cases: Readonly<Record<string, readonly [object, ...object[]]>> = {
   'require-labels': [deployment(), { ...deployment(), metadata: { name: 'web' } }],
   'min-replicas': [deployment(), deployment({}, 1)],

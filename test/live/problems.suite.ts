@@ -103,6 +103,7 @@ describe('problems and maps on a realistic cluster', () => {
       for (const args of failureCases.flatMap(({ commands = [] }) => commands)) await kubectl(args)
       const isSettled = (problems: readonly ClusterProblem[]) =>
         problems.length === failureCases.length &&
+        // The missing Secret affects two Deployments with 20 Pods each.
         problems[1]?.podCount === 40 &&
         failureCases.every(({ code, responsible }) =>
           problems.some(item => item.code === code && responsibleOf(item) === responsible),

@@ -119,6 +119,7 @@ function withOneLineChanged(text: string, fileIndex: number): string {
     /^(?:name|description|message|image)$/.test(String(path.at(-1))),
   )
   const candidates = fileIndex % 4 === 0 || freeText.length === 0 ? leaves : freeText
+  // Multiplying by a prime varies the chosen field from file to file.
   const leaf = candidates[(fileIndex * 7919 + seed) % Math.max(1, candidates.length)]
   if (leaf === undefined) return text
   const after = structuredClone(first.object) as unknown as Record<string, unknown>

@@ -26,7 +26,7 @@ const controllerManagedKinds = new Set([
   'Lease',
 ])
 
-/** Creates the sample's objects, with webhooks disabled, and Pods in unusual states on a real server. */
+/** Copies the sample cluster to a real server with webhooks disabled, and adds Pods in unusual states. */
 export async function loadSample(target: Cluster): Promise<void> {
   const objects = sampleObjects(Date.now()).filter(({ kind, metadata }) => {
     if (kind === 'Namespace') return !metadata.name.startsWith('kube-') && metadata.name !== 'default'

@@ -14,6 +14,7 @@ export interface Step {
   readonly body?: unknown
   /** Builds the body from the last successful response. */
   readonly buildBody?: (last: ApiObject) => unknown
+  /** The Content-Type header. Defaults to JSON. */
   readonly type?: string
   /** Retry until the response has this status code. */
   readonly untilStatus?: number

@@ -21,7 +21,7 @@ export function describeOnOneCluster(
   }
 }
 
-/** For the hooks and tests of a suite, which must not stop or restart the cluster. */
+/** Returns the running cluster. Call it only in hooks and tests, and do not stop or restart the cluster. */
 export function sharedCluster(): Cluster {
   if (cluster === undefined)
     throw new Error('No cluster is running. Load this suite with describeOnOneCluster.')

@@ -92,6 +92,7 @@ describe('a shell', () => {
     await terminal.waitForText('second-42-xterm-256color')
     await terminal.type('exit 3\n')
     expect(await terminal.waitForExit()).toMatchObject({ phase: 'ended', exitCode: 3, canReopen: true })
+    // The escape sequence that reports the chosen shell (OSC 7777) must not reach the output.
     expect(terminal.text()).not.toContain('7777')
     await terminal.reopen()
     const before = terminal.text().length

@@ -74,7 +74,7 @@ export class TraceComparer {
     return objectOf(await this.#server.read(path))
   }
 
-  /** A create, or an update if `old` is given. */
+  /** Compares a create request, or an update request if `oldObject` is not null. */
   async compare(
     manifest: JsonObject,
     namespace: string,

@@ -1,4 +1,4 @@
-/** Reports, constraint status, the audit of engine policies and their impact, on a real API server. */
+/** Tests Kyverno and Gatekeeper reports, audits and impact previews on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Impact, OpenState, ViolationsView } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
@@ -197,6 +197,7 @@ it('starts watching reports only after their CRDs are installed', async () => {
   const { id, rows, caps } = await waitFor(view, ({ total, isLoading }) => total === 24 && !isLoading)
   expect([rows.length, caps]).toEqual([10, [{ policy: 'owner', binding: 'owners', listed: 20, total: 25 }]])
   const csv = await app.engine.handlers['violations.export']({ id }, signal)
+  // A leading "=" is escaped so that spreadsheets do not run the message as a formula.
   expect(csv).toContain(`"'=same"`)
   expect(csv).toMatch(/incomplete,.*found 25 violations of owners, but lists only 20/)
   view.close()

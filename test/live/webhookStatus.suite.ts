@@ -1,4 +1,4 @@
-/** Webhook status and Test on a real API server, with and without access to /metrics. */
+/** Webhook status and the Test action on a real API server, with and without access to /metrics. */
 import { readFileSync } from 'node:fs'
 import { rootCertificates } from 'node:tls'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'

@@ -52,6 +52,7 @@ function verdictDifferences(trace: Trace, response: OracleResponse): readonly st
   const unevaluated = trace.steps
     .flatMap(({ children = [] }) => children)
     .filter(({ outcome }) => outcome === 'unknown')
+  // These fixture rules use engine features that Gatehouse does not evaluate.
   if (unevaluated.some(rule => !/^always-.*(pattern|mutate|annotate)$/.test(rule.name)))
     return [`not evaluated: ${unevaluated[0]?.reason}`]
   if (trace.verdict === 'unknown' && unevaluated.length === 0) return ['the verdict is unknown']
@@ -71,7 +72,7 @@ function verdictDifferences(trace: Trace, response: OracleResponse): readonly st
     : [`denied with ${code} ${message}, but predicted ${JSON.stringify(denials)}`]
 }
 
-/** Rules whose names start with `always-` show in the response whenever they match. */
+/** Rules whose names start with `always-` appear in the response whenever they match. */
 function matchDifferences(trace: Trace, response: OracleResponse): readonly string[] {
   const text = JSON.stringify(response)
   const matched = trace.steps
@@ -97,7 +98,7 @@ function warningDifferences(trace: Trace, { warnings = [] }: OracleResponse): re
     : [`warnings ${JSON.stringify(evaluated)}, but predicted ${JSON.stringify(trace.warnings)}`]
 }
 
-/** Merges the response into the trace, as a dry run does. Each denial and warning must then have its rule. */
+/** Merges the response into the trace, as a dry run does. Each denial and warning must map to a rule. */
 function attribute(trace: Trace, { code, message = '', warnings = [] }: OracleResponse) {
   const response = {
     allowed: code < 400,

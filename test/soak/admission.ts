@@ -24,7 +24,7 @@ if (!(requestCount > 0) || !Number.isSafeInteger(firstSeed)) {
   process.exit(2)
 }
 
-/** The number of policy sets that the server can hold without slowing down. */
+/** A cell is one generated set of policies. Larger batches slow down the API server. */
 const cellsPerBatch = 50
 const requestsPerCell = 12
 

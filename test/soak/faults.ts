@@ -7,7 +7,7 @@ export interface FaultTargets {
   readonly pid: number
 }
 
-/** Injects a fault every few seconds until `end` (epoch ms). Returns the count of each fault. */
+/** Injects a fault every few seconds until `deadline` (epoch ms). Returns the count of each fault. */
 export async function injectFaults(
   targets: FaultTargets,
   seed: number,

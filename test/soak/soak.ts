@@ -25,10 +25,11 @@ export interface SoakResult {
   readonly differences: ReadonlyMap<string, readonly string[]>
   /** Resources and objects that remained after everything was closed. */
   readonly leaks: readonly string[]
-  /** The backend's final live memory in MiB. `slope` is its growth in MiB per hour. */
+  /** The backend's final live memory in MiB. */
   readonly live: number
   /** The backend's live memory over time, in MiB. */
   readonly trend: readonly number[]
+  /** Growth of the backend's live memory in MiB per hour. */
   readonly slope: number
   /** Growth of the page's heap in MiB per hour, if there is a page. */
   readonly pageSlope?: number
@@ -152,7 +153,7 @@ interface OpenViews {
 
 const isFromFile = ({ origin }: { readonly origin: string }): boolean => origin === 'kubeconfig'
 
-/** Churns objects until `end`, rotating through four namespaces. Returns the number of changes. */
+/** Churns objects until `deadline`, rotating through four namespaces. Returns the number of changes. */
 async function churn(cluster: Cluster, seed: number, end: number): Promise<number> {
   let changes = 0
   for (let round = 0; Date.now() < end; round++) {

@@ -1,6 +1,6 @@
 /**
  * Prints a speed or memory figure from a test. It never fails the test: `npm run bench -- --only scenarios` runs
- * the tests that call this one at a time and compares each figure with its bound.
+ * these tests sequentially and compares each figure with its bound.
  */
 export function reportBudget(id: string, value: number, unit: string, bound: number): void {
   console.log(

@@ -41,7 +41,7 @@ async function run({ cli, args, env, cwd, input, endMarker }: HostRequest): Prom
 
   // Like a real process, the command ends when the event loop is empty. A leaked socket or timer hangs the test.
   process.channel?.unref()
-  // The query evaluates the entry point again. The chunks that it imports stay cached.
+  // A new query string makes Node evaluate the entry point again. Its imports stay cached.
   await import(`${pathToFileURL(cli)}?run=${++runs}`)
   await new Promise(resolve => process.once('beforeExit', resolve))
   process.channel?.ref()
@@ -54,7 +54,6 @@ async function run({ cli, args, env, cwd, input, endMarker }: HostRequest): Prom
     Reflect.deleteProperty(stream, 'write')
     stream.write(`${endMarker}${process.exitCode}\n`)
   }
-  // Node uses this code if the event loop empties while the entry point still awaits something.
   process.exitCode = 13
 }
 

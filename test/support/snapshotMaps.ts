@@ -111,11 +111,12 @@ export function deployment(
   ]
 }
 
-/** Opens the objects as a snapshot, in which the given kinds are complete. */
+/** Opens the objects as a snapshot, adding one object of each of `completeKinds` to mark it as exported. */
 export async function open(items: readonly object[], completeKinds: readonly string[] = []): Promise<string> {
   const others = completeKinds.map(kind =>
     object(`${kind}/other`, { metadata: clusterScoped.test(kind) ? {} : { namespace: 'shop' } }),
   )
+  // The newest timestamp in a snapshot determines its current time.
   const now = object('Event/now', {
     lastTimestamp: hoursAgo(0),
     metadata: { creationTimestamp: hoursAgo(0) },

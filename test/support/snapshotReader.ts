@@ -84,7 +84,7 @@ export async function createTgz(files: ArchiveFiles): Promise<Buffer> {
   return gzipSync(await createTar(files))
 }
 
-/** Builds a deflated zip with sizes in its headers. */
+/** Builds a deflated zip with sizes in its headers. See PKWARE APPNOTE.TXT, section 4.3. */
 export function createZip(files: ArchiveFiles, flags = 0): Buffer {
   const locals: Buffer[] = []
   const central: Buffer[] = []

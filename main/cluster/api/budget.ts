@@ -25,7 +25,7 @@ export class RequestBudget {
 
   /**
    * Runs a task after `delayMs`, or later if the rate limit requires it.
-   * @param requests the number of requests that the task sends
+   * @param cost the number of requests that the task sends
    * @param group after a task runs, others in its group move to the back of the queue, so one group cannot
    * starve the rest
    */

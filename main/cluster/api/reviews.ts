@@ -180,7 +180,7 @@ export class Reviews {
     this.#scheduleRenewal()
   }
 
-  /** One timer renews all needed reviews. */
+  /** One timer renews all reviews that are in use. */
   #scheduleRenewal(): void {
     const { clock } = this.#options
     if (clock === undefined || this.#timer !== null || this.#abortController.signal.aborted) return

@@ -44,6 +44,7 @@ function createFakeConnection(
 
 const text = (channel: number, content: string): Uint8Array =>
   Buffer.from(`${String.fromCharCode(channel)}${content}`)
+/** Each channel starts with the port number: 8080, little-endian. */
 const port = (channel: number): readonly number[] => [channel, 0x90, 0x1f]
 
 async function read(stream: Duplex): Promise<string> {

@@ -33,7 +33,7 @@ export class ContextAliases {
         )
   }
 
-  /** Records each file's identity. A deleted file keeps its last one, as its sessions stay open. */
+  /** Records each file's identity. Deleted files keep theirs, because their sessions stay open. */
   async load(
     files: readonly string[],
     storedIds: readonly ContextId[],

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 
-/** The hue of each `--context-N` token. Two colors of one hue are easy to confuse. */
+/** The hue of each `--context-N` CSS variable. Two colors of one hue are easy to confuse. */
 const hues = 'blue orange purple green red orange blue purple green red green gray'.split(' ')
 
 /**

@@ -19,7 +19,6 @@ export interface KindQuery<Fact> {
 export interface KindWatchOptions {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'share'>
-  /** Called after every change. */
   readonly onChange: () => void
 }
 
@@ -96,6 +95,7 @@ export class KindWatch<Fact> {
     return sum
   }
 
+  /** The kind's load state, progress and error. */
   source(): OverviewSource {
     const { kind } = this.#query
     const info = this.#info

@@ -82,7 +82,7 @@ const runs = () => {
     return 0
   }
 }
-/** @param status a JavaScript expression */
+/** Returns a script that prints an ExecCredential. `status` is a JavaScript expression. */
 const credential = (status: string) =>
   `console.log(JSON.stringify({ apiVersion: 'client.authentication.k8s.io/v1', kind: 'ExecCredential', status: ${status} }))`
 /** Runs the script with the first line of input in `line`. Exits with 7 if there is no input. */

@@ -12,10 +12,7 @@ export interface Grant {
 export interface Credential {
   /** @throws AppError `loginNeeded` or `badConfig` if credentials are unavailable */
   grant(): Promise<Grant>
-  /**
-   * Renews a grant that the server rejected, even if it has not expired. Returns false if there is no newer
-   * one.
-   */
+  /** Renews a rejected grant, even if it has not expired. Returns false if there is no newer one. */
   renew(rejected: Grant): Promise<boolean>
   /** Whether new credentials are available without running a plugin or prompting the user. */
   hasChanged(rejected: Grant | null): Promise<boolean>

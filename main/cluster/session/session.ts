@@ -59,7 +59,6 @@ class Session implements OpenedSession {
   #timer: Timer | null = null
   /** Incremented for each connection attempt, so that outdated results can be ignored. */
   #attempt = 0
-  /** The number of running `#probe` calls. */
   #probes = 0
   /** Monotonic time, from `clock.elapsed()`. */
   #wokeAt = Number.NEGATIVE_INFINITY
@@ -72,7 +71,7 @@ class Session implements OpenedSession {
   #rejectedGrant: Grant | null = null
   readonly #errorTracker: ServerErrorTracker
   readonly #channels: Channels
-  /** Cancels pending retry delays. */
+  /** Aborted on close, to cancel pending retry delays. */
   readonly #closing = new AbortController()
 
   constructor(options: SessionOptions) {

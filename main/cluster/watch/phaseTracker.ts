@@ -70,7 +70,6 @@ export class PhaseTracker {
       this.#set({ phase: 'live', ...(fallback && { fallback }), ...(partial && { partial }) })
   }
 
-  /** Records that the rows are up to date as of now. */
   markCurrent(): void {
     this.#upToDateAt = this.#clock.now()
   }

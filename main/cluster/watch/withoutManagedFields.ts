@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer'
 import { tryParseJson } from '#shared/kube/index.ts'
 
 const key = Buffer.from(',"managedFields":[')
-/** Ends of managedFields, metadata, object, row, rows, Table and event, in this order. */
+/** The brackets that close a Table watch event whose last field is managedFields. */
 const end = Buffer.from(']}}}]}}')
 
 /** The end of an array with another field after it. Within managedFields there are no arrays. */

@@ -82,7 +82,7 @@ export class DriftRun extends ComparisonRun<Drift> {
     return { rows, counts }
   }
 
-  /** Secret values are already masked, so they are compared by fingerprint. */
+  /** `refused` means that the dry run failed. Masked Secret values are compared by fingerprint. */
   #classify(step: PlanStep): Pick<DriftRow, 'state'> & Partial<DriftRow> {
     const { live, result, problem, warnings } = step
     if (problem !== undefined) return { state: 'refused', message: problem.message }

@@ -17,7 +17,7 @@ interface Group {
   readonly key: string
   newest: EventSummary
   events: number
-  count: number
+  count: number // The sum of the events' own counts.
   first: number
 }
 

@@ -136,7 +136,7 @@ function getRequestTypes(responseTypes: readonly string[]): readonly string[] {
 
 function sortPatchTypes(types: readonly string[]): readonly string[] {
   const order = ['merge', 'apply', 'strategic', 'json-patch']
-  const rank = (type: string): number => (order.findIndex(word => type.includes(word)) + 5) % 5
+  const rank = (type: string): number => (order.findIndex(word => type.includes(word)) + 5) % 5 // Others last.
   return [...types].sort((a, b) => rank(a) - rank(b))
 }
 

@@ -90,7 +90,7 @@ export class Connections {
     for (const { pod, remote } of this.#active) if (pod === uid) remote?.destroy(new AppError(reason))
   }
 
-  /** UIDs of the Pods with open connections. */
+  /** The Pods that have open connections. */
   get pods(): ReadonlySet<string> {
     return new Set([...this.#active].filter(({ remote }) => remote !== null).map(({ pod }) => pod))
   }

@@ -6,11 +6,9 @@ import { guessScheme } from './scheme.ts'
 import { type Target, targetName } from './target.ts'
 
 export interface DeclaredPort {
+  /** The port name or number by which the user requests the port. */
   readonly asked: string
-  /**
-   * The container port that `asked` (the requested port name or number) resolves to. 0 if that requires a
-   * Pod.
-   */
+  /** The container port, or 0 if it cannot be resolved without a Pod. */
   readonly remote: number
   readonly name: string
   readonly protocol: string

@@ -9,7 +9,7 @@ import { podCollection, type Target } from './target.ts'
 export type PodWatchStatus =
   | { readonly state: 'reading' }
   | { readonly state: 'current' }
-  /** The Pod list may be out of date. */
+  /** `stale`: the Pod list may be out of date. `lost`: the Pods cannot be listed. */
   | { readonly state: 'stale' | 'lost'; readonly reason: AppErrorBody }
 
 /** Watches a target's Pods until closed. */

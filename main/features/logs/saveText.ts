@@ -50,7 +50,7 @@ async function writeTempFile(tempFile: string, chunks: AsyncIterable<string>): P
   let bytes = 0
   try {
     for await (const text of chunks) {
-      // `write` could write only part of the text.
+      // Unlike `write`, `writeFile` continues after a partial write.
       await handle.writeFile(text)
       bytes += Buffer.byteLength(text)
     }

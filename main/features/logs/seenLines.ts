@@ -24,7 +24,7 @@ export class SeenLines {
   /** Timestamp of the first line. Resuming can return older lines, which are dropped. */
   #first: LineTime | null = null
   #hasOverlap = true
-  /** Whether a line of the current run has been received. */
+  /** Whether any line has been received since the container last started. */
   #isInRun = false
   /** Explains why deduplication is unreliable, or empty. */
   #warning = ''

@@ -13,7 +13,7 @@ export interface Selection {
   readonly length: number
   /** Number of selected entries that have been evicted. */
   readonly evictedCount: number
-  /** Entries below this number have been filtered. */
+  /** The sequence number of the next entry to filter. */
   readonly position: number
   /** Returns the sequence number of the entry at an index. */
   at(index: number): number

@@ -18,7 +18,7 @@ export class TimestampParser {
   #hourKey = -1
   #hour = 0
 
-  /** Parses the kubelet's RFC 3339 prefix, with any number of fractional digits. */
+  /** Parses the kubelet's RFC 3339 prefix, such as `2026-01-02T03:04:05.123Z`. The fraction is optional. */
   read(bytes: Uint8Array): LineTime {
     if (bytes.length < 21 || bytes[4] !== 0x2d || bytes[10] !== 0x54 || bytes[13] !== 0x3a) return noTimestamp
     const dayKey =
@@ -36,7 +36,7 @@ export class TimestampParser {
     this.#hour = Date.UTC(day[0], day[1], day[2], parseDigits(bytes, 11, 2)) / 1000
   }
 
-  /** Parses the fraction, the zone offset and the trailing space. */
+  /** Parses the fraction (0x2e is `.`), the zone (0x5a `Z`, 0x2b `+`, 0x2d `-`) and the trailing space. */
   #parseSuffix(bytes: Uint8Array, second: number): LineTime {
     let index = 19
     let nanosecond = 0

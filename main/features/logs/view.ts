@@ -100,7 +100,7 @@ export class LinesView {
     return this.range(0, this.#total)
   }
 
-  /** Implements `logs.find`. */
+  /** Returns the row of the nearest search match. A negative `from` starts at the first or last row. */
   async find(from: number, isBackward: boolean, signal: AbortSignal): Promise<number | null> {
     const total = this.#total
     if (this.#hits === null || total === 0 || from >= total) return null

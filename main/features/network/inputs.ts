@@ -1,6 +1,6 @@
 /**
  * The data for the reachability model. Pods and workloads are reduced to their network-related fields
- * (`WorkloadFacts`).
+ * (`WorkloadInfo`).
  */
 
 import { LRUCache } from 'lru-cache'

@@ -73,9 +73,7 @@ function replicasOf(scale: unknown): number {
   return numberAt(scale, 'spec', 'replicas') ?? 0
 }
 
-/**
- * The patch fails if another client has scaled the object since. Zero replicas are stored as a missing field.
- */
+/** The patch fails if the replica count has changed. The API server omits `replicas` when it is 0. */
 function buildScalePatch(scale: unknown, replicas: number): readonly PatchStep[] {
   if (at(scale, 'spec') === undefined) return [{ op: 'add', path: '/spec', value: { replicas } }]
   return replaceIfUnchanged(scale, ['spec', 'replicas'], replicas)

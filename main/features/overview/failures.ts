@@ -58,7 +58,7 @@ const certificateNames: Partial<Record<ClusterCertificate['location'], string>> 
 function getCertificateFailure(certificate: ClusterCertificate, now: number): Failure | null {
   const { location, subject, issuer, notBefore, notAfter } = certificate
   const name = certificateNames[location]
-  // Short-lived certificates are normally renewed when a third of their lifetime is left.
+  // Certificates are normally renewed with a third of their lifetime left, so warn only below a quarter.
   const warningPeriod = Math.min(30 * dayMs, (notAfter - notBefore) / 4)
   if (name === undefined || (notBefore <= now && notAfter - now > warningPeriod)) return null
   const isValid = notBefore <= now && now < notAfter

@@ -15,8 +15,7 @@ export interface ObjectEntry {
 
 export interface MetadataPage {
   readonly entries: Iterable<ObjectEntry>
-  /** Empty on the last page. */
-  readonly continue: string
+  readonly continue: string // Empty on the last page.
 }
 
 const magic = 'k8s\0'
@@ -70,7 +69,7 @@ class Message {
     this.#end = end
   }
 
-  /** The next length-delimited field. Integer fields are skipped. */
+  /** Returns the next length-delimited field (wire type 2). Skips integer fields (wire type 0). */
   next(): Message | null {
     while (this.#position < this.#end) {
       const tag = this.#varint()

@@ -203,6 +203,7 @@ describe('protobuf', () => {
   const pair = (fieldNumber: number, key: string, value: string) =>
     field(fieldNumber, field(1, key), field(2, value))
   const generation = Buffer.from([7 * 8, 0x80, 0x01])
+  // ObjectMeta field numbers: 1 name, 3 namespace, 7 generation, 11 labels, 12 annotations.
   const items = [
     field(
       2,

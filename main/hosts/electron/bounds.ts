@@ -8,7 +8,7 @@ export interface Rectangle {
   readonly height: number
 }
 
-/** The window state that is saved between sessions. */
+/** The window state that is saved between sessions. `isMaximised` keeps the spelling of existing files. */
 export interface WindowState {
   /** The bounds when not maximized. */
   readonly bounds: Rectangle

@@ -46,7 +46,7 @@ const get = (path: string, headers: Record<string, string> = {}, method = 'GET')
       .end()
   })
 
-/** Connects and sends `first`. Resolves with the first reply, the close code or the error message. */
+/** Connects and sends `message`. Resolves with the first reply, the close code or the error message. */
 const dial = (
   server: ServeHost,
   first: object | null,

@@ -52,7 +52,7 @@ function adopt(
   )
 }
 
-/** One revision for each image tag of the workload. */
+/** Adds a Helm release with one revision for each image tag of the workload. */
 function addRelease(
   builder: SampleBuilder,
   workload: WorkloadOptions,

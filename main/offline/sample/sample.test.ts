@@ -339,6 +339,7 @@ describe('sample activity', () => {
     const [status] = (
       required(pod).status as { readonly containerStatuses: readonly { readonly restartCount: number }[] }
     ).containerStatuses
+    // The Pod starts with 17 restarts and 41 BackOff Events, and crashes 13 times in 10 minutes.
     expect(status?.restartCount).toBe(17 + 13)
     const events = store
       .collection(kinds.Event)

@@ -35,6 +35,7 @@ async function createStaleSocket(name: string): Promise<void> {
 
 // Windows uses named pipes, which leave nothing behind.
 it.skipIf(process.platform === 'win32')('removes only the socket folders of killed processes', async () => {
+  // Six-character suffixes match the folder names that mkdtemp generates.
   await createStaleSocket('gatehouse-aB3dE6')
   await mkdir(join(folder, 'gatehouse-served'))
   await new Promise<void>(resolve => server.listen(join(folder, 'gatehouse-served', 'api.sock'), resolve))

@@ -7,7 +7,7 @@ import type { DraftChoices, Plan } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { openInDock } from './dock.ts'
 
-/** The plan under review and the run shown in the dock. */
+/** The plan under review, and the ID of the run (a plan being applied) that the dock shows. */
 const review = create<{ readonly plan: Plan | null; readonly run: string | null }>()(() => ({
   plan: null,
   run: null,

@@ -69,7 +69,7 @@ interface ViolationLineProps {
   readonly omit?: 'policy' | 'object'
 }
 
-/** One result with its whole message, and links to its policy and object. */
+/** Shows a violation with its full message and links to its policy and object. */
 export function ViolationLine({ context, violation, omit }: ViolationLineProps): ReactNode {
   const { effect, object, objects, message, time, change, members, count = 0 } = violation
   const ref = resolveViolationRef(useDiscovery(context), object)

@@ -6,10 +6,7 @@ import type { DisplayColumn } from './columns.ts'
 import { MetricRenderer } from './MetricRenderer.ts'
 import styles from './VirtualTable.module.css'
 
-/**
- * The DOM structure of a cell. `bracket` is text with a dimmed part in parentheses, like `3 (5m ago)`, and
- * `figure` is a CPU or memory metric.
- */
+/** The DOM structure of a cell. `bracket` is text with a dimmed part in parentheses, like `3 (5m ago)`. */
 type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'figure' | 'custom'
 
 /**

@@ -1,7 +1,7 @@
 /** Marks the element that handles a view's row shortcuts. */
 export const rowKeyTargetProps = { 'data-takes-row-keys': '' } as const
 
-/** Finds that element in the active view. Hidden views are in the document too. */
+/** Finds the row container of the active view. Hidden views are in the document too. */
 export function findActiveRowContainer(): HTMLElement | null {
   return document.querySelector<HTMLElement>('[data-view-active] [data-takes-row-keys]')
 }

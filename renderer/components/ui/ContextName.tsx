@@ -1,7 +1,7 @@
 import { visibleText } from '#shared/kube/index.ts'
 
 export interface ContextNameProps {
-  /** Null if the context is no longer in any kubeconfig. */
+  /** Null if the context is no longer in any kubeconfig. `color` is a palette index, from 0 to 11. */
   readonly entry: { readonly name: string; readonly label: string; readonly color: number } | null
 }
 

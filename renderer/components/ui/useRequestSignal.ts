@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef } from 'react'
 
-/** Returns a function that aborts the previous request and gives the next one's signal. Aborts on unmount. */
+/** Returns a function that aborts the previous request and creates a new signal. Aborts on unmount. */
 export function useRequestSignal(): () => AbortSignal {
   const controller = useRef<AbortController>(null)
   useEffect(() => () => controller.current?.abort(), [])

@@ -11,6 +11,7 @@ import { GrantLinks } from './grants.tsx'
 import { buildPermissionGrid, findAllowingRules, type PermissionRow } from './permissionGrid.ts'
 import type { TabProps } from './tab.ts'
 
+/** Which of the two compared subjects has the permission. With one subject, `both` means allowed. */
 type CellState = 'both' | 'first' | 'second' | 'neither' | 'unknown'
 
 const marks: Readonly<Record<CellState, Mark>> = {
@@ -91,7 +92,6 @@ function getCellState(
   return first ? (second ? 'both' : 'first') : second ? 'second' : 'neither'
 }
 
-/** Formats a cell's description, such as `Neither subject can get pods.` */
 function describeCell(state: CellState, label: string, isComparing: boolean, request: string): string {
   if (!isComparing || state === 'unknown') return `${label}: ${request}.`
   if (state === 'both') return `Both subjects can ${request}.`

@@ -9,7 +9,7 @@ interface Selection<Filter> {
 /**
  * Tracks a view's filter and selected row. While the URL selects a row, that row is shown without a filter.
  * The user's next change removes the selection from the URL, so that the same link works again.
- * @param linked the row that the URL selects: null if it does not exist, undefined if none is selected
+ * @param linkedKey the row that the URL selects: null if it does not exist, undefined if none is selected
  */
 export function useLinkedSelection<Filter>(
   linked: string | null | undefined,

@@ -34,7 +34,7 @@ const columns = [
 ]
 /** The columns for narrow windows. The details pane shows the omitted fields. */
 const narrowColumns = columns.slice(0, 5)
-const newestFirst = { column: 'Last seen', descending: false }
+const newestFirst = { column: 'Last seen', descending: false } // Date columns sort by age.
 /** The minimum window width, in pixels, at which the details fit beside the list. */
 const wideLayoutWidth = 1150
 

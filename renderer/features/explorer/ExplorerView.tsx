@@ -5,7 +5,7 @@ import { OperationsTab } from './OperationsTab.tsx'
 import { SchemaTab } from './SchemaTab.tsx'
 
 export interface ExplorerProps extends ContextProps {
-  readonly place: ExplorerParams
+  readonly place: ExplorerParams // The route parameters.
 }
 
 /** Browses the API server's operations and schemas. */

@@ -19,7 +19,7 @@ interface FieldDetailProps {
   readonly path: string
 }
 
-/** Shows the schema of a field, or of the kind itself if the path is empty. */
+/** Shows the schema of a field, or of the kind itself if `fieldKey` is empty. */
 export function FieldDetail({ kindRef, path: key }: FieldDetailProps) {
   const { context, group, version, kind } = kindRef
   const path = [...parseFieldKey(key)]

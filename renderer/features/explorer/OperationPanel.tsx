@@ -10,7 +10,6 @@ import { useDraftCall } from './useDraftCall.ts'
 import { useRequestSender } from './useRequestSender.ts'
 
 interface OperationPanelProps extends ContextProps {
-  /** The operation ID. */
   readonly operation: string
 }
 

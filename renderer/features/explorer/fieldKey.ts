@@ -1,4 +1,4 @@
-/** Encodes a field path as a key for URLs and tree rows. */
+/** Encodes a field path for URLs and tree rows. The root is `(kind)`, and dots in a name are doubled. */
 export function toFieldKey(path: readonly string[]): string {
   return path.length === 0 ? '(kind)' : path.map(segment => segment.replaceAll('.', '..')).join('.')
 }

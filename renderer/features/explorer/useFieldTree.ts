@@ -56,6 +56,7 @@ export function useFieldTree(
   return { rows, error, toggle }
 }
 
+/** Skips list items (`[]`) and map values (`{}`), which have no rows of their own. */
 function getAncestorKeys(selectedKey: string): readonly string[] {
   const path = parseFieldKey(selectedKey)
   return path

@@ -98,6 +98,7 @@ export function PortFields({
 
 type Port = ForwardChoices['ports'][number]
 
+/** `asked` is the port number or name to request, and `remote` is the Pod port it resolves to. */
 function formatPortName({ asked: requested, name, remote }: Port): string {
   if (name !== '' && name !== requested) return `${requested} ${name}`
   return name === '' || remote === 0 ? requested : `${remote} ${name}`

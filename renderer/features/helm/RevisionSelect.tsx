@@ -7,7 +7,7 @@ import { formatStatus } from './status.tsx'
 /** The revision that a tab shows. */
 export interface RevisionProps extends ContextProps {
   readonly revision: HelmRevision
-  readonly reveal: boolean
+  readonly reveal: boolean // Whether secret values are shown.
 }
 
 interface RevisionSelectProps {

@@ -5,7 +5,7 @@ import { LogsBody } from './LogsBody.tsx'
 import { savePanelParams } from './panelParams.ts'
 
 export interface LogsViewProps extends ContextProps {
-  readonly place: LogParams
+  readonly place: LogParams // The route parameters.
 }
 
 /** A standalone log view that stores its options in the URL. */

@@ -13,7 +13,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 
 interface PanelParamsState {
   readonly byTarget: ReadonlyMap<string, LogParams>
-  /** The most recent display options, used as defaults for new panels. */
+  /** The most recent display options (`LogParams.looks`), used as defaults for new panels. */
   readonly display: LogDisplayOptions
 }
 

@@ -42,7 +42,7 @@ export interface LogActionContext {
   readonly feed: LogFeed
   readonly grid: RefObject<LogGrid | null>
   readonly onChange: (patch: Partial<Omit<LogParams, 'target'>>) => void
-  readonly params: LogParams
+  readonly params: LogParams // `params.looks` holds the display options.
   readonly hidden: readonly number[]
   readonly setHidden: (hidden: readonly number[]) => void
   readonly setIsSaving: (isSaving: boolean) => void

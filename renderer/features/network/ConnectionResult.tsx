@@ -13,7 +13,7 @@ import styles from './Network.module.css'
 import { RefLink } from './RefLink.tsx'
 
 interface ConnectionResultProps extends ContextProps {
-  readonly result: ReachabilityResult | string
+  readonly result: ReachabilityResult | string // A string is an error message.
   readonly isIncomplete: boolean
 }
 

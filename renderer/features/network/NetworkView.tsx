@@ -15,7 +15,7 @@ import { Problems } from './Problems.tsx'
 import { QueryBar } from './QueryBar.tsx'
 
 interface NetworkViewProps extends ContextProps {
-  readonly place: NetworkParams
+  readonly place: NetworkParams // The route parameters.
 }
 
 function toQuery({ from, to, port, tab, cell, focus }: NetworkParams): NetworkQuery {

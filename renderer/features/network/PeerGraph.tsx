@@ -10,7 +10,7 @@ import { type NetworkTabProps, toSearchOptions } from './QueryBar.tsx'
 import { refLabel } from './RefLink.tsx'
 
 interface PeerGraphProps extends NetworkTabProps {
-  readonly focus: string
+  readonly focus: string // The ID of the workload or policy in the center.
   readonly isLoading: boolean
 }
 
@@ -22,7 +22,7 @@ const icons: Readonly<Record<PeerGroup['type'], LucideIcon>> = {
 }
 const maxPeers = 40
 
-/** The allowed sources on the left, the workload or policy in the middle, and the allowed destinations on the right. */
+/** Shows a workload or policy between its allowed sources (left) and destinations (right). */
 export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps): ReactNode {
   const [selection, setSelection] = useState<{ readonly focus: string; readonly id: string | null } | null>(
     null,

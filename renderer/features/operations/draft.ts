@@ -18,7 +18,7 @@ export function createOperation(type: OperationType, object: KubeObject | null):
     case 'scale':
       return { type, replicas: numberAt(object, 'spec', 'replicas') ?? 1 }
     case 'rollBack':
-      return { type, revision: 0 }
+      return { type, revision: 0 } // 0 selects the previous revision.
     case 'drain':
       return { type, grace: -1, timeout: 0, deleteEmptyDir: false, deleteUnmanaged: false, podSelector: '' }
     case 'labels':
@@ -27,7 +27,7 @@ export function createOperation(type: OperationType, object: KubeObject | null):
     case 'taints':
       return { type, set: [], remove: [] }
     case 'evict':
-      return { type, grace: -1 }
+      return { type, grace: -1 } // -1 uses the object's own grace period.
     case 'resize':
     case 'containers':
       return { type, containers: {} }

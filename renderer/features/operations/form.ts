@@ -14,10 +14,7 @@ export interface FormProps<Type extends Operation['type'] = Operation['type']> {
   readonly onSubmit: () => void
 }
 
-/**
- * Returns helpers that bind an input to a field of the operation, e.g. `<TextField {...bind.text('node')}
- * />`.
- */
+/** Binds inputs to the operation's fields, e.g. `<TextField {...bind.text('node')} />`. */
 export function bindFields<Type extends Operation['type']>(props: FormProps<Type>) {
   const { operation, onChange, onProblem, onSubmit } = props
   type Field = keyof typeof operation

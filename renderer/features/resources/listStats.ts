@@ -6,7 +6,6 @@ export interface ListStats {
   readonly matching: number
   readonly total: number
   readonly changesPerSecond: number
-  /** The number of contexts in the list. */
   readonly contexts: number
   readonly liveness: Liveness
 }

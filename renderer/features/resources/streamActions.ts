@@ -15,7 +15,7 @@ export interface StreamAction {
   readonly title: string
   readonly aliases: readonly string[]
   readonly keys?: string
-  readonly action?: ActionId
+  readonly action?: ActionId // The keyboard command that runs this action.
   /** Why the action is unavailable in this context, or null. */
   readonly disabledReason: string | null
   readonly isDisabled: boolean

@@ -8,7 +8,7 @@ import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { Patterns } from './Patterns.tsx'
 import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
 
-/** Read-only patterns, typed-confirmation patterns and per-context settings. */
+/** Edits name patterns and per-context settings. In stored setting keys, `protected` means read-only. */
 export function ContextsSection() {
   const settings = useSettings()
   const contexts = useContextList()?.contexts ?? []

@@ -7,7 +7,7 @@ export interface LineEditResult {
   readonly isEof: boolean
 }
 
-/** A minimal line editor for processes without a TTY. Buffers input until Enter. */
+/** Buffers a line for a process without a TTY. Supports Backspace, Ctrl+U (U+0015) and Ctrl+D (U+0004). */
 export class LineInput {
   #line = ''
 

@@ -19,7 +19,7 @@ const decisionLabels = {
   release: { button: 'Release ownership', state: 'release' },
 } as const
 
-/** Above this limit, unresolved conflicts are listed first. */
+/** Longer lists are truncated, with unresolved conflicts first. */
 const maxRows = 100
 
 /** Lists field ownership conflicts and lets the user resolve them. */

@@ -30,7 +30,7 @@ const patchMethods: readonly Option[] = [
   },
 ]
 
-/** Returns the form of manifest that a write method expects. */
+/** Returns whether a write method expects a whole object, a partial object or a patch. */
 export function getTextForm(name: MethodName, hasObject: boolean): ValidationMode {
   // When editing an existing object, fields missing from the text are removed.
   if (name === 'apply') return hasObject ? 'whole' : 'partial'

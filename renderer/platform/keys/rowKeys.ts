@@ -9,7 +9,7 @@ export function stepIndex(key: string, index: number, count: number): number | n
   return key.startsWith('Page') ? null : getRowForKey(key, index, count)
 }
 
-/** Returns the row index that a navigation key moves to. Null for other keys. */
+/** Like `getRowForKey`, but with a custom page size. The result may be out of range. */
 export function getTargetIndex(
   key: string,
   index: number,

@@ -25,7 +25,7 @@ export function useIsViewActive(): boolean {
  *
  * @param options.updateWith the param that is sent as a stream update instead, which keeps the stream
  * open and keeps the last value until the next one arrives
- * @returns also the params that the value was computed for
+ * @returns the stream's state and the params that its value was computed for
  */
 export function useStream<S extends StreamName>(
   name: S,

@@ -23,7 +23,7 @@ export interface ValueFormatter {
   readonly isHidden: boolean
 }
 
-/** Shown in brackets after a subexpression. */
+/** Shown in parentheses after a subexpression. */
 const hidden = 'hidden'
 /** Replaces text derived from a Secret. */
 export const hiddenText = '(hidden: may contain a Secret value)'

@@ -12,7 +12,7 @@ import type { HealthEvent } from './types.ts'
 
 const maxEvents = 10
 
-/** Events by `KIND/NAMESPACE/NAME` of their object, and by the name of the webhook in their message. */
+/** Events keyed by their object's `KIND/NAMESPACE/NAME`, and by the webhook in their message (`/` if none). */
 export type EventIndex = ReadonlyMap<string, readonly HealthEvent[]>
 
 export function indexEvents(events: readonly KubeObject[]): EventIndex {

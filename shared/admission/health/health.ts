@@ -17,10 +17,7 @@ export interface HealthSources extends ServiceSources {
 
 const noEvidence: CallEvidence = { observations: [], changedAt: 0, isChangeObserved: false }
 
-/**
- * Computes a webhook's status from its configuration, its serving certificate and the observed calls
- * (`evidence`).
- */
+/** Computes a webhook's status from its configuration, its serving certificate and the observed calls. */
 export function getWebhookHealth(
   entry: WebhookEntry,
   allEntries: readonly WebhookEntry[],

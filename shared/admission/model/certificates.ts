@@ -14,9 +14,9 @@ export interface Certificate {
   readonly fingerprint: string
 }
 
-/** A decoded caBundle. `rejected` counts PEM blocks that are not valid certificates. */
 export interface CertificateBundle {
   readonly certificates: readonly Certificate[]
+  /** The number of PEM blocks in the caBundle that are not valid certificates. */
   readonly rejected: number
   /** Empty if at least one certificate was decoded. */
   readonly failure: '' | 'notBase64' | 'notPem' | 'noCertificate'

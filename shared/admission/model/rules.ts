@@ -7,7 +7,7 @@ export interface Rule {
   readonly operations: readonly string[]
   readonly apiGroups: readonly string[]
   readonly apiVersions: readonly string[]
-  /** `pods`, `pods/exec`, `pods/*`, `*`, `*` + `/scale`, `*` + `/*`. */
+  /** `RESOURCE` or `RESOURCE/SUBRESOURCE`, such as `pods/exec`. Either part can be `*`. */
   readonly resources: readonly string[]
   /** Empty matches every name. Always empty for webhooks. */
   readonly resourceNames: readonly string[]

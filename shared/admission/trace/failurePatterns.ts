@@ -1,4 +1,4 @@
-/** Errors that are not admission denials. The rules for patterns in attribution.ts also apply here. */
+/** Errors that are not admission denials. Quantifiers must be bounded to keep matching linear. */
 import type { Attribution, Failure, MessagePattern } from './attribution.ts'
 
 const failed = (failure: Failure): Attribution => ({ phase: 'builtIn', kind: '', name: '', failure })

@@ -1,4 +1,4 @@
-/** Once the total length exceeds the first limit, every warning is truncated to the second. */
+/** Once the total exceeds `maxTotalLength`, every warning is truncated to `maxTruncatedLength`. */
 const maxTotalLength = 4096
 const maxTruncatedLength = 256
 

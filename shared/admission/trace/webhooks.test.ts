@@ -22,6 +22,7 @@ const patchResponse = (...patch: readonly object[]): WebhookResponse => ({
 const label = (name: string, value = '1') => ({ op: 'add', path: `/metadata/labels/${name}`, value })
 const unreachable: WebhookResponse = { type: 'failed', message: 'Post "https://x": connection refused' }
 
+/** Traces a request. `calls` lists each webhook call as "<webhook name> <round>". */
 function trace(
   objects: readonly KubeObject[],
   responses: ClusterOptions['responses'] = {},

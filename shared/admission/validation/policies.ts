@@ -90,7 +90,6 @@ const mutatingOperations: Check = match => {
   return validate({ resourceRules: each({ operations: each(operation) }) }, match)
 }
 
-/** CEL keywords and reserved words. */
 const reserved: ReadonlySet<string> = new Set([
   ...['true', 'false', 'null', 'in', 'as', 'break', 'const', 'continue', 'else', 'for', 'function', 'if'],
   ...['import', 'let', 'loop', 'package', 'namespace', 'return', 'var', 'void', 'while'],

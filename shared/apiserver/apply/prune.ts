@@ -5,8 +5,8 @@ import { toFieldSet, withoutFields } from './walk.ts'
 /**
  * Removes fields that the applier set previously and no manager owns now. Source: structured-merge-diff,
  * merge/update.go, prune.
- * @param last The applier's previous fields.
- * @param owned Every manager's fields after this apply, including the applier's.
+ * @param previous The applier's previous fields.
+ * @param ownedSets Every manager's fields after this apply, including the applier's.
  */
 export function pruneUnowned(
   merged: unknown,

@@ -13,7 +13,7 @@ const minScalarBytes: Readonly<Record<string, number>> = { boolean: 4, integer: 
 const minFormatBytes: Readonly<Record<string, number>> = { duration: 3, date: 12, 'date-time': 21 }
 const isIntOrString = (schema: Fields): boolean => schema['x-kubernetes-int-or-string'] === true
 
-/** The length of the shortest JSON value that a schema accepts. */
+/** The length of the shortest JSON value that a schema accepts, including quotes, brackets and separators. */
 function minBytes(schema: Fields): number {
   if (isIntOrString(schema)) return 1
   if (schema.type === 'string') return numberAt(minFormatBytes, String(schema.format)) ?? 2
@@ -29,7 +29,7 @@ function minBytes(schema: Fields): number {
 /** How many values of a schema fit in one request. */
 export const maxOccurrences = (schema: Fields): number => Math.floor(maxRequestBytes / (minBytes(schema) + 1))
 
-/** The largest length of a list, map or string. */
+/** The maximum length of a list or map, or of a string in bytes (up to 4 per character). */
 function maxSize(schema: Fields): number {
   const maxElements = (element: unknown, overhead: number): number =>
     Math.floor((maxRequestBytes - 2) / (minBytes(fieldsOf(element)) + overhead))
@@ -61,7 +61,7 @@ const toEstimate = (cost: number, schema: unknown): Estimate =>
 const totalCost = (parts: readonly Estimate[]): number => parts.reduce((sum, { cost }) => sum + cost, 0)
 const scanCost = (size: number): number => Math.ceil(size * 0.1)
 
-/** The cost of a call without its operands, and the size of its result. */
+/** The cost of a call without its operands, and the size of its result. Cost factors are the API server's. */
 function callCost(
   name: string,
   sizes: readonly number[],

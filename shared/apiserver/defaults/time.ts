@@ -4,7 +4,7 @@ const rfc3339Pattern =
   /^(\d{4})-(\d{2})-(\d{2})T(\d{1,2}):(\d{2}):(\d{2})(?:[.,](\d+))?(?:Z|([+-])(\d{2}):(\d{2}))$/
 
 /**
- * Normalizes an RFC 3339 time to UTC, with second precision, or microseconds if `micro` is true. Returns null
+ * Normalizes an RFC 3339 time to UTC, with second precision, or microseconds for a MicroTime. Returns null
  * for Go's zero time and undefined for invalid input.
  */
 export function canonicalTime(text: string, micro: boolean): string | null | undefined {

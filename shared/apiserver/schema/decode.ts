@@ -8,7 +8,7 @@ interface Position {
   readonly path: string
   /** The Go struct that declares the field. */
   readonly struct: string
-  /** The path with field names only. */
+  /** The path as Go's errors print it, without indexes or map keys. */
   readonly names: string
 }
 

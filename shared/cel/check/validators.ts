@@ -69,6 +69,7 @@ type Literal = Expr & { kind: 'literal' }
 const isDuration = ({ literal }: Literal): boolean =>
   literal.type === 'string' && parseDuration(literal.value) !== null
 
+/** An integer is in Unix seconds and must fall within the years 1 to 9999. */
 function isTimestamp({ literal }: Literal): boolean {
   if (literal.type === 'int') return literal.value >= -62_135_596_800n && literal.value <= 253_402_300_799n
   if (literal.type !== 'string') return false

@@ -107,7 +107,7 @@ const sortAny =
     return missingTraitError(name, values)
   }
 
-/** The cost of building a list of `size` elements at `factor` per element. */
+/** The cost of building a list of `size` elements at `factor` per element, plus cel-go's fixed cost of 11. */
 const allocationCost = (factor: number, size: number): number =>
   Number(BigInt.asUintN(64, BigInt(Math.trunc(size * factor)) + 11n))
 

@@ -47,7 +47,7 @@ export interface AuditorOptions {
 export interface ObjectAuditResult {
   readonly findings: readonly AuditFinding[]
   readonly coverage: readonly Coverage[]
-  /** Pairs of object and policy that were evaluated. */
+  /** The number of policy and webhook evaluations. */
   readonly evaluations: number
 }
 

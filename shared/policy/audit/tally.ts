@@ -37,8 +37,7 @@ export class AuditTally {
   }
 
   /**
-   * @param objects The number of objects checked.
-   * @param evaluations The number of object-policy pairs evaluated.
+   * @param evaluationCount The number of object-policy pairs evaluated.
    */
   add(findings: readonly AuditFinding[], objects: number, evaluations: number): void {
     this.#objects += objects
@@ -72,7 +71,7 @@ export class AuditTally {
     return this.#findings
   }
 
-  /** Returns the largest groups, with those changed by a draft first. */
+  /** Returns the largest groups, with those changed by a draft policy first. */
   groups(limit: number): { readonly groups: readonly AuditGroup[]; readonly others: number } {
     const sorted = [...this.#groups.values()].sort(
       (left, right) => rankOf(left.first) - rankOf(right.first) || right.count - left.count,

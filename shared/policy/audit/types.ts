@@ -63,7 +63,7 @@ export interface AuditFinding extends Partial<Pick<EngineRuleId, 'engine' | 'rul
   /** The policy field that produced the result. */
   readonly field?: string
   readonly object: AuditedObject
-  /** `new` if the draft introduces the finding, `gone` if it resolves it. Absent without a draft. */
+  /** `new` if a draft policy introduces the finding, `gone` if it resolves it. Absent without a draft. */
   readonly change?: AuditChange
   /** The engine rule that this native policy was generated from. */
   readonly generatedFrom?: EngineRuleId
@@ -89,7 +89,7 @@ export interface ObjectChange {
   readonly after: KubeObject | null
 }
 
-/** The writes of a plan. */
+/** The changes that a pending write operation would make. */
 export interface PlannedChanges {
   readonly context: ContextId
   readonly changes: readonly ObjectChange[]
@@ -125,7 +125,7 @@ export interface AuditCaveats {
 
 export interface AuditTotals {
   readonly objects: number
-  /** Pairs of object and policy that were evaluated. */
+  /** The number of object-policy pairs that were evaluated. */
   readonly evaluations: number
   readonly findings: number
   /** The number of findings that were counted but are missing from exports. */

@@ -1,4 +1,4 @@
-/** Shortens compile errors that list every token the parser expected, or an empty container. */
+/** Shortens a CEL compile error by removing the list of expected tokens and the empty container name. */
 export function describeIssue(message: string, source: string): string {
   if (!/mismatched input '<EOF>'/.test(message)) return message.replace(" (in container '')", '')
   const missing = findMissingBracket(source)

@@ -1,4 +1,4 @@
-/** Gatehouse's own format, which runs each request through the whole admission chain. */
+/** Reads PolicyTest files, Gatehouse's own test format. Each request runs through the admission chain. */
 
 import { collectPendingQueries, readEngines } from '#shared/admission/engines/engine.ts'
 import type { EngineState, RegoQuery } from '#shared/admission/engines/model.ts'

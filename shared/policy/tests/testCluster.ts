@@ -61,7 +61,7 @@ function inferResource(
   }
 }
 
-/** @param requested Request objects. They are not stored, but their kinds are served. */
+/** The cluster serves the kinds of `requestObjects`, but does not store those objects. */
 export function createTestCluster(
   { builtIns, now }: SuiteSource,
   stored: readonly KubeObject[],

@@ -7,6 +7,7 @@ import { generateCell } from './cell.ts'
 
 /** Formats a fuzzed request and its observed outcome as a YAML regression case. */
 export function toCaseYaml({ id, request, seen, objects }: RecordedRequest, requestsPerCell: number): string {
+  // IDs have the form `fuzz/fz<seed>/<request>`. `fz<seed>` names a cell, which is one generated scenario.
   const [, cellName = '', requestId = ''] = id.split('/')
   const { objects: setupObjects, policies } = generateCell(Number(cellName.slice(2)), requestsPerCell)
   const installed = policies.filter(({ kind, metadata: { name } }: KubeObject) =>
@@ -16,7 +17,7 @@ export function toCaseYaml({ id, request, seen, objects }: RecordedRequest, requ
   return stringify(
     {
       id: `${cellName}-${requestId}`,
-      class: 'R',
+      class: 'R', // The class of cases that need no webhook.
       text: 'found by the fuzzer',
       variants: [
         {

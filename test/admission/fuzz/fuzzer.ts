@@ -14,7 +14,7 @@ import { type Cell, type CellRequest, generateCell } from './cell.ts'
 import { customVersions, fuzzCrds } from './kinds.ts'
 
 export interface FuzzOptions {
-  /** The first cell's seed. Later cells increment it. */
+  /** The seed of the first cell (an isolated scenario with its own namespace). Later cells increment it. */
   readonly seed: number
   readonly cells: number
   readonly requestsPerCell: number

@@ -221,7 +221,7 @@ function scaleTarget(random: Random): Readonly<Record<string, unknown>> {
   }
 }
 
-/** Uses few distinct keys and values, so that selectors often match. */
+/** Uses few distinct keys and values, so that selectors often match. `cell` is the fuzz scenario's name. */
 export function generateLabels(random: Random, cell: string): Readonly<Record<string, string>> {
   return {
     ...random.maybe(0.85, () => ({ 'fuzz-cell': cell })),

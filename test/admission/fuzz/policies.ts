@@ -14,7 +14,7 @@ import {
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** A cell's name and the kinds that its policies mainly target. */
+/** The name of a cell (an isolated fuzz scenario) and the kinds that its policies mainly target. */
 export interface CellScope {
   readonly name: string
   readonly kinds: readonly FuzzKind[]

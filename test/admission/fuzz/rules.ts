@@ -18,6 +18,7 @@ const resourcesByGroup: readonly (readonly [string, readonly string[]])[] = [
 ]
 
 function resourcePatterns({ group, resource, subresources }: FuzzKind): readonly [string, readonly string[]] {
+  // The resource is repeated so that it is picked more often.
   const main = [resource, resource, resource, '*', '*/*', `${resource}/*`]
   return [
     group,
@@ -78,7 +79,7 @@ function generateRequirement(random: Random): Fields {
   return { key, operator, ...(operator.endsWith('In') ? { values: [...random.sample<string>(values)] } : {}) }
 }
 
-/** Selects the cell's label, with extra requirements at the given probability. */
+/** Selects the objects of one cell (a fuzz scenario). Adds extra requirements with the given probability. */
 export function generateCellSelector(random: Random, cell: string, probability: number): Fields {
   return {
     matchLabels: { 'fuzz-cell': cell },

@@ -61,6 +61,7 @@ it.each([
   ['create --dry-run=server -o name -f -', '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"}}'],
 ])('a pooled kubectl process matches a fresh one: %s', async (command, input) => {
   const args = command.split(' ')
+  // Passing a signal makes the pool start a new process.
   const inNewProcess = await cluster.kubectl(args, { input, signal: new AbortController().signal })
   expect(inNewProcess.stdout + inNewProcess.stderr).not.toBe('')
   expect(await cluster.kubectl(args, { input })).toEqual(inNewProcess)

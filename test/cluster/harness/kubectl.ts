@@ -12,7 +12,7 @@ interface Host {
   readonly lines: AsyncIterator<string>
 }
 
-/** Runs the real kubectl in processes that are reused. The soak starts a new process for every command. */
+/** Runs the real kubectl in reusable host processes. Soak runs start a new process for every command. */
 export class KubectlPool {
   readonly #binary: string
   readonly #env: Readonly<Record<string, string>>

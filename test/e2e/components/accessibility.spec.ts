@@ -6,6 +6,7 @@ const screen = `<!doctype html><html lang="en" style="color-scheme: light dark">
   <div style="margin: 0"><p style="padding: 0">Running</p></div><button>Delete</button>
   <nav aria-label="Pages">First</nav></main>`
 
+/** Each row is an axe rule, a piece of the HTML, and a replacement that violates the rule. */
 const violations = [
   ['color-contrast', 'padding: 0', 'color: #777'],
   ['color-contrast', 'padding: 0', 'color: light-dark(black, silver)'],

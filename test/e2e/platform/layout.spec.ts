@@ -62,13 +62,14 @@ const activeView = (page: Page) => page.locator('[data-view-active]')
 const nextFrame = (page: Page) =>
   page.evaluate(() => new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve))))
 
-/** Waits until the view has stable content and no loading indicator. */
+/** Waits until the view has stable content and no loading indicator. Returns "<count> elements". */
 async function waitForLoad(page: Page): Promise<string> {
   let last = ''
   await expect(async () => {
     const before = last
     last = await activeView(page).evaluate((view: HTMLElement) => {
       const parts = [view, ...view.querySelectorAll<HTMLElement>('[role=tabpanel]')]
+      // The map shows its Graph and Outline buttons before it draws any nodes.
       const isDrawing = view.textContent.includes('GraphOutline') && !view.querySelector('.react-flow__node')
       const isBusy =
         isDrawing || view.querySelector('[aria-busy=true]') || parts.some(part => part.textContent === '')
@@ -106,7 +107,7 @@ async function checkScreen(page: Page, name: string, retries = 2): Promise<reado
   return hasGrown && retries > 0 ? checkScreen(page, name, retries - 1) : problems
 }
 
-/** Checks the current screen, and each of its tabs that is not in `seen`. */
+/** Checks the current screen, and each of its tabs that has not been visited. */
 async function checkTabs(page: Page, name: string, seen: Set<string>): Promise<readonly string[]> {
   const problems = [...(await checkScreen(page, name))]
   const tabs = activeView(page).locator('[role=tab], nav[aria-label=Settings] a')

@@ -38,7 +38,7 @@ async function dryRun(page: Page): Promise<void> {
   await expect(verdicts(page)).toContainText(/Dry run: /)
 }
 
-/** Moves to a step with the row keys. */
+/** Moves to a step with the Home and J keys. */
 async function selectStep(page: Page, name: RegExp): Promise<void> {
   const step = steps(page).getByRole('button', { name })
   await expect(step).toBeVisible()

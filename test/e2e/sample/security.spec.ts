@@ -138,6 +138,7 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
   ['a window', () => void window.open('about:blank'), /window: about:blank/],
 ]
 
+// These two tests use `baseTest`, because the `open` fixture fails a test on any page error.
 baseTest('the CSP blocks forbidden operations and the page monitor reports them', async ({ page }) => {
   const errors = await collectPageErrors(page)
   const app = await startApp()

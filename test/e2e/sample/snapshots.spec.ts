@@ -24,6 +24,7 @@ async function writeKubeconfig(folder: string): Promise<string> {
 
 async function openSnapshotDialog(page: Page): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
+  // "dump" is a search keyword of the command.
   await page.keyboard.type('dump')
   await page.getByRole('option', { name: /Open snapshot or YAML/ }).waitFor()
   await page.keyboard.press('Enter')

@@ -148,6 +148,7 @@ test('traces a pasted manifest, marks the offending field and updates on edits',
   )
   await expect(verdict(page)).toContainText(/The Secret (is invalid|may be denied)/)
   await expect(editor.locator('.problemLine')).toContainText('Bad_Name')
+  // For a Secret, the URL has only a reference to the manifest, in the `kept` parameter.
   await expect(page).toHaveURL(/kept=/)
   expect(page.url()).not.toContain('hunter2')
 

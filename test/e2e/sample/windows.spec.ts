@@ -25,7 +25,7 @@ test('New window opens a browser tab that keeps its own tabs across a reload', a
   await expect(openTabs(second).getByRole('link')).toHaveText(['Policies', 'Webhooks'])
   await page.reload()
   await expect(openTabs(page).getByRole('link')).toHaveText(['Pods'])
-  // The first tab's index is free now, and the second tab must not take it.
+  // Tabs are saved by window index. Closing the first page frees its index, which the second must not reuse.
   await page.close()
   await second.reload()
   await expect(openTabs(second).getByRole('link')).toHaveText(['Policies', 'Webhooks'])

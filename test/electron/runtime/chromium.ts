@@ -32,7 +32,6 @@ export class Chromium {
     })
   }
 
-  /** @param profile the user data directory */
   static async launch(profile: string): Promise<Chromium> {
     const { NODE_CHANNEL_FD: _channel, ...env } = process.env
     const child = spawn(

@@ -1,4 +1,4 @@
-/** Seeded faults on the platform fixture, with the API server as the oracle. See test/cluster/README.md. */
+/** Injects random faults and checks each diagnosis against the API server. See test/cluster/README.md. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { seededRandom } from '#main/offline/sample/activity.ts'
 import type { ClusterProblems } from '#shared/ipc/index.ts'

@@ -1,4 +1,4 @@
-/** Expectations for the problem list, checked after the oracle confirms which requests fail. */
+/** Expectations for the problem list, checked after the API server confirms which requests fail. */
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Fault } from '../../support/platform/faults.ts'

@@ -32,7 +32,7 @@ export function readWithKubectl(paths: readonly string[]): readonly ReadResult[]
     .map(line => parseExact(line) as ReadResult)
 }
 
-/** kubectl leaves a null label to the API server, which stores "". The command tests check that on a server. */
+/** kubectl sends null labels unchanged and the API server stores them as "". See commands.test.ts. */
 export function matchesKubectl(ours: ReadResult, kubectl: ReadResult): boolean {
   return isDeepStrictEqual(parseExact(JSON.stringify(ours.objects)), fillEmptyLabels(kubectl.objects))
 }

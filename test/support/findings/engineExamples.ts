@@ -72,6 +72,7 @@ export const gatekeeperWebhook = (extraFields = 'failurePolicy: Ignore') =>
 const down = { endpoints: [false] }
 const enforcing = documents(template(), constraint(), gatekeeperWebhook())
 
+/** For each Kyverno and Gatekeeper check, YAML that triggers it and similar YAML that does not. */
 export const engineCases = {
   'engine-policy-not-ready': [
     {

@@ -17,7 +17,10 @@ import {
   webhookWithClient,
 } from './snippets.ts'
 
-/** For each check, an example that triggers it and a nearly identical one that does not. */
+/**
+ * For each check, an example that triggers it and a nearly identical one that does not.
+ * builders.ts defines the shorthands, such as `hook:`, and the named CA bundles, such as `soon`.
+ */
 export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = {
   ...engineCases,
   'no-target': { failing: webhookWithClient('{}'), passing: 'hook: {}' },

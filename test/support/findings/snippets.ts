@@ -1,4 +1,5 @@
 export const day = 86_400_000
+/** 100 webhook calls that each took at most 2.5 s. The `le` keys are latency histogram buckets. */
 export const measures = { calls: 100, 'le2.5': 100, 'le+Inf': 100 }
 export const trial = {
   expression: {

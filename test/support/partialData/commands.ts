@@ -1,4 +1,4 @@
-/** Every CLI command has either a probe or a reason for its exemption. */
+/** Probes check how a CLI command reports incomplete cluster data. Each command has one or is exempt. */
 import { at, listAt } from '#shared/kube/index.ts'
 import type { CliResult } from '../cli.ts'
 import { type ProbeResult, toFacts } from './probeResult.ts'

@@ -1,4 +1,4 @@
-/** Every IPC stream has either a probe or a reason for its exemption. */
+/** Probes check how an IPC stream reports incomplete cluster data. Each stream has one or is exempt. */
 import { waitForSettled } from '#main/cli/settled.ts'
 import type { Engine } from '#main/engine/engine.ts'
 import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'

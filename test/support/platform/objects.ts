@@ -12,7 +12,7 @@ export function object(apiVersion: string, kind: string, id: string, fields = {}
 }
 
 export function deployment(id: string, fields = {}, labels: object = { app: id.split('/')[1] }): KubeObject {
-  // No mock node confirms the deletion of a Pod that it never started.
+  // No grace period, because the mock nodes do not confirm the deletion of Pods that never started.
   const template = {
     metadata: { labels },
     spec: { terminationGracePeriodSeconds: 0, containers: [{ ...container, ...fields }] },

@@ -13,7 +13,7 @@ const create =
 const pod = (namespace: string): Probe =>
   create(object('v1', 'Pod', `${namespace}/probe`, { spec: { containers: [container] } }))
 
-/** For an object that exists only during a fault. */
+/** Ignores NotFound, because the object exists only during a fault. */
 const ifExists =
   (method: string, path: string, body?: object): Probe =>
   api =>

@@ -10,7 +10,7 @@ import { deployment, object } from './objects.ts'
 
 export const archive: string = join(sharedFolder, 'data/platform.tar.gz')
 
-/** The test cluster would run the upstream commands on this machine. */
+/** Replaces container commands, because the test cluster would run them on this machine. */
 function replaceCommands(workload: KubeObject): void {
   for (const list of ['initContainers', 'containers']) {
     const command = list === 'initContainers' || workload.kind === 'Job' ? ['true'] : undefined

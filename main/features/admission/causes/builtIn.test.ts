@@ -47,6 +47,7 @@ it.each([
   for (let width = 20; width < 160; width++)
     for (const pattern of [`.{1,${width}}`, `.{1,${width + 20}}(?: |$)`]) {
       const lines = text.match(new RegExp(pattern, 'g')) ?? []
+      // An N in the prefix stands for a number that changes on every line.
       const log = lines.map((line, index) => prefix.replace('N', String(index + 8)) + line).join('\r\n')
       for (const variant of [log, `$ ./deploy.sh\n${log}\n$ `])
         expect(findDenials(variant).map(findRbacCause), variant).toEqual(expected)

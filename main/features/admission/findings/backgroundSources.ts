@@ -69,7 +69,6 @@ export class BackgroundSources {
     return stored?.state === 'known' ? stored : (presented ?? stored ?? { state: 'notChecked' })
   }
 
-  /** The number of pending reads. */
   get loading(): number {
     const { metricsPoller, warnings } = this.calls
     const certificates = (this.#secretCerts?.pendingCount ?? 0) + (this.#prober?.pendingCount ?? 0)

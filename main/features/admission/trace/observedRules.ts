@@ -10,7 +10,7 @@ type Effect = 'denied' | 'warned'
 
 /** Ranks same-named rules by likelihood, since Gatekeeper's messages omit the constraint kind. */
 function rankOf({ outcome }: TraceStep, effect: Effect): number {
-  return [effect, 'unknown', 'passed', 'skipped'].indexOf(outcome) >>> 0
+  return [effect, 'unknown', 'passed', 'skipped'].indexOf(outcome) >>> 0 // -1 wraps around and sorts last.
 }
 
 /** Groups the messages in `texts` by the rule that they mention. */

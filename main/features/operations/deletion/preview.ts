@@ -19,8 +19,8 @@ export async function previewDeletion(
   const owners = targets.filter(target => effectivePropagation(target, options.propagation) !== 'Orphan')
   const orphaning = targets.filter(target => !owners.includes(target))
   const effects = await getDeletionEffects(ctx, targets)
-  // Dependents of a namespace's contents are already in that namespace, but custom resources can own other
-  // kinds.
+  // Skip a Namespace's contents, whose dependents are in the same namespace and already counted.
+  // A CRD's custom resources can own objects of other kinds, so they are scanned.
   const contained = ctx.info.kind === 'Namespace' ? [] : effects.contents
   const { deleted, retained, unreadable, truncated } = await findDependents(ctx, [...owners, ...contained])
   const orphans = await findDependents(ctx, orphaning)

@@ -12,8 +12,8 @@ const maxInternedStrings = 4000
  */
 export class CellReader {
   readonly columns: readonly Column[]
-  /** Lowercase column names. */
-  readonly names: readonly string[]
+  readonly names: readonly string[] // Lowercase column names.
+  /** A duration column that counts up while another column has a given value, as for a running Job. */
   readonly #tickingWhile: KindInfo['tickingWhile']
   readonly #isAge: readonly boolean[]
   readonly #creationColumn: number

@@ -47,6 +47,7 @@ it('keeps the groups correct through any order of additions and deletions', () =
   const graph = new ResourceGraph()
   const grouping = new Grouping(graph, getApplicationGroup, () => true)
   graph.onChange = id => grouping.update(id)
+  // A Lehmer random number generator keeps the test deterministic.
   let seed = 7
   for (let step = 0; step < 2000; step++) {
     seed = (seed * 48_271) % 2_147_483_647

@@ -43,7 +43,7 @@ const tooManyWatches: AppErrorBody = {
 export class GraphLoader {
   readonly #options: KindWatchOptions
   readonly #graph: ResourceGraph
-  /** By kind, namespace and filter. */
+  /** Watches keyed by kind, then namespace, then filter. */
   readonly #scopes = new Map<string, Map<string, Map<string, Watch>>>()
   readonly #watches = new Map<Watch, () => void>()
   readonly #attached = new Map<FactStore<GraphResource>, Attachment>()

@@ -8,7 +8,7 @@ export function isRoute({ group, kind }: KindName): boolean {
   return routeKinds.some(item => item.kind === kind && item.group === group)
 }
 
-/** The fields that `RouteCauses` reads. Null for other kinds. */
+/** Extracts the fields needed to check routes against network policies. Null for unrelated kinds. */
 export function extractNetworkSpec(kind: KindName, object: KubeObject): unknown {
   const { hostNetwork, type, selector, ports, ingressClassName } = fieldsOf(object.spec)
   if (kind.kind === 'Pod') {

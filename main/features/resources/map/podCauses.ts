@@ -49,7 +49,7 @@ export function explainPod(pod: GraphResource, symptom: Symptom, context: RuleCo
 
 /** The topmost owner that has a Pod template, which is where users fix a Pod. */
 export function workloadOf(resource: GraphResource, { reader }: RuleContext): GraphResource {
-  reader.rootOf(resource)
+  reader.rootOf(resource) // Starts the watches that load the owners.
   const isWorkload = (candidate: GraphResource): boolean =>
     candidate !== resource &&
     (candidate.podLabels === null || reader.graph.ownerOf(candidate)?.podLabels === null)

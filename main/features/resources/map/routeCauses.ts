@@ -86,9 +86,7 @@ export class RouteCauses {
     )
   }
 
-  /**
-   * Lists cluster-scoped objects and objects in these namespaces. Returns null if any list is unavailable.
-   */
+  /** Lists the objects in these namespaces or at cluster scope. Null if any list is unavailable. */
   #list(targetKinds: readonly Kind[], namespaces: readonly string[]): readonly GraphResource[] | null {
     const { api, graph, loader } = this.#reader
     const lists = targetKinds.flatMap(kind => {

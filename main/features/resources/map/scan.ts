@@ -4,7 +4,7 @@ import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
 import { listAt, type ResourceInfo, resourceKey, textAt } from '#shared/kube/index.ts'
 
-/** `instances` finds the custom kinds that have objects. `owners` finds the kinds that an object owns. */
+/** An `instances` scan counts the objects of custom kinds. An `owners` scan collects owner UIDs by kind. */
 export type ScanPurpose = 'instances' | 'owners'
 
 /** The result of listing one kind. */

@@ -8,8 +8,7 @@ import type { ResourceGraph } from './graph.ts'
 export type Position = 'root' | 'beside subject' | 'below'
 
 interface Bucket {
-  /** Stable across updates. */
-  readonly key: string
+  readonly key: string // Stable across updates.
   readonly members: GraphResource[]
   /** Whether there are enough members to draw them as one combined node (a stack). */
   readonly isLarge: boolean
@@ -93,6 +92,7 @@ function isShared(resource: GraphResource, graph: ResourceGraph): boolean {
   return false
 }
 
+/** Replicas and configuration are stacked early. Other objects are stacked only when there are many. */
 function getMinStackSize(first: GraphResource | undefined, position: Position): number {
   if (first === undefined || position === 'beside subject') return 9
   const { kind, links } = first

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { ObservedRevisions } from './revisions.ts'
 
+// Each letter is the value of `caBundle` in one generation.
 it.each([
   ['flags writers that keep reverting each other', 'ababab', 2],
   ['does not flag a single undo', 'abab', 0],

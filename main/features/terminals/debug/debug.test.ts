@@ -125,6 +125,7 @@ it('reserves a terminal slot while the Pod is being created', async () => {
       { context: session.context, target: { ...shell, command: ['sh'] }, isTty: true, ...size },
       signal,
     )
+  // The pending debug terminal holds one of the 50 slots.
   for (let count = 0; count < 49; count++) await open()
   await expect(open()).rejects.toMatchObject({ body: { reason: 'TooManyTerminals' } })
   respond('made')

@@ -14,9 +14,8 @@ const maxOutputBytes = 4 * 1024 * 1024
 
 /**
  * Uses GNU find if available, then `stat`, then shell tests, which give only the file type. Fields end with a
- * slash or NUL, the only characters that a file name cannot contain.
+ * slash or NUL, the only characters that a file name cannot contain. Exit codes: see `errorsByExitCode`.
  */
-/** See `errorsByExitCode` for exit codes 20 to 22. */
 export const listingScript = `
 if [ ! -e "$1" ]; then exit 20; fi
 if [ ! -d "$1" ]; then exit 21; fi

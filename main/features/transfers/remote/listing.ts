@@ -48,7 +48,7 @@ function parseFindOutput(fields: readonly string[]): Listing {
 }
 const typesByLetter: Readonly<Record<string, FileType>> = { f: 'file', d: 'folder', l: 'link' }
 
-/** `%f %s %Y %n` */
+/** Parses the `stat` format `%f %s %Y %n`: hexadecimal mode, size, mtime and name. */
 function parseStatEntry(entry: string): readonly ContainerFile[] {
   const match = /^([0-9a-f]+) (\d+) (-?\d+) (.+)$/s.exec(entry)
   if (match === null) return []

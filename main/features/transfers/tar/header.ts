@@ -1,9 +1,9 @@
 import { blockBytes, computeChecksum, type Field, fields, gnuMagic } from './blocks.ts'
 
 export interface Header {
-  /** The typeflag. The legacy NUL flag is normalized to `0`. */
+  /** The typeflag. A legacy NUL becomes `0` (file), or `5` (folder) if the name ends with a slash. */
   readonly type: string
-  /** Not decoded. */
+  /** Raw bytes, which may not be valid UTF-8. */
   readonly name: Buffer
   readonly target: Buffer
   readonly mode: number

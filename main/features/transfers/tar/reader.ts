@@ -88,7 +88,7 @@ export class TarReader {
     }
   }
 
-  /** Returns null if the header is a regular entry. */
+  /** Reads a GNU long name (`L`), long link (`K`) or PAX (`x`, `g`) header. Returns null for other types. */
   async #readExtendedHeader(
     { type, size }: Header,
     current: ExtendedHeaders,

@@ -63,7 +63,7 @@ function putNumbers(
   if (size < octalLimit) putOctal(block, 'size', size)
   else {
     const [offset, length] = fields.size
-    block[offset] = 0x80
+    block[offset] = 0x80 // Marks a GNU base-256 number.
     block.writeBigUInt64BE(BigInt(size), offset + length - 8)
   }
 }

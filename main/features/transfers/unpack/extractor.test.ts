@@ -29,7 +29,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 interface EntrySpec {
   readonly path: string
-  /** The tar typeflag. */
+  /** The tar typeflag: 0 file, 1 hard link, 2 symlink, 3 and 4 devices, 5 folder, 6 pipe. */
   readonly type?: string
   readonly target?: string
   readonly content?: string | Buffer
@@ -54,6 +54,7 @@ function encodeEntry({
   const fields = { type: 'file', path: name, target, mode, size: size ?? bytes.length, modified: 0 } as const
   const header = encodeTarHeader(fields)
   const block = header.subarray(header.length - 512)
+  // Overwrite the typeflag at offset 156, then recompute the checksum at offsets 148 to 155.
   block.write(type, 156, 'latin1')
   const sum = block.reduce((total, byte, index) => total + (index >= 148 && index < 156 ? 32 : byte), 0)
   block.write(`${sum.toString(8).padStart(6, '0')}\0 `, 148, 'latin1')

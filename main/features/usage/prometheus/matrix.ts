@@ -7,7 +7,7 @@ const maxPoints = 1000
 /** Maps each series name to its values, keyed by epoch seconds. */
 export interface Matrix {
   readonly lines: ReadonlyMap<string, ReadonlyMap<number, number>>
-  readonly omitted: number
+  readonly omitted: number // The number of series beyond `maxSeries`.
 }
 
 /**

@@ -12,7 +12,7 @@ export interface OpenDraft {
   /** The latest version that is on disk. */
   savedVersion: number
   changedAt: number
-  isOnDisk: boolean
+  isOnDisk: boolean // False if the draft may contain a Secret, and so is kept only in memory.
   /** Whether the text and metadata files both exist, so that only the changed one needs writing. */
   isStored: boolean
   /** The live object, while the draft is being observed. */

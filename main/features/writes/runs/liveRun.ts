@@ -9,7 +9,7 @@ import { NoResponseError, type SendResult } from './send.ts'
 
 export interface RunDependencies {
   readonly clock: Clock
-  /** Sends a step and records it in the history. */
+  /** Sends a step and records it in the history. `entry` is the history entry's ID, if it can be undone. */
   readonly send: (step: PlannedStep, signal: AbortSignal) => Promise<SendResult & { readonly entry?: string }>
   readonly execute: Executor
   readonly onBug: (error: unknown) => void

@@ -40,8 +40,7 @@ export class NoResponseError extends AppError {
 }
 
 /**
- * Sends a write at most once, with a consent that matches it byte for byte. If the response is lost, reads
- * the object to determine the outcome.
+ * Sends a write at most once. If the response is lost, reads the object to determine the outcome.
  * @throws NoResponseError if the write cannot be confirmed, or AppError if the server rejects it
  */
 export async function sendOnce(
@@ -103,6 +102,7 @@ async function send(
       ...write,
       accept: request.accept ?? 'application/json',
       purpose: title,
+      // The session rejects any write that differs from its consent.
       consent: consentTo(write, title),
       retrySignal: signal,
     })

@@ -1,4 +1,4 @@
-/** The Kubernetes API over HTTP on a store: routing, lists, watches, discovery, reviews, dry runs. */
+/** Serves the Kubernetes HTTP API from an in-memory store: lists, watches, discovery, reviews and writes. */
 
 export { containerStatusOf, type LogRequest, type PodLogs } from './podLog.ts'
 export { createSnapshotServer, type SnapshotServer } from './server.ts'

@@ -28,6 +28,7 @@ const backlogLimit = 64 * 1024 * 1024
 /** Number of initial objects to write between backpressure checks. */
 const batchSize = 500
 
+/** A watch starts with all current objects, from now on, or by replaying the changes since a version. */
 type StartPoint = 'objects' | 'now' | { readonly since: readonly Change[] } | { readonly error: StatusError }
 
 /**
@@ -105,7 +106,7 @@ export class WatchStream {
 
   async #sendObjects(): Promise<void> {
     const { collection, namespace, matches, query, format, resource } = this.#request
-    // Custom objects may be stored in another version than the requested one.
+    // Custom objects may be stored in a different version from the requested one.
     const canSendAsStored = matches === null && format.kind === 'object' && !resource.isCustom
     this.#queuedChanges = []
     const version = this.#request.version()

@@ -1,7 +1,7 @@
 /**
  * Lists an archive's files from its headers, because tar-stream and yauzl are too slow for 500,000 files.
  * Headers are parsed in place and yielded in batches, since a promise or buffer slice per header doubles the
- * cost.
+ * cost. Numeric offsets follow the POSIX ustar header and the zip central directory header.
  */
 
 interface Header {

@@ -102,7 +102,7 @@ export async function* readTarEntries(source: AsyncIterable<Uint8Array>): AsyncG
         yield { name, size, bytes: { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) } }
       while ((await chunks.next()).done !== true);
     }
-    // tar-stream accepts an archive that is cut between two files.
+    // tar-stream accepts an archive that is truncated between two files.
     if (trailingZeros < tarBlockBytes)
       throw new Error('the archive is truncated, because it has no end marker')
   } finally {

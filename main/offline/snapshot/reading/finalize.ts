@@ -137,7 +137,7 @@ function latestVersion(collector: ObjectCollector): number {
   return latest
 }
 
-/** Adds placeholders for missing namespaces so that they can be selected in the UI. */
+/** Adds placeholders for missing namespaces so that they can be selected in the UI. Returns their count. */
 function addNamespaces(
   store: SnapshotStore,
   referencedNamespaces: ReadonlySet<string>,

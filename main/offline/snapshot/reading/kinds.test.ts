@@ -23,6 +23,7 @@ const createObject = (
 const documents = (...objects: readonly object[]): string =>
   objects.map(object => stringify(object)).join('---\n')
 
+/** The irregular plural (`oxen`, not `oxes`) shows whether a plural came from the CRD or was inferred. */
 const createCrd = (overrides: Readonly<Record<string, unknown>> = {}) =>
   createObject('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'oxen.farm.example', {
     spec: {

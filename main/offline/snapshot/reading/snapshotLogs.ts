@@ -98,7 +98,7 @@ async function* readChunks(reader: Reader, { begin, end }: Range): AsyncGenerato
   if (rest.length > 0) yield Buffer.concat([rest, Buffer.from('\n')])
 }
 
-/** Returns the offset of the last `lines` lines. */
+/** Returns the offset of the last `lineCount` lines. */
 async function findTailStart(reader: Reader, { begin, end }: Range, lines: number): Promise<number> {
   // A trailing newline does not start another line.
   let remaining = lines + (lines === 0 ? 0 : 1)

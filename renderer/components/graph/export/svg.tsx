@@ -173,7 +173,7 @@ function statusSpan({ text, tone }: GraphStatus, fontSize: number): Span {
   return { ...small(`${toneSymbols[tone]} ${text}`, fontSize), fill: `var(--${tone})` }
 }
 
-/** Spans side by side, cut with an ellipsis at `width`. */
+/** Renders spans side by side, truncated with an ellipsis at `width`. */
 function Line({ x, y, width, spans }: Point & { readonly width: number; readonly spans: readonly Span[] }) {
   let usedWidth = 0
   return spans.map(({ text, ...style }) => {

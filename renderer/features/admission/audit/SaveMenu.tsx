@@ -18,7 +18,6 @@ const formats = [
 type Format = (typeof formats)[number]
 
 export interface SaveMenuProps {
-  /** The ID of the open table. */
   readonly table: string
   readonly run: string | undefined
 }

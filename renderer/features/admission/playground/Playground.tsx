@@ -30,8 +30,7 @@ export function Playground(props: PlaygroundProps) {
   const discovery = useDiscovery(context)
   const defaultNamespace = useContextEntry(context)?.namespace || 'default'
   const candidate = resolveRequest(query, { discovery, defaultNamespace })
-  // `question` is a fully resolved request. If its kind is unknown, treat the kind as missing, so that
-  // expressions that need no object are still evaluated.
+  // Treat an unknown kind as missing, so that expressions that need no object are still evaluated.
   const resolved: ResolvedRequest =
     candidate.type === 'question' && candidate.kindError !== undefined
       ? { type: 'missing', field: 'kind' }

@@ -4,6 +4,7 @@ import { type AdmissionQuery, addressOf, navigate, type PlaygroundParams } from 
 import { Playground } from './Playground.tsx'
 
 export interface PlaygroundViewProps extends ContextProps {
+  /** `scratch` is the editor input and `question` is the admission request. Both are route fields. */
   readonly scratch: PlaygroundParams
   readonly question: AdmissionQuery
 }

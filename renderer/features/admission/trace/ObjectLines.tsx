@@ -1,5 +1,5 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by transform
-// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table take no focus
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain rows positioned with transforms
+// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table are not focusable
 
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { hangingIndent, LineTable } from '#renderer/components/diff/LineTable.tsx'

@@ -151,7 +151,7 @@ interface LineRange {
 const contextLines = 2
 const minFoldedLines = 4
 
-/** Folds all but the notable lines, their neighbors and their parent keys. Without notable lines, folds nothing. */
+/** Folds everything except notable lines, their neighbors and parent keys, unless no line is notable. */
 export function foldLines(
   lines: readonly DiffLine[],
   isNotable: (line: DiffLine, index: number) => boolean = ({ kind }) => kind !== 'same',

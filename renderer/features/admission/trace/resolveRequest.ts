@@ -3,7 +3,7 @@ import type { Discovery, TraceQuery } from '#shared/ipc/index.ts'
 import { type Resource, type ResourceInfo, toResource } from '#shared/kube/index.ts'
 import { findServedKind, type ManifestIdentity, parseManifestIdentity } from './manifestIdentity.ts'
 
-/** Either a complete request that can be traced (`question`), or the input field that is still missing. */
+/** Either a complete request that can be traced, or the input field that is still missing. */
 export type ResolvedRequest =
   | {
       readonly type: 'question'

@@ -77,7 +77,7 @@ function getRowText(entry: WebhookEntry): string {
 }
 
 // Returns the resources that a webhook matches through wildcards, so that a search finds it. A match-all rule
-// lists no resources in `covers`, so it uses all resource choices.
+// is not expanded into resources, so it uses all resource choices.
 function getWildcardText({ webhook, covers }: WebhookEntry, webhooks: readonly WebhookEntry[]): string {
   const matchesAll = webhook.rules.some(
     rule =>

@@ -42,7 +42,6 @@ export class GridMetrics {
     return this.#height
   }
 
-  /** The maximum scroll offset. */
   get end(): number {
     return Math.max(0, this.#totalHeight - this.#height)
   }

@@ -342,7 +342,7 @@ export class LogGrid {
     const { total } = this.#lines
     if (total === 0) return false
     this.stopFollowing()
-    const number = -1
+    const number = -1 // The first and last lines may not be loaded.
     this.#cursor = { anchor: { index: 0, number }, active: { index: total - 1, number } }
     this.#paint()
     return true

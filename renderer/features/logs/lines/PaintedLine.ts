@@ -18,7 +18,7 @@ export interface LineHighlights {
   readonly isActive: boolean
   readonly isSelected: boolean
   readonly isCurrentHit: boolean
-  /** The "cleared" label. Set only on the first line after the view was cleared. */
+  /** Set only on the first line after the view was cleared. */
   readonly cleared: string | null
 }
 

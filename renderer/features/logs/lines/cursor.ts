@@ -1,6 +1,6 @@
 import { getTargetIndex } from '#renderer/platform/keys/rowKeys.ts'
 
-/** Identifies a line by its current index and by its number, which stays the same when indexes shift. */
+/** Identifies a line by its current index and its stable sequence number (-1 if the line is not loaded). */
 export interface LineRef {
   readonly index: number
   readonly number: number

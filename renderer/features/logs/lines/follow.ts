@@ -14,7 +14,6 @@ export type FollowEvent =
   | 'reachedEnd'
   /** The user jumped to the end. */
   | 'toEnd'
-  /** The user toggled pause. */
   | 'pause'
 
 export function getNextMode(mode: FollowMode, event: FollowEvent): FollowMode {

@@ -31,7 +31,7 @@ export function moveBy(
   return { index, offset: Math.min(offset, Math.max(0, heightAt(index) - 1)) }
 }
 
-/** Returns the nearest position at which a line is fully visible. */
+/** Returns the nearest position at which a line is fully visible. `viewport` is a height in pixels. */
 export function revealLine(
   position: Position,
   index: number,

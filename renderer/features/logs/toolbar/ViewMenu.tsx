@@ -21,7 +21,7 @@ const timeLabels: Readonly<Record<LogTimeFormat, string>> = {
   full: 'date and time in UTC',
 }
 
-/** Display options: timestamps, wrapping and columns. */
+/** Edits the display options (`params.looks`): timestamps, wrapping and columns. */
 export function ViewMenu(props: LogViewerProps) {
   const { looks: display } = props.params
   return (

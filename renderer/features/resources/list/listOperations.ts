@@ -54,7 +54,7 @@ function getDeleteCollectionActions(
     labelSelector: query.labelSelector,
     fieldSelector: query.fieldSelector,
     propagation: 'Background',
-    grace: -1,
+    grace: -1, // Use each object's own grace period.
   }
   const open = () => openOperation({ type: initial.type, context, targets: [target], initial })
   return [

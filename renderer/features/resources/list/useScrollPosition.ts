@@ -6,8 +6,8 @@ import { addressOf, currentAddress, navigate } from '#renderer/routing/index.ts'
 const debounceMs = 400
 
 export interface ScrollState {
-  readonly row: number
-  readonly matching: number
+  readonly row: number // The index of the first visible row.
+  readonly matching: number // The number of rows that match the filter.
   /** True once all sources have finished loading. */
   readonly isLoaded: boolean
   readonly rowHeight: number

@@ -1,4 +1,2 @@
-/**
- * The live page of an object of any kind, with its summary, YAML, map, history, field managers and events.
- */
+/** The live page of any object: its summary, YAML, map, history, field managers and events. */
 export { ObjectView, type ObjectViewProps } from './ObjectView.tsx'

@@ -28,9 +28,7 @@ function findKind(discovery: Discovery | null, { group, kind }: KindName): Resou
   return matches.find(info => info.preferred) ?? matches[0] ?? null
 }
 
-/**
- * Returns a reference to an object of a kind, or null if the kind is not served or discovery has not loaded.
- */
+/** Returns an object reference, or null if the kind is not served or discovery has not loaded. */
 export function resolveObjectRef(
   discovery: Discovery | null,
   kind: KindName,

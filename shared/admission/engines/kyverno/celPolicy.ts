@@ -1,6 +1,4 @@
-/**
- * Describes a policy kind in `policies.kyverno.io`. Only ValidatingPolicy and MutatingPolicy are evaluated.
- */
+/** Reads the policy kinds in `policies.kyverno.io`. Only ValidatingPolicy and MutatingPolicy are evaluated. */
 
 import { matchPolicy } from '#shared/admission/matching/policy.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'

@@ -89,7 +89,7 @@ function checkLimit(limit: JsonObject, { requests, limits }: ResourceRequirement
   ]
 }
 
-/** @param forbiddenSide -1 for a minimum, 1 for a maximum. */
+/** Builds a check for a minimum (`direction` -1) or a maximum (1). It returns the message's suffix, or null. */
 const checkBound = (forbiddenSide: number, required: keyof Usage) => (bound: Quantity, usage: Usage) => {
   if (usage[required] === undefined) return `.  No ${required} is specified`
   for (const part of [required, required === 'limit' ? 'request' : 'limit'] as const) {

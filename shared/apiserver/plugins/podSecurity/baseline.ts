@@ -147,7 +147,7 @@ export const appArmorProfile: Check = pod => {
 
 const baseSeLinuxTypes: readonly string[] = ['', 'container_t', 'container_init_t', 'container_kvm_t']
 export const seLinuxOptions = seLinuxCheck(baseSeLinuxTypes)
-/** Since 1.31. */
+/** Kubernetes 1.31 and later also allow `container_engine_t`. */
 export const seLinuxOptionsWithEngine = seLinuxCheck([...baseSeLinuxTypes, 'container_engine_t'])
 
 function seLinuxCheck(allowed: readonly string[]): Check {

@@ -18,7 +18,7 @@ export function findViolations(
   return selectChecks(level === 'restricted', minor, pod).flatMap(check => (check ? (check(pod) ?? []) : []))
 }
 
-/** `privileged (container "c" must not set securityContext.privileged=true), hostPort (…)`. */
+/** For example, `privileged (container "c" must not set securityContext.privileged=true), hostPort (…)`. */
 export const formatViolations = (violations: readonly Violation[]): string =>
   violations.map(({ reason, detail }) => (detail === '' ? reason : `${reason} (${detail})`)).join(', ')
 

@@ -20,7 +20,7 @@ export interface PodSecurityPolicy {
 
 export const labelPrefix = 'pod-security.kubernetes.io/'
 
-/** `restricted:latest`, `baseline:v1.25`. */
+/** For example, `restricted:latest` or `baseline:v1.25`. */
 export const formatLevel = ({ level, version }: LevelVersion): string =>
   `${level}:${version === 'latest' ? 'latest' : `v1.${version}`}`
 

@@ -12,7 +12,7 @@ import {
 export interface CheckedPod {
   readonly spec: JsonObject
   readonly annotations: JsonObject
-  /** Init containers, containers and ephemeral ones. */
+  /** Includes init and ephemeral containers. */
   readonly containers: readonly JsonObject[]
 }
 
@@ -52,7 +52,7 @@ export const sorted = (values: ReadonlySet<string>): readonly string[] => [...va
 export const plural = (singular: string, pluralForm: string, count: number): string =>
   count === 1 ? singular : pluralForm
 
-/** `container "a"`, `containers "a", "b"`. */
+/** Returns `container "a"` or `containers "a", "b"`. */
 export const formatContainers = (names: readonly string[]): string =>
   `${plural('container', 'containers', names.length)} ${joinQuoted(names)}`
 

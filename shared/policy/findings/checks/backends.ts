@@ -86,7 +86,7 @@ function checkConversionWebhook(input: CheckInput, object: KubeObject): readonly
     sources,
   )
   const calls = sources.calls?.getEvidence({ id, series: id, name: id, ...revision })
-  const verdict = calls && getCallVerdict(calls, 30, sources.now)
+  const verdict = calls && getCallVerdict(calls, /* timeoutSeconds */ 30, sources.now)
   if (verdict?.status !== 'failing' || drafts.some(({ severity }) => severity === 'high')) return drafts
   const evidence = [`Conversion webhook of ${name}: ${verdict.reason}.`]
   return [...drafts, { id: 'webhook-failing', objects: [crd], evidence }]

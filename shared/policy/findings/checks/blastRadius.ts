@@ -96,7 +96,7 @@ function checkWildcardRules(entry: WebhookEntry): readonly FindingDraft[] {
 }
 
 // Whether the webhook is limited by opt-in labels or match conditions. Such webhooks are tested only with the
-// sample requests above.
+// probes (sample requests) above.
 function isNarrowed({ webhook }: WebhookEntry): boolean {
   const isObjectOptIn = webhook.objectSelector.requirements.some(item =>
     ['=', 'In', 'Exists'].includes(item.operator),

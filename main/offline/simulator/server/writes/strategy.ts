@@ -46,6 +46,7 @@ export function prepareForCreate(object: JsonObject, context: StorageContext): J
   if (!resource.isCustom && !resourcesWithGeneration.has(keyOf(resource))) delete metadata.generation
   metadata.uid = randomUUID()
   const prefix = text(metadata.generateName)
+  // Admission uses `xxxxx` as a placeholder for the generated suffix.
   if (prefix !== '' && metadata.name === `${prefix}xxxxx`) metadata.name = prefix + randomSuffix()
   metadata.creationTimestamp = new Date(now).toISOString().replace(/\.\d+Z$/, 'Z')
   return applyCreateStrategy({ ...initialized, metadata }, resource)

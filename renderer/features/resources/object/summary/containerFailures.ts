@@ -16,9 +16,7 @@ export interface ContainerFailure {
 
 const transientReasons: ReadonlySet<string> = new Set(['ContainerCreating', 'PodInitializing'])
 
-/**
- * Returns a Pod's containers that are waiting because of an error or exited with one. Empty for other kinds.
- */
+/** Returns the containers that are waiting on an error or exited with one. Empty for non-Pod objects. */
 export function getContainerFailures(object: KubeObject): readonly ContainerFailure[] {
   if (object.kind !== 'Pod') return []
   return ['initContainerStatuses', 'containerStatuses']

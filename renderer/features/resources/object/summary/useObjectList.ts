@@ -4,7 +4,7 @@ import type { Resource } from '#shared/kube/index.ts'
 import { useSubject } from '../subject.ts'
 
 export interface ObjectList {
-  /** The first rows, by name. */
+  /** The first page of rows, sorted by name. */
   readonly rows: readonly Row[]
   readonly total: number
   /** Why the list may be incomplete. Null if it is complete and current. */
